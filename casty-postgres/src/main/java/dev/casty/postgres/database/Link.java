@@ -10,22 +10,25 @@ import java.util.Map;
 /** A connection that is kept, with its statements. For one thread at a time. */
 public final class Link implements Kept {
     /**
-     * To plan a batch takes as long as to write a small one, so that is done once. The plan may be made for an almost empty table, and must not be bad for a large one. What was committed must be on disk. And nobody waits for locks of a process that
-     * was paused in the middle of a transaction.
+     * To plan a batch takes as long as to write a small one, so that is done once. The plan may be made for an almost empty table, and must not be bad for a large one. A plan that can't do without a sequential scan then counts as so expensive that the server would
+     * compile it to machine code, which takes some tenths of a second each time. What was committed must be on disk. And nobody waits for locks of a process that was paused in the middle of a
+     * transaction.
      */
     private static final String SETTINGS = """
         SELECT set_config('plan_cache_mode', 'force_generic_plan', false),
             set_config('enable_seqscan', 'off', false),
             set_config('enable_hashjoin', 'off', false),
             set_config('enable_mergejoin', 'off', false),
+            set_config('jit', 'off', false),
             set_config('idle_in_transaction_session_timeout', '10s', false),
             CASE WHEN current_setting('synchronous_commit') = 'off'
                 THEN set_config('synchronous_commit', 'on', false) END
         """;
 
-    private static final String NO_SETTINGS =
-            "RESET plan_cache_mode; RESET enable_seqscan; RESET enable_hashjoin; RESET enable_mergejoin; RESET"
-                    + " idle_in_transaction_session_timeout; RESET synchronous_commit";
+    private static final String NO_SETTINGS = """
+        RESET plan_cache_mode; RESET enable_seqscan; RESET enable_hashjoin; RESET enable_mergejoin; RESET jit;
+        RESET idle_in_transaction_session_timeout; RESET synchronous_commit
+        """;
 
     private final Connection connection;
     private final Tables tables;
