@@ -107,6 +107,18 @@ public final class Owners implements OwnLease.Listener {
         check();
     }
 
+    /** In the place of {@link #begin}, if the store lacks something: nothing falls to this node, and it still finds the owners for its askers. */
+    public void standAside() {
+        finder.leave();
+        followStores();
+    }
+
+    private void followStores() {
+        if (!owned.hasEnded()) {
+            agreed.refresh(() -> loop.schedule(settings.leaseNanos(), this::followStores));
+        }
+    }
+
     /** The nodes of these stores decide from now on, and are the first between which shards are shared out. */
     public void founded(List<Long> stores) {
         agreed.founded(stores);

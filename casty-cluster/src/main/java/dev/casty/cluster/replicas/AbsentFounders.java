@@ -39,7 +39,7 @@ final class AbsentFounders {
         }
         for (long each : charter.stores()) {
             var peer = stores.liveWith(each);
-            if (each == self || peer != null) {
+            if (each == self || stores.takesPart(each)) {
                 since.remove(each);
             } else {
                 since.putIfAbsent(each, now);

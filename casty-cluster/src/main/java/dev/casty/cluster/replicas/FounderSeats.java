@@ -158,7 +158,7 @@ final class FounderSeats {
     }
 
     private boolean isLive(long store) {
-        return store == self || stores.liveWith(store) != null;
+        return store == self || stores.takesPart(store);
     }
 
     /** Who leaves changes nothing but its own seat. */

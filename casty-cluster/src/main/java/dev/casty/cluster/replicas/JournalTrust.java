@@ -24,8 +24,8 @@ final class JournalTrust {
     private final Loop loop;
     private final Memory authority;
     private final String name;
-    private final List<Runnable> waiting = new ArrayList<>();
-    private boolean certain;
+    private final List<Consumer<Boolean>> waiting = new ArrayList<>();
+    private boolean decided;
     private volatile @Nullable String outdated;
 
     /** What others remember. */
@@ -70,22 +70,27 @@ final class JournalTrust {
         LOG.error("{}", text);
         OutdatedStore.mark(journal);
         outdated = text;
+        decide();
     }
 
     private void trust() {
-        certain = true;
         authority.votes(true);
-        waiting.forEach(Runnable::run);
+        decide();
+    }
+
+    private void decide() {
+        decided = true;
+        waiting.forEach(each -> each.accept(outdated == null));
         waiting.clear();
     }
 
-    /** Goes on when the journal can be relied on; never if it can't. Any thread. */
-    void whenCertain(Runnable task) {
+    /** Tells on the loop whether the journal can be relied on, as soon as that is known. Any thread. */
+    void whenDecided(Consumer<Boolean> told) {
         loop.execute(() -> {
-            if (certain) {
-                task.run();
+            if (decided) {
+                told.accept(outdated == null);
             } else {
-                waiting.add(task);
+                waiting.add(told);
             }
         });
     }

@@ -27,6 +27,7 @@ public final class ReplicaNetwork implements StoreNetwork {
     private final ProgramMatch match;
     private final boolean hasFounders;
     private final boolean sharesJournal;
+    private boolean outdated;
 
     /** Of one node. */
     ReplicaNetwork(
@@ -56,7 +57,7 @@ public final class ReplicaNetwork implements StoreNetwork {
 
     @Override
     public boolean isLive(long store) {
-        return stores.liveWith(store) != null;
+        return stores.takesPart(store);
     }
 
     @Override
@@ -119,6 +120,9 @@ public final class ReplicaNetwork implements StoreNetwork {
         }
         match.heard(from.peer(), item);
         reachable(announced.store());
+        if (announced.isOutdated()) {
+            failed(from.peer());
+        }
         if (coordinated.owners() == null && !announced.charter().stores().isEmpty()) {
             // Where there are founders, a node takes part before somebody needs it: it may have to take the place of
             // one of them.
@@ -164,14 +168,27 @@ public final class ReplicaNetwork implements StoreNetwork {
 
     /** A process is there, for the first time or again. */
     public void appeared(Peer peer) {
+        announce(peer);
+        reachable(stores.of(peer));
+    }
+
+    /** This node's journal is an older copy: others are to go on as if its store were gone. */
+    void withdraw() {
+        outdated = true;
+        stores.others().forEach(this::announce);
+    }
+
+    private void announce(Peer peer) {
         var owners = coordinated.owners();
-        var announcement =
-                authority.announcement().sharing(sharesJournal).asNew(owners != null && owners.isToBeAgreed());
+        var announcement = authority
+                .announcement()
+                .sharing(sharesJournal)
+                .asNew(owners != null && owners.isToBeAgreed())
+                .asOutdated(outdated);
         links.to(peer).say(out -> {
             announcement.write(out.writeByte(ItemKind.STORE));
             match.write(out); // behind all that older nodes read
         });
-        reachable(stores.of(peer));
     }
 
     private void reachable(long other) {

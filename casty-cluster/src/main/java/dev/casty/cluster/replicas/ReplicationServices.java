@@ -192,9 +192,14 @@ public final class ReplicationServices {
     }
 
     private void begin(Owners owners) {
-        trust.whenCertain(() -> {
-            owners.begin();
-            singletons.begin(settings.leaseNanos());
+        trust.whenDecided(isReliable -> {
+            if (isReliable) {
+                owners.begin();
+                singletons.begin(settings.leaseNanos());
+            } else {
+                owners.standAside();
+                network.withdraw();
+            }
         });
     }
 

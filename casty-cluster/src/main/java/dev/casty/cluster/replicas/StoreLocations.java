@@ -47,6 +47,13 @@ final class StoreLocations {
         return peer != null && (peer.equals(self) || view.isLive(peer)) ? peer : null;
     }
 
+    /** Whether another store can own shards, have copies and vote: its process seems to live, and has not found it outdated. */
+    boolean takesPart(long store) {
+        var peer = liveWith(store);
+        var announced = peer == null ? null : stores.get(peer);
+        return announced != null && !announced.isOutdated();
+    }
+
     /** Where this node is, for people. */
     String ownName() {
         return self.address().toString();
@@ -60,15 +67,16 @@ final class StoreLocations {
                 : peer.address().toString();
     }
 
-    /** The stores of all processes that seem to live, and have said. */
+    /** The stores that {@linkplain #takesPart take part}. */
     Set<Long> live() {
-        return peers.keySet().stream().filter(each -> liveWith(each) != null).collect(Collectors.toSet());
+        return peers.keySet().stream().filter(this::takesPart).collect(Collectors.toSet());
     }
 
     /** Those of them that have yet to be added to the list of all, as they have said. */
     Set<Long> newOnes() {
         return stores.entrySet().stream()
-                .filter(each -> each.getValue().isNew() && view.isLive(each.getKey()))
+                .filter(each ->
+                        each.getValue().isNew() && takesPart(each.getValue().store()))
                 .map(each -> each.getValue().store())
                 .collect(Collectors.toSet());
     }
@@ -77,6 +85,11 @@ final class StoreLocations {
     long of(Peer peer) {
         var announced = stores.get(peer);
         return announced == null ? 0 : announced.store();
+    }
+
+    /** The other processes that seem to live. */
+    List<Peer> others() {
+        return view.others();
     }
 
     /** Whether all that seem to live have said which store they have. */

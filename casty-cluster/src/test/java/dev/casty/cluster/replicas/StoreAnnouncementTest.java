@@ -11,8 +11,10 @@ class StoreAnnouncementTest {
     @Test
     void itComesBackAsItWas() {
         for (var charter : List.of(Charter.NONE, Charter.of(List.of(1L, 2L)).with(3))) {
-            var announcement =
-                    StoreAnnouncement.of(7, true, charter).sharing(true).asNew(true);
+            var announcement = StoreAnnouncement.of(7, true, charter)
+                    .sharing(true)
+                    .asNew(true)
+                    .asOutdated(true);
             var bytes = Unpooled.buffer();
             announcement.write(bytes);
             assertThat(StoreAnnouncement.read(bytes)).isEqualTo(announcement);
@@ -23,6 +25,6 @@ class StoreAnnouncementTest {
     @Test
     void aNodeOfAnEarlierVersionSaysOnlyTheNumber() {
         assertThat(StoreAnnouncement.read(Unpooled.buffer().writeLong(7)))
-                .isEqualTo(new StoreAnnouncement(7, false, false, false, false, false, false, Charter.NONE));
+                .isEqualTo(new StoreAnnouncement(7, false, false, false, false, false, false, false, Charter.NONE));
     }
 }

@@ -30,11 +30,15 @@ class DisksSeedsTest {
     @Test
     void nothingAcknowledgedIsLostWhateverDiskANodeComesBackWith() {
         for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
-            var history = new History<Record, List<Long>>();
-            ClusterSimulation.run(seed, FOUNDERS, cluster -> new Run(cluster, history).play());
-            var report = Linearizability.check(history.operations(), new TallyModel());
-            assertThat(report.isExplained()).as("seed %d: %s", seed, report).isTrue();
+            run(seed);
         }
+    }
+
+    private static void run(long seed) {
+        var history = new History<Record, List<Long>>();
+        ClusterSimulation.run(seed, FOUNDERS, cluster -> new Run(cluster, history).play());
+        var report = Linearizability.check(history.operations(), new TallyModel());
+        assertThat(report.isExplained()).as("seed %d: %s", seed, report).isTrue();
     }
 
     private static final class Run {

@@ -9,6 +9,7 @@ import dev.casty.cluster.node.StartedNode;
 import dev.casty.testkit.ClusterSimulation;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Founders that are gone for good are replaced while the cluster runs, so that it bears the loss of the next one as well. */
@@ -204,6 +205,38 @@ class FoundersChangeTest {
             cluster.kill(0);
             assertThat(add(cluster, 2, 2)).as("it has all again, and decides").containsExactly(0L, 1L, 2L);
         });
+    }
+
+    @Test
+    void allActorsAnswerOnAllNodesWhileNobodyRestartsANodeWithAnOlderCopyOfItsDisk() {
+        ClusterSimulation.run(7, 3, cluster -> {
+            addToMany(cluster, 0, 0);
+            cluster.kill(2);
+            cluster.keepJournal(2);
+            cluster.restart(2);
+            Recovery.await(cluster, 3);
+            addToMany(cluster, 0, 1);
+            Recovery.await(cluster, 3);
+            cluster.kill(2);
+            cluster.restoreJournal(2);
+            cluster.restart(2);
+            assertThat(cluster.await(PATIENT, () -> !cluster.node(2).health().live()))
+                    .as("it notices")
+                    .isTrue();
+            cluster.advance(Duration.ofSeconds(10));
+
+            assertThat(addToMany(cluster, 0, 2)).containsOnly(List.of(0L, 1L, 2L));
+            assertThat(addToMany(cluster, 2, 3)).containsOnly(List.of(0L, 1L, 2L, 3L));
+        });
+    }
+
+    /** To so many that some belong to each node. */
+    private static List<List<Long>> addToMany(ClusterSimulation cluster, int node, long number) {
+        return IntStream.range(0, 12)
+                .mapToObj(each -> cluster.node(node)
+                        .actor("tally-" + each, TallyRef.spec().scope(ClusterScope.replicas(3))))
+                .map(each -> each.ask(new Tally.AddAndTell(number), PATIENT))
+                .toList();
     }
 
     private static Node node(ClusterSimulation cluster, int number) {
