@@ -10,7 +10,7 @@
  * Asking                  makes the ask: a BlockingAsk, or a FutureAsk whose reply arrives in a future
  * LocalDeadlockDetector   refuses it if the one who is asked waits for the asker, who is an actor, over however many others
  *   |
- * ScheduledCell           the cell of the one who is asked: puts the ask into its mailbox, and wakes the cell if it rests
+ * MailboxCell             the cell of the one who is asked: puts the ask into its mailbox, and wakes the cell if it rests
  * LinkedQueue             the mailbox, in which the ask is its own place; one with a bound is a BoundedQueue behind an Admission
  * Dispatcher              gives the cell a turn on a worker
  *   |

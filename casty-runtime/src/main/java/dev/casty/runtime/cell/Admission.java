@@ -16,11 +16,11 @@ final class Admission {
     /** A sender that waits for room looks this often whether the actor still lives. */
     private static final long ROOM_CHECK_NANOS = 100_000_000;
 
-    private final ScheduledCell cell;
+    private final MailboxCell cell;
     private final BoundedQueue queue;
     private final Mailbox.WhenFull whenFull;
 
-    Admission(ScheduledCell cell, BoundedQueue queue, Mailbox.WhenFull whenFull) {
+    Admission(MailboxCell cell, BoundedQueue queue, Mailbox.WhenFull whenFull) {
         this.cell = cell;
         this.queue = queue;
         this.whenFull = whenFull;

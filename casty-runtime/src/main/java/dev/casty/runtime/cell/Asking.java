@@ -32,12 +32,12 @@ public final class Asking {
     private static @Nullable ObservedMessage observe(
             Environment environment, MessageInfo.Kind kind, Participant receiver, Object message) {
         int attention = Attention.now();
-        if (attention == Attention.NONE || receiver instanceof ScheduledCell local && local.isOverlooked(attention)) {
+        if (attention == Attention.NONE || receiver instanceof ReceivingCell local && local.isOverlooked(attention)) {
             return null;
         }
         var watch = environment.listeners().messages();
         var observed = watch == null ? null : watch.sent(kind, receiver, message);
-        if (observed == null && receiver instanceof ScheduledCell local && Attention.mayBeNoted(attention)) {
+        if (observed == null && receiver instanceof ReceivingCell local && Attention.mayBeNoted(attention)) {
             local.overlook(attention);
         }
         return observed;

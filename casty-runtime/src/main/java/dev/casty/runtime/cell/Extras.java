@@ -35,7 +35,7 @@ final class Extras {
     @Nullable
     ReceiveTimeout receiveTimeout;
 
-    // its mail: ScheduledCell
+    // its mail: MailboxCell
     /** The ask in whose reply the handler waits. */
     volatile @Nullable BlockingAsk waitsIn;
     /** The mailbox, where it has a bound. Final from the cell's constructor on. */

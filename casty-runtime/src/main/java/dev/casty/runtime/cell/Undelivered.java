@@ -11,7 +11,7 @@ final class Undelivered {
     private Undelivered() {}
 
     /** Leaves it to whoever goes on for the actor; if nobody does, its asker is told if it has one, else the system. */
-    static void refuse(ScheduledCell cell, Object element) {
+    static void refuse(MailboxCell cell, Object element) {
         var all = cell.extrasIfAny();
         var forwarding = all == null ? null : all.forwarding;
         if (forwarding != null
@@ -34,7 +34,7 @@ final class Undelivered {
         }
     }
 
-    private static void deadLetter(ScheduledCell cell, Object message) {
+    private static void deadLetter(MailboxCell cell, Object message) {
         cell.deadLetter(message, "the actor has stopped");
     }
 }

@@ -3,9 +3,11 @@
  *
  * <pre>
  * LinkedQueue       its mailbox
+ * ReceivingCell     what senders look at for each message
  * NamedCell         who it is
  * DurableCell       what it does to the world waits until its changes are safe
- * ScheduledCell     its mail, and its turns on the dispatcher
+ * MailboxCell       its mail, and who wakes it
+ * ScheduledCell     its turns on the dispatcher
  * LivingCell        where it is in its life, and the instance that lives
  * StoppingCell      its end
  * PassivatingCell   it leaves memory while nobody needs it
