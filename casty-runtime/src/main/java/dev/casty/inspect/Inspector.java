@@ -34,6 +34,8 @@ public interface Inspector {
      * system has no journal, or the journal nothing of this actor. Fails with a {@link dev.casty.journal.JournalException} if the
      * journal can't be read.
      *
+     * <p>Any journal but one in files is read between two messages of the actor. So there it is empty, too, while a handler takes longer than half a second.
+     *
      * @param path the path of the actor, which need not run
      */
     CompletableFuture<Optional<StateHistory>> history(String path);

@@ -36,6 +36,8 @@ final class SystemInspector implements Inspector {
     /** So long an actor has to let itself be looked at; people wait for it. */
     private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
+    private static final Stored NOTHING = new Stored(0, List.of());
+
     private final ActorSystem system;
     private final CellEnvironment environment;
     private final @Nullable OpenJournal journal;
@@ -170,14 +172,19 @@ final class SystemInspector implements Inspector {
             return environment.look(path);
         }
         if (journal == null) {
-            return CompletableFuture.completedFuture(new Stored(0, List.of()));
+            return CompletableFuture.completedFuture(NOTHING);
         }
         if (actor == null || journal instanceof FileLog) {
             return journal.readAsync(path);
         }
         // Of any other journal only one thread at a time may ask for a key.
         var read = new CompletableFuture<Stored>();
+        var late = seams.scheduler().schedule(TURN_NANOS, () -> read.complete(NOTHING));
         CellInspection.inTurn(actor, () -> {
+            late.cancel();
+            if (read.isDone()) {
+                return;
+            }
             var unused = journal.readAsync(path).whenComplete((stored, failure) -> {
                 if (failure == null) {
                     read.complete(stored);

@@ -12,7 +12,9 @@ import dev.casty.inspect.ActorSummary;
 import dev.casty.inspect.Inspector;
 import dev.casty.inspect.Phase;
 import dev.casty.inspect.RunningHandler;
+import dev.casty.journal.MemoryJournal;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -101,6 +103,20 @@ class InspectorTest {
         assertThat(report.stack()).anyMatch(each -> each.contains("Clerk.work"));
         assertThat(report.stack()).noneMatch(each -> each.contains("HandlingCell"));
         assertThat(inspector.handlers()).extracting(RunningHandler::path).containsExactly("/busy");
+    }
+
+    @Test
+    void aHandlerThatHangsDoesNotHoldUpWhoeverAsksForTheHistoryOfItsActor() throws InterruptedException {
+        try (var durable = ActorSystem.builder().journal(new MemoryJournal()).build()) {
+            var begun = new CountDownLatch(1);
+            durable.actor("busy", ClerkRef.spec()).send(new Clerk.Work(begun, end));
+            begun.await();
+
+            assertThat(durable.inspector().history("/busy"))
+                    .succeedsWithin(Duration.ofMinutes(1))
+                    .isEqualTo(Optional.empty());
+            end.countDown();
+        }
     }
 
     @Test
