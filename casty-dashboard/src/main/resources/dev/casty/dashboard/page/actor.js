@@ -7,7 +7,7 @@ import { ahead, bytes, duration, number } from "./text.js";
 import { difference, valueOf } from "./value.js";
 
 /** The lines of the program stand out among those of the JDK and of generated code. */
-const frame = (line) => h("div", { class: /^(java\.|jdk\.)|Dispatch\$/.test(line) ? "muted" : "frame" }, line);
+const frame = (line) => h("div", { class: /^(java\.|jdk\.)|Dispatch\$/.test(line) ? "muted" : "own" }, line);
 
 function now(data, node) {
   const handler = data.handler;

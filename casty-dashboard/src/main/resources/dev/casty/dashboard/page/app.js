@@ -109,7 +109,7 @@ function draw() {
           h("h1", { class: shown.name === "actor" ? "mono" : "" }, title),
           nodeNow() ? h("a", { class: "chip accent", href: link(shown.name, { ...shown.route, node: "" }), title: "Look at all nodes" }, `on ${nodeNow()} ✕`) : null,
           h("span", { class: "grow" }),
-          shown.data ? view.urls(shown.route).slice(0, 1).map((url) => h("a", { class: "muted", href: url }, "JSON")) : null,
+          shown.data ? h("a", { class: "muted", href: `.${view.json?.(shown.route) ?? view.urls(shown.route)[0]}` }, "JSON") : null,
           h("button", { type: "button", class: `live ${state}`, onClick: pause, title: "Stop or go on" }, { lost: "No connection", off: "Paused" }[state] ?? "Live"),
         ),
         shown.error ? h("div", { class: "card" }, h("p", { class: "none" }, shown.error)) : null,

@@ -16,9 +16,10 @@ const isOfAll = (route) => isCluster() && !route.node;
 
 const url = (path, route) => `${path}?${new URLSearchParams(Object.entries(route).filter(([, value]) => value !== ""))}`;
 
-/** What such a view fetches: its data, or first who there is, and then the data of each. */
+/** What such a view fetches: its data, or first who there is, and then the data of each. Its link to JSON leads to the data of one node. */
 export const fromNodes = (path, forOne = (route) => route, forEach = forOne) => ({
   urls: (route) => [isOfAll(route) ? "/api/cluster" : url(path, forOne(route))],
+  json: (route) => url(path, forOne(route)),
   more: ([first], route) => {
     if (!isOfAll(route)) {
       return [];
