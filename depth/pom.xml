@@ -11,10 +11,18 @@
   <artifactId>casty-depth</artifactId>
 
   <name>Casty Depth</name>
-  <description>Decides how much the tests of all modules try. Depends on nothing.</description>
+  <description>Decides how much the tests of all modules try.</description>
 
   <properties>
     <!-- Not published, but installed: with -pl casty-runtime alone, Maven looks for it in the local repository. -->
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
+  </dependencies>
 </project>

@@ -18,7 +18,8 @@
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- Most of these tests wait: for nodes that are to notice a failure, or for processes. -->
-    <surefire.forks>4</surefire.forks>
+    <forks.quick>3</forks.quick>
+    <forks.deep>4</forks.deep>
     <!-- msgpack-core warns about Unsafe unless told otherwise. -->
     <argLine>${test.jvm} -Dmsgpack.universal-buffer=true</argLine>
   </properties>

@@ -20,7 +20,7 @@
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- Some programs start processes, and wait for them. -->
-    <surefire.forks>3</surefire.forks>
+    <forks.deep>3</forks.deep>
   </properties>
 
   <dependencies>
@@ -154,6 +154,11 @@
     <dependency>
       <groupId>dev.casty</groupId>
       <artifactId>casty-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.casty</groupId>
+      <artifactId>casty-depth</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

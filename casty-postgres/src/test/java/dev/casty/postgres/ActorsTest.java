@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.casty.ActorSystem;
 import dev.casty.AskException;
+import dev.casty.depth.Slow;
 import dev.casty.testkit.postgres.PostgresServer;
 import java.time.Duration;
 import java.util.stream.IntStream;
@@ -32,6 +33,7 @@ class ActorsTest {
     }
 
     @Test
+    @Slow
     void actorsGoOnByThemselvesWhenTheDatabaseIsBack() {
         TestDatabase.assumeInstalled();
         try (var server = PostgresServer.start();

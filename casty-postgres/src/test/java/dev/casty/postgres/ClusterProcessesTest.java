@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Slow;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Real processes that know nothing of each other but a database. */
+@Slow
 class ClusterProcessesTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     /** Each turnstile sees some of them. */

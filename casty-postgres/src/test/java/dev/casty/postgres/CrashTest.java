@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Slow;
 import dev.casty.testkit.postgres.PostgresServer;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -73,6 +74,7 @@ class CrashTest {
     }
 
     @Test
+    @Slow
     void aPausedProcessCantWriteWhenAnotherHasTakenOver() throws IOException {
         var schema = TestDatabase.schema();
         var journal = PostgresJournal.at(TestDatabase.url()).schema(schema).lease(Duration.ofSeconds(2));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Slow;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalFullException;
@@ -78,6 +79,7 @@ class FaultTest {
     }
 
     @Test
+    @Slow
     void nothingFollowsAnEntryOfWhichNobodyKnewInTimeThatItWasWritten() {
         try (var open = journal().open()) {
             append(open, "/a", 1, Kind.CHANGE, "one").join();
@@ -119,6 +121,7 @@ class FaultTest {
     }
 
     @Test
+    @Slow
     void aLongAbsenceIsToldByNameAndAllGoesOnAfterIt() {
         try (var open = journal().open()) {
             append(open, "/a", 1, Kind.CHANGE, "one").join();

@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Slow;
 import dev.casty.testkit.postgres.PostgresServer;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -105,6 +106,7 @@ class KillsInTurnTest {
     }
 
     @Test
+    @Slow
     void aNodeThatStoodStillWhileOthersTookOverWritesNothing() throws InterruptedException {
         try (var visitors = new Visitors(system, 8)) {
             awaitMore(visitors);

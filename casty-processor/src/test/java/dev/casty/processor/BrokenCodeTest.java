@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Code that the compiler itself rejects: it says so, we say nothing, and nothing crashes. */
 class BrokenCodeTest {
@@ -17,7 +17,7 @@ class BrokenCodeTest {
     Path temp;
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("dev.casty.processor.Compiler#tried")
     void anUnknownMessageIsOneErrorAlthoughRefAndContextAreUsed(Compiler compiler) {
         expect(compiler, List.of("Wrk"), """
             @Actor final class Cart {
@@ -31,7 +31,7 @@ class BrokenCodeTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("dev.casty.processor.Compiler#tried")
     void unknownTypesInAllPlacesAreOneErrorEach(Compiler compiler) {
         expect(compiler, List.of("Aa", "Bb", "Cc", "Dd", "Ee", "Ff", "Gg", "Hh"), """
             @Actor final class Cart extends Aa implements Bb {
@@ -46,7 +46,7 @@ class BrokenCodeTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("dev.casty.processor.Compiler#tried")
     void anUnknownMemberOfTheProtocolIsOneError(Compiler compiler) {
         expect(compiler, List.of("Missing"), """
             @Actor({Cart.Work.class, Missing.class}) final class Cart {
@@ -57,7 +57,7 @@ class BrokenCodeTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("dev.casty.processor.Compiler#tried")
     void anUnknownPermittedTypeIsOneError(Compiler compiler) {
         expect(compiler, List.of("Missing"), """
             @Actor(Cart.Message.class) final class Cart {
@@ -69,7 +69,7 @@ class BrokenCodeTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("dev.casty.processor.Compiler#tried")
     void anUnknownMemberOfAUnionIsOneError(Compiler compiler) {
         expect(compiler, List.of("Missing"), """
             @Actor final class Cart {
@@ -81,7 +81,7 @@ class BrokenCodeTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("dev.casty.processor.Compiler#tried")
     void aForgottenImportOfActorIsNotJoinedByErrorsOfOurs(Compiler compiler) {
         expect(compiler, List.of("Actr"), """
             @Actr final class Cart {
@@ -92,7 +92,7 @@ class BrokenCodeTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("dev.casty.processor.Compiler#tried")
     void valuesOfTheWrongTypeAreTheCompilersOwnErrors(Compiler compiler) {
         for (var wrong : List.of(
                 "@Actor @Supervised(within = text(1))",
@@ -120,7 +120,7 @@ class BrokenCodeTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("dev.casty.processor.Compiler#tried")
     void circularInheritanceDoesNotHang(Compiler compiler) {
         var result = compile(compiler, """
             @Actor(Cart.Message.class) final class Cart extends Base {
@@ -137,7 +137,7 @@ class BrokenCodeTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("dev.casty.processor.Compiler#tried")
     void syntaxErrorsAreShown(Compiler compiler) {
         var result = compile(compiler, """
             @Actor final class Cart {
@@ -150,7 +150,7 @@ class BrokenCodeTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("dev.casty.processor.Compiler#tried")
     void aMistakeInOneActorLeavesTheOthersWithoutErrors(Compiler compiler) {
         var result = compile(compiler, """
             @Actor final class Bad {
@@ -166,7 +166,7 @@ class BrokenCodeTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("dev.casty.processor.Compiler#tried")
     void aMistakeBesideAnUnknownTypeIsOneErrorEach(Compiler compiler) {
         var result = compile(compiler, """
             @Actor final class Bad {
@@ -184,7 +184,7 @@ class BrokenCodeTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("dev.casty.processor.Compiler#tried")
     void whatCannotBeAnActorIsOneErrorAlthoughItsRefIsUsed(Compiler compiler) {
         for (var head : List.of(
                 "abstract class Cart",

@@ -1,5 +1,6 @@
 package dev.casty.processor;
 
+import dev.casty.depth.Depth;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -51,6 +52,11 @@ enum Compiler {
     }
 
     abstract JavaCompiler tool();
+
+    /** Those with which this build tries each case. Eclipse's compiler takes longer than javac; a few tests have it in every build. */
+    static List<Compiler> tried() {
+        return Depth.hasSlowTests() ? List.of(values()) : List.of(JAVAC);
+    }
 
     /** The class path of a user's code: Casty, and what it needs itself. */
     static List<Path> libraries() {

@@ -147,7 +147,7 @@ class GoodSourcesTest {
 
     private void compiles(String name) throws IOException {
         var sources = sourcesUnder(RESOURCES.resolve("good").resolve(name));
-        for (var compiler : Compiler.values()) {
+        for (var compiler : Compiler.tried()) {
             var result = compiler.compile(sources, out.resolve(compiler.name()), Compiler.libraries());
             assertThat(result.crash()).isEmpty();
             assertThat(result.complaints()).as("%s of %s", compiler, name).isEmpty();

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Slow;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Path;
@@ -18,7 +19,7 @@ import javax.lang.model.element.TypeElement;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Cases that need more than one folder of sources: class files, other processors, modules, many messages. */
 class HardCasesTest {
@@ -34,7 +35,7 @@ class HardCasesTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("dev.casty.processor.Compiler#tried")
     void messagesActorsAndUnionsComeFromClassFiles(Compiler compiler) {
         var library = new Sources(temp)
                 .add("lib/Base.java", "package lib;" + IMPORTS + """
@@ -86,7 +87,7 @@ class HardCasesTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("dev.casty.processor.Compiler#tried")
     void aTypeFromAnotherProcessorIsWaitedFor(Compiler compiler) {
         var sources = new Sources(temp).add("p/Waiting.java", "package p;" + IMPORTS + """
             @Actor final class Waiting {
@@ -151,7 +152,7 @@ class HardCasesTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("dev.casty.processor.Compiler#tried")
     void importsTellWhichOfSeveralRefsIsMeant(Compiler compiler) {
         assertImportsAreKept(compiler.compile(cartsOfTwoPackages().files(), temp.resolve("out"), Compiler.libraries()));
     }
@@ -190,7 +191,8 @@ class HardCasesTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("dev.casty.processor.Compiler#tried")
+    @Slow
     void aProtocolMayHaveHundredsOfMessages(Compiler compiler) {
         int count = Math.max(140, Depth.scaled(300)); // a method has 128 of them
         var records = IntStream.range(0, count)
@@ -236,7 +238,7 @@ class HardCasesTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("dev.casty.processor.Compiler#tried")
     void whatIsGeneratedDoesNotDependOnTheOrderOfTheFiles(Compiler compiler) {
         var sources = new Sources(temp)
                 .add("a/One.java", "package a;" + IMPORTS + """
@@ -258,7 +260,7 @@ class HardCasesTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("dev.casty.processor.Compiler#tried")
     void componentsAreCalledLikeConstantsClassesAndOneAnother(Compiler compiler) {
         var sources = new Sources(temp)
                 .add("p/VAT.java", "package p; enum VAT { FULL, REDUCED }")
@@ -281,7 +283,7 @@ class HardCasesTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("dev.casty.processor.Compiler#tried")
     void wildcardsStandAnywhereInStatesAndMessages(Compiler compiler) {
         var sources = new Sources(temp)
                 .add("p/Shapes.java", "package p;" + IMPORTS + """
@@ -317,7 +319,7 @@ class HardCasesTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("dev.casty.processor.Compiler#tried")
     void actorsAndStatesAreCalledLikeWhatGeneratedCodeInherits(Compiler compiler) {
         var sources = new Sources(temp)
                 .add("p/Restored.java", "package p; record Restored(java.util.List<? extends Restored> more) {}")
@@ -337,7 +339,7 @@ class HardCasesTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("dev.casty.processor.Compiler#tried")
     void classesOfTheUnnamedPackageAreCalledLikeThoseThatAreGenerated(Compiler compiler) {
         var sources = new Sources(temp)
                 .add("State.java", "enum State { OPEN, CLOSED }")
@@ -354,7 +356,7 @@ class HardCasesTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("dev.casty.processor.Compiler#tried")
     void theNameOfATypeWithArgumentsMayBeLongerThanThatOfAFile(Compiler compiler) {
         var sources = new Sources(temp).add("p/Matches.java", "package p;" + IMPORTS + """
             @Actor final class Matches {
@@ -371,7 +373,7 @@ class HardCasesTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("dev.casty.processor.Compiler#tried")
     void stateThatABaseClassKeepsToItsPackageIsToBePublic(Compiler compiler) {
         var sources = new Sources(temp)
                 .add("base/Base.java", "package base; public abstract class Base { protected int count; }")
@@ -390,7 +392,7 @@ class HardCasesTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("dev.casty.processor.Compiler#tried")
     void aRecordThatContainsItselfWithEverMoreArgumentsIsAMessageAndNoState(Compiler compiler) {
         var source = "package p;" + IMPORTS + """
             @Actor %s final class Forest {

@@ -3,6 +3,7 @@ package dev.casty.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.casty.depth.Slow;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Spring Boot's DevTools start an application anew, in the same process, when its classes change. */
+@Slow
 class DevToolsTest {
     private static final String SHOP = """
         package reloaded;

@@ -3,8 +3,8 @@ package dev.casty.depth;
 /**
  * How much is tried by tests that could always try more: seeds of a simulation, hostile inputs, processes to kill.
  *
- * <p>{@code -Dcasty.depth} decides for the tests of all modules: {@code quick} shows that each of them works, {@code deep} is for what is
- * to be merged, {@code night} takes hours. A number there is the size itself: {@code -Dcasty.seed=4711 -Dcasty.depth=1} repeats the run of
+ * <p>{@code -Dcasty.depth} decides for the tests of all modules: {@code quick} shows that each of them works, {@code wide} adds the {@link Slow}
+ * tests, {@code deep} is for what is to be merged, {@code night} takes hours. A number there is the size itself: {@code -Dcasty.seed=4711 -Dcasty.depth=1} repeats the run of
  * one seed.
  */
 public final class Depth {
@@ -17,7 +17,7 @@ public final class Depth {
     /** The size for this build of something that has the size {@code deep} in a deep one: a twentieth, or twenty times as much at night. */
     public static int scaled(int deep) {
         return switch (CHOSEN) {
-            case "quick" -> Math.max(1, deep / QUICK_PART);
+            case "quick", "wide" -> Math.max(1, deep / QUICK_PART);
             case "deep" -> deep;
             case "night" -> Math.multiplyExact(deep, NIGHT_FACTOR);
             default -> number();
@@ -26,7 +26,12 @@ public final class Depth {
 
     /** The step of a loop over all cases there are: a quick build takes some of them. It is a prime, so that no pattern in the cases hides any. */
     public static int stride() {
-        return CHOSEN.equals("quick") ? 19 : 1;
+        return CHOSEN.equals("quick") || CHOSEN.equals("wide") ? 19 : 1;
+    }
+
+    /** Whether this build has the tests that are {@link Slow}. Surefire hands {@code -Dtest} on. */
+    public static boolean hasSlowTests() {
+        return !CHOSEN.equals("quick") || System.getProperty("test") != null;
     }
 
     public static boolean isNight() {
@@ -37,7 +42,7 @@ public final class Depth {
         try {
             return Integer.parseInt(CHOSEN);
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("casty.depth is quick, deep, night or a number, not " + CHOSEN, e);
+            throw new IllegalArgumentException("casty.depth is quick, wide, deep, night or a number, not " + CHOSEN, e);
         }
     }
 }

@@ -8,6 +8,7 @@ import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.ClusterTls;
 import dev.casty.cluster.JoinTimeoutException;
+import dev.casty.depth.Slow;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
@@ -47,12 +48,14 @@ class ClusterOfMadeCertificatesTest {
     }
 
     @Test
+    @Slow
     void aNodeOfAnotherHostStaysOutside() {
         Run.node(folder, "other", "127.0.0.2,localhost");
         expectOutside(config(folder, "other"));
     }
 
     @Test
+    @Slow
     void aNodeOfAnotherAuthorityStaysOutside() {
         var elsewhere = folder.resolve("elsewhere");
         Run.ca(elsewhere);

@@ -7,6 +7,7 @@ import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.membership.SwimMessage.State;
 import dev.casty.cluster.transport.Transport;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Slow;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -58,6 +59,7 @@ class BoundsTest {
     }
 
     @Test
+    @Slow
     void aMessageCarriesFewRumorsAndAStateALimitedNumber() {
         var cluster = SimulatedCluster.seeded(1);
         cluster.onSend((node, message) -> assertThat(message.rumors())

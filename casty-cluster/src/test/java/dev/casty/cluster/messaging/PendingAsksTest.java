@@ -14,6 +14,7 @@ import dev.casty.runtime.host.Participant;
 import dev.casty.runtime.host.PendingAsk;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
@@ -122,7 +123,10 @@ class PendingAsksTest {
         }
         waiting.forEach((number, ask) -> assertThat(pending.ask(number)).isSameAs(ask));
         assertThat(pending.removeAllOf(OTHER)).isEmpty();
-        assertThat(pending.removeAllOf(PEER)).containsExactlyInAnyOrderElementsOf(waiting.values());
+        // Not AssertJ's comparison in any order, which looks at each pair.
+        var removed = pending.removeAllOf(PEER);
+        assertThat(removed).hasSameSizeAs(waiting.values());
+        assertThat(new HashSet<>(removed).containsAll(waiting.values())).isTrue();
         assertThat(pending.removeAllOf(PEER)).isEmpty();
     }
 

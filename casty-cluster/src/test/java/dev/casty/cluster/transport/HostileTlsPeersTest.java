@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Slow;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
@@ -144,6 +145,7 @@ class HostileTlsPeersTest {
 
     /** Each of them costs the node the beginning of a handshake. */
     @Test
+    @Slow
     void handshakesThatAreBegunAndLeftKeepNobodyOut() throws SSLException {
         var client = tls().build();
         for (int i = 0; i < 300; i++) {

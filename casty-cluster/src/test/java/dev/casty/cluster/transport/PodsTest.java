@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterSystem;
+import dev.casty.depth.Slow;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Nodes as the pods of a StatefulSet: the name of the second one is not known before the first one is ready. */
+@Slow
 class PodsTest {
     private final int[] ports = new int[2];
 

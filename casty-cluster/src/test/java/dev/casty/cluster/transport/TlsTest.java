@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.casty.cluster.NodeAddress;
+import dev.casty.depth.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,6 +70,7 @@ class TlsTest {
     }
 
     @Test
+    @Slow
     void muchGetsThrough() {
         var one = node("one", HERE);
         var other = node("other", HERE);

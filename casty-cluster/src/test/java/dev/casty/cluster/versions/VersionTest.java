@@ -50,7 +50,7 @@ class VersionTest {
     @Test
     void inAnyHistoryVersionsAreRelatedAsWhatTheyHaveSeen() {
         var random = new SplittableRandom(1);
-        for (int run = 0; run < 500; run++) {
+        for (int run = 0; run < Depth.scaled(500); run++) {
             var versions = new ArrayList<Version>(List.of(Version.NONE));
             for (int step = 0; step < 20; step++) {
                 var one = versions.get(random.nextInt(versions.size()));

@@ -8,6 +8,7 @@ import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.Consistency;
 import dev.casty.cluster.node.StartedNode;
+import dev.casty.depth.Slow;
 import dev.casty.journal.FileJournal;
 import dev.casty.journal.Journal;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster that moves from a directory on each node to one database, and from there to a single process. */
+@Slow
 class CopyClusterTest {
     private static final String[] TAKEN = {"of-all", "of-two", "of-one", "of-cluster"};
 

@@ -3,6 +3,7 @@ package dev.casty.journal.tool;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.ActorSystem;
+import dev.casty.depth.Slow;
 import dev.casty.journal.Entry;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.FileJournal;
@@ -141,6 +142,7 @@ class CopyTest {
     }
 
     @Test
+    @Slow
     void whatASystemHasOpenIsNotCopiedFromADirectoryAndIsFromADatabase() {
         fill();
         var old = folder("old").toString();
@@ -161,6 +163,7 @@ class CopyTest {
     }
 
     @Test
+    @Slow
     void whoeverIsInterruptedBeginsAgain() throws IOException {
         fill();
         var old = folder("old").toString();
@@ -211,6 +214,7 @@ class CopyTest {
     }
 
     @Test
+    @Slow
     void aLargeStateGoesAlong() {
         var text = "x".repeat(20 << 20);
         try (var journal = FileJournal.at(folder("old")).open()) {

@@ -3,6 +3,7 @@ package dev.casty.journal.tool;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.casty.depth.Slow;
 import dev.casty.postgres.PostgresJournal;
 import dev.casty.testkit.postgres.PostgresServer;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Where the password of a database comes from, in a process of its own: its environment says so. */
+@Slow
 class PasswordTest {
     private static final String PASSWORD = "tea:4 two";
 

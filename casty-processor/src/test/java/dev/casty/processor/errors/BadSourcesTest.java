@@ -3,6 +3,7 @@ package dev.casty.processor.errors;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.depth.Slow;
 import dev.casty.processor.errors.UserCode.Complaint;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,6 +52,7 @@ class BadSourcesTest {
 
     /** All in one compilation, and without lines: Eclipse's compiler gives values in annotations no position. */
     @Test
+    @Slow
     void eclipsesCompilerReportsTheSameCodes() throws IOException {
         var sources = new ArrayList<String>();
         var codes = new ArrayList<String>();

@@ -2,6 +2,7 @@ package casty.samples.cart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.depth.Slow;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -34,6 +35,7 @@ class ProcessTest {
     }
 
     @Test
+    @Slow
     void theTemporaryJournalIsRemovedWhenTheProgramIsInterrupted() throws Exception {
         var lines = new StringBuilder("order,customer,action,article,quantity,price\n");
         for (int i = 0; i < 300_000; i++) {

@@ -2,6 +2,7 @@ package casty.samples.night;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.depth.Slow;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The dashboard names what is wrong on its first page. A test has no small disk, so that one is left out. */
+@Slow
 class FaultsTest {
     private static final Pattern ADDRESS = Pattern.compile("\"address\":\"([^\"]+)\"");
     private static final List<String> FAULTS = List.of(

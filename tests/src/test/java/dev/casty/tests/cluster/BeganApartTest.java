@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Slow;
 import dev.casty.testkit.ClusterSimulation;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** Two nodes with one configuration that can't reach each other when they start. */
+@Slow
 class BeganApartTest {
     private static final int SEEDS = Depth.scaled(10);
 

@@ -17,6 +17,7 @@ import dev.casty.cluster.NotSentException;
 import dev.casty.cluster.OwnerUnavailableException;
 import dev.casty.cluster.RemoteFailure;
 import dev.casty.codec.CodecException;
+import dev.casty.depth.Slow;
 import dev.casty.tests.patience.PatientCluster;
 import java.time.Duration;
 import java.util.HashSet;
@@ -177,6 +178,7 @@ class ClusterTest {
     }
 
     @Test
+    @Slow
     void aWatcherIsToldOfTheEndOfAnActorAndOfItsNode() {
         try (var cluster = DevelopmentCluster.start(3)) {
             var guard = cluster.node(0).actor(GuardRef.spec());
@@ -223,6 +225,7 @@ class ClusterTest {
     }
 
     @Test
+    @Slow
     void aDurableActorWaitsForTheNodeThatHasItsJournal() {
         try (var cluster = DevelopmentCluster.start(3, config -> config.askTimeout(PATIENCE))) {
             var scope = ClusterScope.cluster();
@@ -242,6 +245,7 @@ class ClusterTest {
     }
 
     @Test
+    @Slow
     void anActorOfThisNodeStaysHereAndGoesWithTheNode() {
         try (var cluster = DevelopmentCluster.start(3)) {
             var pinned = ClusterScope.cluster().onThisNode();
@@ -261,6 +265,7 @@ class ClusterTest {
     }
 
     @Test
+    @Slow
     void aNodeThatLeavesIsNotTakenForFailed() {
         try (var cluster = DevelopmentCluster.start(3)) {
             var events = new ConcurrentLinkedQueue<MemberEvent>();
@@ -273,6 +278,7 @@ class ClusterTest {
     }
 
     @Test
+    @Slow
     void nodesThatWereCutOffFindEachOtherAgain() {
         try (var cluster = DevelopmentCluster.start(3)) {
             cluster.isolate(2);

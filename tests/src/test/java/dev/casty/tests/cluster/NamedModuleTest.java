@@ -2,6 +2,7 @@ package dev.casty.tests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.depth.Slow;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A program that is a named module, on a module path, in a JVM of its own. */
+@Slow
 class NamedModuleTest {
     private static final List<String> NEEDED =
             List.of("casty-annotations", "casty-runtime", "casty-cluster", "jspecify", "netty-", "slf4j-api");

@@ -8,6 +8,7 @@ import dev.casty.AskException;
 import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.NodeAddress;
+import dev.casty.depth.Slow;
 import dev.casty.tests.docs.Compiled;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two nodes whose programs differ in the types of messages, as while one node after the other is replaced. */
+@Slow
 class TwoVersionsTest {
     private static final String SOURCE = """
         package shop;

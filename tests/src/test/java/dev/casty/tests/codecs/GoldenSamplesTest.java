@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.codec.Codec;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
+import dev.casty.depth.Slow;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.StateType;
 import dev.casty.tests.docs.Compiled;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * All that the guide's samples write: each message, reply and field of a state, and the bytes that an earlier build has written of it. Every later build
  * reads them, and writes the same. {@code -Dcasty.rewrite=true} adds lines for what has none, and never changes one.
  */
+@Slow
 class GoldenSamplesTest {
     private static final Path FILE = Path.of("src/test/resources/golden/samples.txt");
     /** It needs a framework that is not here. */

@@ -2,6 +2,7 @@ package dev.casty.tests.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.depth.Slow;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The project that the archetype makes compiles, prints what its README promises, and has the mistake to try. */
+@Slow
 class ArchetypeTest {
     private static final Path PROJECT = Source.ROOT.resolve("casty-archetype/src/main/resources/archetype-resources");
 

@@ -3,6 +3,7 @@ package dev.casty.tests.durable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.ActorSystem;
+import dev.casty.depth.Slow;
 import dev.casty.journal.FileJournal;
 import dev.casty.tests.durable.Shelf.Fill;
 import dev.casty.tests.durable.Shelf.Look;
@@ -49,6 +50,7 @@ class LargeStateTest {
     }
 
     @Test
+    @Slow
     void itsJournalDoesNotGrowWithEachChange() throws IOException {
         for (int run = 1; run <= 3; run++) {
             try (var system = open()) {

@@ -11,6 +11,7 @@ import dev.casty.AskException;
 import dev.casty.ReplyTo;
 import dev.casty.SystemEvent;
 import dev.casty.UnhandledMessageException;
+import dev.casty.depth.Depth;
 import dev.casty.tests.durable.Desk.Block;
 import dev.casty.tests.durable.Desk.Change;
 import dev.casty.tests.durable.Desk.Later;
@@ -289,7 +290,7 @@ class LateReplyTest extends DurableFixture {
     @Test
     void aReplyAtTheMomentOfTheRestartIsGivenOrRefusedOnce() throws Exception {
         var random = new SplittableRandom(1);
-        for (int round = 0; round < 500; round++) {
+        for (int round = 0; round < Depth.scaled(500); round++) {
             var desk = desk();
             desk.ask(new Value());
             // Answerable in any case: its own change is safe.

@@ -8,6 +8,7 @@ import dev.casty.ActorFailedException;
 import dev.casty.ActorSystem;
 import dev.casty.Mailbox;
 import dev.casty.SystemEvent;
+import dev.casty.depth.Depth;
 import dev.casty.testkit.Simulation;
 import dev.casty.tests.durable.Account.Balance;
 import dev.casty.tests.durable.Account.Decline;
@@ -96,6 +97,7 @@ class OutputCommitTest extends DurableFixture {
 
     @Test
     void noReceiptIsMissedThatComesWhileTheHandlerEnds() throws InterruptedException {
+        int deposits = Depth.scaled(20_000);
         account().ask(new Balance());
         journal.hold();
         var over = new AtomicBoolean();
@@ -105,7 +107,7 @@ class OutputCommitTest extends DurableFixture {
             }
         });
         try {
-            for (int i = 0; i < 20_000; i++) {
+            for (int i = 0; i < deposits; i++) {
                 // Its acknowledgement waits behind what it sends, so it comes only with a turn after the receipt.
                 account().ask(new DepositAndTell(1, ledger(), false));
             }
@@ -113,7 +115,7 @@ class OutputCommitTest extends DurableFixture {
             over.set(true);
             writer.join();
         }
-        assertThat(account().ask(new Balance())).isEqualTo(20_000);
+        assertThat(account().ask(new Balance())).isEqualTo(deposits);
     }
 
     @Test

@@ -2,9 +2,11 @@ package dev.casty.tests.evolution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.depth.Slow;
 import org.junit.jupiter.api.Test;
 
 /** What may become of behaviours, and of states of the user's own making, between two versions. */
+@Slow
 class BehaviorEvolutionTest extends Evolution {
     private static final String COUNTS = """
         int count;

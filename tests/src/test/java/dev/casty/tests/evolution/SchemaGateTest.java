@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Surroundings;
 import dev.casty.codec.Unpacker;
+import dev.casty.depth.Slow;
 import dev.casty.runtime.signature.Signatures;
 import dev.casty.spi.StateType;
 import dev.casty.tests.docs.Compiled;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The compiler's verdict on a change of a type is that of the bytes: each type is written with what fits no other, and read as each other type. A change passes if and only if
  * all of it comes back.
  */
+@Slow
 class SchemaGateTest {
     private static final StateType<Showcase> TYPE = ShowcaseDispatch.TYPE.state();
     private static final String PACKAGE = "dev.casty.tests.evolution.";

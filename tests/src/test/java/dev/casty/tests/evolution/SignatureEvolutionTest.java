@@ -3,10 +3,12 @@ package dev.casty.tests.evolution;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.casty.depth.Slow;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Types whose bytes look alike are told apart when a state is read by another version. */
+@Slow
 class SignatureEvolutionTest extends Evolution {
     private static final String AT = """
         %1$s at;

@@ -3,10 +3,12 @@ package dev.casty.tests.evolution;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.casty.depth.Slow;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What may become of records, enums, sealed types and collections in a state between two versions. */
+@Slow
 class ValueEvolutionTest extends Evolution {
     @Test
     void componentsMayComeGoAndBeRenamedInsideOfCollections() {

@@ -8,6 +8,7 @@ import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.MemberEvent;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Slow;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -112,6 +113,7 @@ class CrowdTest {
     }
 
     @Test
+    @Slow
     void thousandsWhoSendAHandshakeByteByByteCostNothing() throws InterruptedException {
         hold(FIRST);
         long before = node.usedBytes("before");
@@ -135,6 +137,7 @@ class CrowdTest {
     }
 
     @Test
+    @Slow
     void thousandsWhoAreLetInAndSendNoiseCostLittle() throws InterruptedException {
         var random = new Random(1);
         enter(random, FIRST);

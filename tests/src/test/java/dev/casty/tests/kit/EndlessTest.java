@@ -2,6 +2,7 @@ package dev.casty.tests.kit;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.casty.depth.Slow;
 import dev.casty.testkit.Simulation;
 import dev.casty.tests.puppet.Puppet;
 import dev.casty.tests.puppet.PuppetContext;
@@ -52,6 +53,7 @@ class EndlessTest {
     }
 
     @Test
+    @Slow
     void actorsThatSendForEverAreNamed() {
         assertThatThrownBy(() -> play(puppet -> puppet.send(new Puppet.Act(EndlessTest::again))))
                 .hasMessageContaining("does not come to rest")

@@ -8,6 +8,7 @@ import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.Consistency;
 import dev.casty.cluster.DevelopmentCluster;
 import dev.casty.cluster.QuorumUnavailableException;
+import dev.casty.depth.Slow;
 import dev.casty.tests.patience.PatientCluster;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -80,6 +81,7 @@ class DevelopmentReplicasTest {
     }
 
     @Test
+    @Slow
     void whoeverOwnsItLaterHasALargerFencingToken() {
         try (var cluster = DevelopmentCluster.start(3)) {
             var ref = tally(cluster, 0, nameOn(cluster, 2));
@@ -106,6 +108,7 @@ class DevelopmentReplicasTest {
     }
 
     @Test
+    @Slow
     void allReplicasHaveWhatAllAcknowledge() {
         try (var cluster = DevelopmentCluster.start(3)) {
             var scope = THREE.consistency(Consistency.ALL);
@@ -130,6 +133,7 @@ class DevelopmentReplicasTest {
     }
 
     @Test
+    @Slow
     void whatNeedsMoreNodesThanThereAreIsRefused() {
         try (var cluster = DevelopmentCluster.start(1)) {
             var ref = tally(cluster, 0, "tally");
@@ -180,6 +184,7 @@ class DevelopmentReplicasTest {
     }
 
     @Test
+    @Slow
     void aNodeThatLeavesInOrderTakesNothingWithItAndFailsNoAsk() {
         try (var cluster = DevelopmentCluster.start(3)) {
             var refs = new ArrayList<TallyRef>();

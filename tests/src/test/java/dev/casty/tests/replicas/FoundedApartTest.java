@@ -8,6 +8,7 @@ import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.JoinTimeoutException;
 import dev.casty.cluster.NodeAddress;
+import dev.casty.depth.Slow;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.ClusterSimulation;
 import java.io.IOException;
@@ -56,6 +57,7 @@ class FoundedApartTest {
     }
 
     @Test
+    @Slow
     void runningClustersStayApartWhenANodeIsToldOfBoth() throws IOException {
         var nodes = new ArrayList<ClusterSystem>();
         try {

@@ -7,6 +7,7 @@ import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.node.StartedNode;
+import dev.casty.depth.Slow;
 import dev.casty.journal.FileJournal;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code casty-journal rescue}, as it is run when two of three disks are gone. See {@link RescueTest} for what it refuses. */
+@Slow
 class RescueCommandTest {
     private static final Duration PATIENT = Duration.ofMinutes(1);
 

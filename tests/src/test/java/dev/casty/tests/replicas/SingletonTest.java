@@ -9,6 +9,7 @@ import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.Consistency;
 import dev.casty.cluster.DevelopmentCluster;
 import dev.casty.cluster.QuorumUnavailableException;
+import dev.casty.depth.Slow;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.tests.patience.PatientCluster;
 import java.time.Duration;
@@ -94,6 +95,7 @@ class SingletonTest {
     }
 
     @Test
+    @Slow
     void whenItsNodeLeavesItBeginsOnAnotherOneByItself() {
         try (var cluster = DevelopmentCluster.start(3)) {
             beacon(cluster, 0);
@@ -105,6 +107,7 @@ class SingletonTest {
     }
 
     @Test
+    @Slow
     void inAMinorityItEndsAndElsewhereItBegins() {
         try (var cluster = DevelopmentCluster.start(3)) {
             beacon(cluster, 0);
@@ -125,6 +128,7 @@ class SingletonTest {
     }
 
     @Test
+    @Slow
     void aDurableOneGoesOnWithItsState() {
         try (var cluster = DevelopmentCluster.start(3)) {
             var spec = SleeperRef.spec().scope(ALWAYS);

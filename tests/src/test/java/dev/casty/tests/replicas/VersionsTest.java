@@ -7,6 +7,7 @@ import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.Consistency;
 import dev.casty.cluster.DevelopmentCluster;
+import dev.casty.depth.Slow;
 import dev.casty.testkit.ClusterSimulation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -77,6 +78,7 @@ class VersionsTest {
     }
 
     @Test
+    @Slow
     void withoutMergingTheLastWriterStaysAndTheLossIsTold() {
         try (var cluster = DevelopmentCluster.start(2)) {
             var scope = ClusterScope.replicas(2).consistency(Consistency.ONE);
@@ -101,6 +103,7 @@ class VersionsTest {
     }
 
     @Test
+    @Slow
     void whatOneNodeHasAcknowledgedGoesOnElsewhere() {
         try (var cluster = DevelopmentCluster.start(3)) {
             for (int i = 0; i < 20; i++) {

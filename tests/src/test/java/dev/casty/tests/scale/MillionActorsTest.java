@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.ActorSystem;
 import dev.casty.SystemEvent;
+import dev.casty.depth.Slow;
 import java.time.Duration;
 import java.util.concurrent.atomic.LongAdder;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 /** Runs in a JVM of 1 GiB, as all tests of this module. */
+@Slow
 class MillionActorsTest {
     private static final int ACTORS = 1_000_000;
 

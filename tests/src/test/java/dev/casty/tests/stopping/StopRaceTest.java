@@ -6,6 +6,7 @@ import dev.casty.Mailbox;
 import dev.casty.SystemEvent;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
+import dev.casty.depth.Depth;
 import dev.casty.tests.patience.PatientSystem;
 import java.time.Duration;
 import java.util.concurrent.atomic.LongAdder;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Messages that arrive in the very moment in which an actor stops: on real threads, because one must not see the other. */
 class StopRaceTest {
-    private static final int ROUNDS = 1_000;
+    private static final int ROUNDS = Depth.scaled(1_000);
     private static final int SENDERS = 3;
     private static final int MESSAGES = 200;
 

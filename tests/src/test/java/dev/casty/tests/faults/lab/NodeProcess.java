@@ -31,7 +31,7 @@ public final class NodeProcess implements AutoCloseable {
         this.log = new RandomAccessFile(log.toFile(), "r");
     }
 
-    static NodeProcess start(Lab lab, int number, Path log, Class<?> main, List<String> arguments) {
+    static NodeProcess start(Lab lab, int number, Path log, Site.Program program, List<String> arguments) {
         var command = new ArrayList<>(lab.launcher(number));
         command.addAll(List.of(
                 ProcessHandle.current().info().command().orElse("java"),
@@ -41,8 +41,8 @@ public final class NodeProcess implements AutoCloseable {
                 "-Dmsgpack.universal-buffer=true",
                 "-Dcasty.depth=" + System.getProperty("casty.depth", "quick"),
                 "-cp",
-                System.getProperty("java.class.path"),
-                main.getName()));
+                program.classPath(),
+                program.main().getName()));
         command.addAll(arguments);
         try {
             var process = new ProcessBuilder(command)

@@ -27,6 +27,11 @@ public final class Site implements AutoCloseable {
         /** The class with a {@code main}. */
         Class<?> main();
 
+        /** Where the next process finds that class, and Casty. */
+        default String classPath() {
+            return System.getProperty("java.class.path");
+        }
+
         /**
          * What it is given.
          *
@@ -91,8 +96,7 @@ public final class Site implements AutoCloseable {
         var name = nameOf(number);
         running.put(
                 number,
-                NodeProcess.start(
-                        lab, number, logs.resolve(name + ".log"), program.main(), program.arguments(name, number)));
+                NodeProcess.start(lab, number, logs.resolve(name + ".log"), program, program.arguments(name, number)));
     }
 
     /** Lets a process end in order, and returns when it has; one that takes long is killed. */

@@ -1,8 +1,6 @@
 package dev.casty.tests.faults.replicas;
 
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
-
-import dev.casty.depth.Depth;
+import dev.casty.depth.Slow;
 import dev.casty.tests.faults.Faults;
 import dev.casty.tests.faults.Pace;
 import dev.casty.tests.faults.lab.Fault;
@@ -23,17 +21,10 @@ import org.junit.jupiter.api.Test;
  */
 class ReplicaFaultsTest {
     private final Faults faults = Faults.ofProperties(Pace.LOCAL);
-    /** In a quick build all happens to one cluster: each process costs two seconds of a core. */
-    private final boolean isQuick = faults.length().isZero() && Depth.stride() > 1;
 
     @Test
     void whateverHappensClientsAreAnsweredAsByOneActor() throws IOException {
-        if (isQuick) {
-            faults.play(ReplicaRun::new, (lab, run) -> {
-                Faults.perform(lab, run, some(new SplittableRandom(faults.seed()), faults.nodes()));
-                restartAndKill(run, 1);
-            });
-        } else if (faults.length().isZero()) {
+        if (faults.length().isZero()) {
             faults.run(ReplicaRun::new, some(new SplittableRandom(faults.seed()), faults.nodes()));
         } else {
             faults.run(ReplicaRun::new);
@@ -56,20 +47,16 @@ class ReplicaFaultsTest {
     }
 
     @Test
+    @Slow
     void whetherNodesAreRestartedInTurnOrAllAreKilledWhoAsksAgainIsAnswered() throws IOException {
-        assumeFalse(isQuick, "the other test has done so");
         var work = faults.length().isZero() ? Duration.ZERO : Duration.ofSeconds(5);
         Faults.Maker<ReplicaRun> maker = (lab, logs, nodes, pace) -> new ReplicaRun(lab, logs, nodes, pace, work);
         faults.play(maker, (lab, run) -> {
             long begin = System.nanoTime();
             do {
-                restartAndKill(run, faults.nodes());
+                System.out.println("restarted in turn: " + run.restartInTurn(Duration.ZERO));
+                System.out.println("all killed: " + run.killAll());
             } while (System.nanoTime() - begin < faults.length().toNanos());
         });
-    }
-
-    private static void restartAndKill(ReplicaRun run, int restarted) {
-        System.out.println(restarted + " restarted in turn: " + run.restartInTurn(restarted));
-        System.out.println("all killed: " + run.killAll());
     }
 }

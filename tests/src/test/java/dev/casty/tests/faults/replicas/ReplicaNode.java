@@ -21,8 +21,6 @@ final class ReplicaNode {
     /** It has left the cluster, in order. */
     static final String LEFT = "LEFT";
 
-    private static final long POLL_MILLIS = 50;
-
     private ReplicaNode() {}
 
     /**
@@ -43,7 +41,7 @@ final class ReplicaNode {
                 .insecure()
                 .build();
         try (var system = ClusterSystem.start(config)) {
-            awaitReady(system);
+            Readiness.await(system);
             var clients = new Clients(system, args[0], Duration.parse(args[4]));
             NodeLog.write(NodeLog.READY, system.address());
             clients.start();
@@ -51,13 +49,6 @@ final class ReplicaNode {
             clients.end();
         }
         NodeLog.write(LEFT);
-    }
-
-    /** As whoever restarts nodes in turn waits before the next one. */
-    private static void awaitReady(ClusterSystem system) throws InterruptedException {
-        while (!system.health().ready()) {
-            Thread.sleep(POLL_MILLIS);
-        }
     }
 
     private static void obey(Clients clients) throws IOException {

@@ -37,6 +37,7 @@ final class ReplicaRun implements Faults.Cluster {
     private final Answers answers = new Answers();
     private final TreeSet<String> kept = new TreeSet<>();
     private final List<String> violations = new ArrayList<>();
+    private String classPath = System.getProperty("java.class.path");
     private int round;
     private long answered;
 
@@ -63,12 +64,23 @@ final class ReplicaRun implements Faults.Cluster {
         }
 
         @Override
+        public String classPath() {
+            return classPath;
+        }
+
+        @Override
         public List<String> arguments(String process, int number) {
             var journal = folder.resolve("journal-" + number).toString();
             var arguments = new ArrayList<>(List.of(process, "" + number, pace.name(), journal, work.toString()));
             IntStream.range(0, nodes).mapToObj(lab::host).forEach(arguments::add);
             return arguments;
         }
+    }
+
+    /** Processes that start from now on run this version. */
+    ReplicaRun version(String newClassPath) {
+        classPath = newClassPath;
+        return this;
     }
 
     @Override
@@ -104,9 +116,14 @@ final class ReplicaRun implements Faults.Cluster {
         kill.end(site);
     }
 
-    /** Ends so many processes in order, one after the other, and starts another one in the place of each, with its journal. */
-    Tally restartInTurn(int count) {
-        for (int node = 0; node < count; node++) {
+    /**
+     * Ends the processes in order, one after the other, and starts another one in the place of each, with its journal.
+     *
+     * @param between for how long clients go on before each of them ends
+     */
+    Tally restartInTurn(Duration between) {
+        for (int node = 0; node < nodes; node++) {
+            hold(between);
             var name = site.nameOf(node);
             site.stop(node);
             if (!answers.hasLeft(name)) {
