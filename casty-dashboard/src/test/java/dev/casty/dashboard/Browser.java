@@ -176,6 +176,13 @@ final class Browser implements AutoCloseable {
         return String.valueOf(evaluate("document.querySelector('main')?.innerText ?? ''"));
     }
 
+    /** Follows the first link whose text has this in it. False if there is none. */
+    boolean click(String text) {
+        var link = "[...document.querySelectorAll('a[href]')].find(each => each.textContent.includes(%s))"
+                .formatted(Json.write(text));
+        return Boolean.TRUE.equals(evaluate("(link => (link?.click(), link !== undefined))(" + link + ")"));
+    }
+
     void press(String key) {
         var text = key.length() == 1 ? Map.of("text", key) : key.equals("Enter") ? Map.of("text", "\r") : Map.of();
         var down = new LinkedHashMap<String, Object>(Map.of("type", "keyDown", "key", key));

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.DevelopmentCluster;
+import dev.casty.depth.Slow;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.URLEncoder;
@@ -18,9 +19,10 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /** The dashboards of several nodes. */
+@Slow
 class ClusterTest {
     /** For machines that have much else to do. */
-    private static final UnaryOperator<ClusterConfig.Builder> PATIENT = each -> each.askTimeout(Duration.ofSeconds(30))
+    static final UnaryOperator<ClusterConfig.Builder> PATIENT = each -> each.askTimeout(Duration.ofSeconds(30))
             .lease(Duration.ofSeconds(10))
             .suspicionMultiplier(20);
 

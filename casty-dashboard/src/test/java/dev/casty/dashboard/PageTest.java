@@ -2,7 +2,6 @@ package dev.casty.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -10,74 +9,55 @@ import java.math.BigDecimal;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The page in a real browser. Skipped where there is no Chromium, or with {@code -Dcasty.browser=none}. */
+/** The page of one system in a real browser. */
 class PageTest {
     private static final String MARKUP = "<img src=x onerror=\"document.title='owned'\">";
 
-    private static @Nullable Browser browser;
+    @RegisterExtension
+    static final Visitor VISITOR = new Visitor();
+
     private static @Nullable Shop shop;
     private static @Nullable Dashboard dashboard;
 
+    private final Browser browser = VISITOR.browser();
+
     @BeforeAll
-    static void open() throws IOException, InterruptedException {
-        boolean hasBrowser = !"none".equals(System.getProperty("casty.browser"))
-                && Browser.installed().isPresent();
-        if (!hasBrowser) {
-            System.out.println("PageTest is skipped: there is no chromium on the PATH, or it is not wanted");
-        }
-        assumeTrue(hasBrowser);
+    static void open() throws InterruptedException {
         shop = new Shop(20_000);
         shop.worker(MARKUP);
         shop.cart("mallory").ask(new Cart.Add("</script>" + MARKUP, 1, BigDecimal.ONE));
         shop.hang("printer");
         shop.poison("linus");
         dashboard = Dashboard.builder().bind("localhost", 0).start(shop.system);
-        browser = Browser.start(Files.createTempDirectory("casty-page"));
     }
 
     @AfterAll
-    static void close() throws IOException {
-        if (browser != null) {
-            browser.close();
-        }
+    static void close() {
         if (dashboard != null && shop != null) {
             dashboard.close();
             shop.close();
         }
     }
 
-    @BeforeEach
-    void desk() {
-        browser.look(1280, 900, false);
-    }
-
     private static void visit(String view) {
-        browser.open(URI.create("about:blank"));
-        browser.open(URI.create(dashboard.address() + "#/" + view));
-        await().atMost(Duration.ofSeconds(30)).until(() -> browser.text().length() > 20);
-    }
-
-    private static void awaitText(String... parts) {
-        await().atMost(Duration.ofSeconds(30))
-                .untilAsserted(() -> assertThat(browser.text()).contains(parts));
+        VISITOR.visit(dashboard, view);
     }
 
     @Test
     void theFirstPageSaysWhatIsThereAndWhatNeedsALook() {
         visit("overview");
-        awaitText("20,00", "Messages waiting", "Needs a look", "/printer has been busy with Worker.Hang");
+        VISITOR.reads("20,00", "Messages waiting", "Needs a look", "/printer has been busy with Worker.Hang");
     }
 
     @Test
@@ -95,7 +75,8 @@ class PageTest {
             });
             server.start();
             browser.open(URI.create("http://localhost:" + server.getAddress().getPort() + "/store/casty/"));
-            awaitText("20,00", "Messages waiting");
+            VISITOR.reads("20,00", "Messages waiting");
+            assertThat(VISITOR.linkToJson()).contains("/store/casty/api/overview");
         } finally {
             server.stop(0);
         }
@@ -104,9 +85,9 @@ class PageTest {
     @Test
     void whatTheSystemSaysStaysText() {
         visit("actors?text=onerror");
-        awaitText("/" + MARKUP);
+        VISITOR.reads("/" + MARKUP);
         visit("actor?path=%2Fcart-mallory");
-        awaitText("</script>" + MARKUP);
+        VISITOR.reads("</script>" + MARKUP);
         assertThat(browser.evaluate("document.querySelectorAll('main img').length + ' ' + document.title"))
                 .isEqualTo("0 /cart-mallory · Casty");
     }
@@ -115,16 +96,16 @@ class PageTest {
     void theKeyboardIsEnough() {
         visit("overview");
         browser.press("2");
-        awaitText("Actors", "of 20,00");
+        VISITOR.reads("Actors", "of 20,00");
         browser.press("/");
         browser.type("cart-ada");
-        awaitText("1 to 1 of 1");
+        VISITOR.reads("1 to 1 of 1");
         browser.press("Escape");
         browser.press("j");
         browser.press("Enter");
-        awaitText("/cart-ada", "State", "History");
+        VISITOR.reads("/cart-ada", "State", "History");
         browser.press("Backspace");
-        awaitText("1 to 1 of 1");
+        VISITOR.reads("1 to 1 of 1");
     }
 
     @ParameterizedTest
@@ -132,8 +113,7 @@ class PageTest {
     void aPhoneShowsEachViewWithoutScrollingSideways(String view) {
         browser.look(360, 740, true);
         visit(view);
-        assertThat(browser.evaluate("document.documentElement.scrollWidth <= innerWidth"))
-                .isEqualTo(true);
+        assertThat(VISITOR.hasToScrollSideways()).isFalse();
     }
 
     @Test
@@ -154,7 +134,7 @@ class PageTest {
             shop.poison("linus");
             browser.look(1200, 760, false);
             visit("overview");
-            awaitText("wait for each other");
+            VISITOR.reads("wait for each other");
             await().until(() -> browser.evaluate("document.querySelector('.chart .failure') != null")
                     .equals(true));
             browser.picture(picture);
@@ -171,7 +151,6 @@ class PageTest {
             }
             return browser.text().contains("Cart.Remove");
         });
-        assertThat(browser.evaluate("document.querySelectorAll('svg .node').length"))
-                .isEqualTo(2L);
+        assertThat(VISITOR.counts("svg .node")).isEqualTo(2);
     }
 }

@@ -1,0 +1,154 @@
+package dev.casty.dashboard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.casty.cluster.ClusterScope;
+import dev.casty.cluster.DevelopmentCluster;
+import dev.casty.depth.Slow;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The page of one node in a real browser, while something is wrong on the others. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Slow
+class ClusterPageTest {
+    private static final int NODES = 3;
+    private static final int CARTS = 20;
+
+    @RegisterExtension
+    static final Visitor VISITOR = new Visitor();
+
+    private static final CountDownLatch END = new CountDownLatch(1);
+    private static final List<Dashboard> DASHBOARDS = new ArrayList<>();
+    private static DevelopmentCluster cluster;
+
+    @BeforeAll
+    static void start() throws InterruptedException {
+        cluster = DevelopmentCluster.start(NODES, ClusterTest.PATIENT);
+        cluster.nodes()
+                .forEach(each ->
+                        DASHBOARDS.add(Dashboard.builder().bind("localhost", 0).start(each)));
+        for (int i = 0; i < CARTS; i++) {
+            cart(i).ask(new Cart.Add("pen", 1, BigDecimal.ONE));
+        }
+        var begun = new CountDownLatch(1);
+        worker("printer").send(new Worker.Hang(begun, END));
+        begun.await();
+        cluster.node(1).actor("cart-linus", CartRef.spec()).send(new Cart.Add("nothing", 0, BigDecimal.ONE));
+    }
+
+    @AfterAll
+    static void end() {
+        END.countDown();
+        DASHBOARDS.forEach(Dashboard::close);
+        if (cluster != null) {
+            cluster.close();
+        }
+    }
+
+    private static CartRef cart(int number) {
+        return cluster.node(0).actor("cart-" + number, CartRef.spec().scope(ClusterScope.replicas(NODES)));
+    }
+
+    private static WorkerRef worker(String name) {
+        return cluster.node(1).actor(name, WorkerRef.spec());
+    }
+
+    private static void visit(String view) {
+        VISITOR.visit(DASHBOARDS.getFirst(), view);
+    }
+
+    @Test
+    void aHandlerThatHangsOnAnotherNodeIsOneClickFromTheFirstPage() throws IOException {
+        visit("overview");
+        VISITOR.reads("on 3 nodes", "/printer has been busy with Worker.Hang");
+        VISITOR.takesPicture("overview");
+        VISITOR.clicks("/printer has been busy");
+        VISITOR.reads("Where its handler is", "Worker.hang", cluster.node(1).nodeId());
+        assertThat(VISITOR.browser().evaluate("document.querySelector('pre').offsetHeight < innerHeight"))
+                .as("all of a short stack is in sight")
+                .isEqualTo(true);
+        VISITOR.takesPicture("stuck");
+    }
+
+    @Test
+    void theHandlersOfAllNodesAreShown() throws IOException {
+        visit("running");
+        VISITOR.reads("/printer", "Worker.Hang", cluster.node(1).nodeId());
+        assertThat(VISITOR.linkToJson())
+                .startsWith(
+                        DASHBOARDS.getFirst().address().resolve("/api/handlers").toString());
+        VISITOR.takesPicture("running");
+    }
+
+    @Test
+    void theFailuresOfAllNodesAreShown() throws IOException {
+        visit("failures");
+        VISITOR.reads(
+                "/cart-linus", "can't add 0 pieces of nothing", cluster.node(1).nodeId());
+        VISITOR.takesPicture("failures");
+    }
+
+    @Test
+    void aReplicatedActorIsFoundWithItsStateWhereverItRuns() throws IOException {
+        visit("actors?text=cart-");
+        VISITOR.reads("1 to 21 of 21");
+        VISITOR.takesPicture("actors");
+        VISITOR.clicks("cart-17");
+        VISITOR.reads("State", "pen", "To be woken for", "Cart.Expire", "History");
+        VISITOR.takesPicture("actor");
+    }
+
+    @Test
+    void messagesToOtherNodesAreDrawn() throws IOException {
+        visit("flow");
+        await().atMost(Duration.ofMinutes(1)).until(() -> {
+            for (int i = 0; i < CARTS; i++) {
+                cart(i).ask(new Cart.Remove("nothing"));
+            }
+            return VISITOR.browser().text().contains("Cart.Remove");
+        });
+        assertThat(VISITOR.counts("svg .node")).isEqualTo(2);
+        VISITOR.takesPicture("flow");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"overview", "actors", "running", "failures", "cluster"})
+    void aPhoneShowsEachViewWithoutScrollingSideways(String view) throws IOException {
+        VISITOR.browser().look(360, 740, true);
+        visit(view);
+        assertThat(VISITOR.hasToScrollSideways()).isFalse();
+        VISITOR.takesPicture("phone-" + view);
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE) // the others need all nodes
+    void anOpenPageTellsThatANodeWasKilledAndWhichCopiesAreMissing() throws IOException {
+        var killed = cluster.node(2).nodeId();
+        visit("cluster");
+        VISITOR.reads("3 nodes", "founder", "Replicated actors", killed);
+        assertThat(VISITOR.counts(".ring .part")).isEqualTo(NODES);
+
+        cluster.kill(2);
+
+        VISITOR.reads("2 nodes", killed + " has failed", "missing");
+        assertThat(VISITOR.counts(".ring .part")).isEqualTo(NODES - 1);
+        VISITOR.takesPicture("cluster");
+        VISITOR.clicks("Overview");
+        VISITOR.reads("on 2 nodes", "lack a copy");
+    }
+}
