@@ -1,0 +1,70 @@
+package dev.casty.tests.faults.replicas;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.casty.tests.faults.NodeLog;
+import dev.casty.tests.faults.Pace;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** {@link ReplicaNode} as a user has built it with a released version of Casty. */
+final class ReleasedProgram {
+    private static final List<Class<?>> CLASSES =
+            List.of(ReplicaNode.class, Clients.class, Client.class, Guestbook.class, NodeLog.class, Pace.class);
+    /** The first version does not say whether a node is ready. */
+    private static final String READINESS = """
+        package dev.casty.tests.faults.replicas;
+
+        final class Readiness {
+            static void await(Object system) {}
+        }
+        """;
+
+    private ReleasedProgram() {}
+
+    /**
+     * Compiles it, and returns its class path.
+     *
+     * @param jars a folder with those of Casty
+     * @param folder an empty one, for the classes
+     */
+    static String compile(Path jars, Path folder) throws IOException, InterruptedException {
+        var libraries = libraries(jars);
+        // A process of its own: a compiler in this JVM would find the present processor first.
+        var javac = Path.of(System.getProperty("java.home"), "bin", "javac");
+        var command = new ArrayList<>(List.of("" + javac, "-proc:full", "-cp", libraries, "-d", "" + folder));
+        command.add("" + Files.writeString(folder.resolve("Readiness.java"), READINESS));
+        CLASSES.forEach(each -> command.add("src/test/java/" + each.getName().replace('.', '/') + ".java"));
+        var compiler = new ProcessBuilder(command).redirectErrorStream(true).start();
+        var said = new String(compiler.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (compiler.waitFor() != 0) {
+            throw new AssertionError("the version in " + jars + " does not compile the program: " + said);
+        }
+        return folder + File.pathSeparator + libraries;
+    }
+
+    private static String libraries(Path jars) throws IOException {
+        var others = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .map(Path::of)
+                .filter(each -> isJar(each) && !each.getFileName().toString().startsWith("casty-") || isOfDepth(each));
+        try (var released = Files.list(jars)) {
+            return Stream.concat(released.filter(ReleasedProgram::isJar), others)
+                    .map(each -> each.toAbsolutePath().toString())
+                    .collect(joining(File.pathSeparator));
+        }
+    }
+
+    private static boolean isJar(Path file) {
+        return file.toString().endsWith(".jar");
+    }
+
+    private static boolean isOfDepth(Path entry) {
+        return entry.getFileName().toString().startsWith("casty-depth") || entry.endsWith("depth/target/classes");
+    }
+}
