@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * The list of stores that all have agreed on, and where shards belong by it. A node adds itself, and others that are new; one that is away for long is removed by the
- * first of those that are there.
+ * first of those that are there. One whose node has another journal by now is removed at once: until then its shards lack a copy, and the next disk may be lost.
  */
 final class AgreedStores {
     private static final int CHECKS_BETWEEN_READS = 8;
@@ -149,7 +149,8 @@ final class AgreedStores {
                 .filter(each -> each == self)
                 .isPresent();
         awaySince.forEach((store, since) -> {
-            if (isFirst && !changing && now - since > settings.replaceAfterNanos()) {
+            boolean isOverdue = isFirst && now - since > settings.replaceAfterNanos();
+            if (!changing && (isOverdue || network.isReplaced(store) && watches(store))) {
                 change(list -> list.without(store));
             }
         });

@@ -10,6 +10,8 @@ final class Holding {
     long version;
     /** Since when somebody may wait for it to be open. */
     long since;
+    /** Whether it has taken so long to open that those who waited were told. */
+    boolean isLate;
 
     Holding(EpochOwner primary, Grant grant, long version, long now) {
         since = now;

@@ -41,10 +41,10 @@ final class MissingCopies {
         var missing = new TreeMap<Long, Long>();
         holdings.forEach((shard, holding) -> {
             long actors = store.size(shard);
-            if (holding.primary.isOpen() && actors > 0) {
+            if (actors > 0) {
                 var replicas = holding.primary.terms().replicas();
                 replicas.stream()
-                        .filter(each -> !holding.primary.isSynced(each))
+                        .filter(each -> lacks(holding, each))
                         .forEach(each -> missing.merge(each, actors, Long::sum));
                 if (replicas.size() < shard.replicas()) {
                     missing.merge(NOWHERE, actors, Long::sum);
@@ -52,6 +52,12 @@ final class MissingCopies {
             }
         });
         return missing;
+    }
+
+    /** A replica that had all when its node went has nothing that anybody could read. */
+    private boolean lacks(Holding holding, long replica) {
+        return replica != holding.primary.terms().self()
+                && !(network.isLive(replica) && holding.primary.isSynced(replica));
     }
 
     /** Looks at what this node owns. */

@@ -197,6 +197,7 @@ final class OwnedShards implements Primary.Effects, FencedPrimary.Effects {
         long now = loop.nanoTime();
         if (!holding.primary.isOpen() && now - holding.since > settings.patienceNanos()) {
             holding.since = now;
+            holding.isLate = true;
             inquiries.answer(holding.primary.ofShard(), new Owner.Nobody(holding.primary.obstacle()));
             if (holding.primary instanceof Primary replicated) {
                 replaceSilent(holding, replicated);

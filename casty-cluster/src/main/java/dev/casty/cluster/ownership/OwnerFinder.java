@@ -53,6 +53,9 @@ final class OwnerFinder {
         var holding = owned.holdings().of(shard);
         if (holding != null && holding.primary.isOpen()) {
             asker.accept(new Owner.Here(holding.primary));
+        } else if (holding != null && holding.isLate) {
+            // Another node would not wait until this one is impatient again, and could not say why.
+            asker.accept(new Owner.Nobody(holding.primary.obstacle()));
         } else if (inquiries.add(shard, asker) && holding == null) {
             look(shard, 0);
         }

@@ -9,13 +9,14 @@ public interface StoreNetwork {
     /** Whether the node of a store seems to live. */
     boolean isLive(long store);
 
+    /** Whether a store will not come back: where its node was, there is one with another journal now. */
+    boolean isReplaced(long store);
+
     /** The stores of all nodes that seem to live. */
     Set<Long> liveStores();
 
     /** Those of them that had yet to be added to the list of all when they said so. */
-    default Set<Long> newStores() {
-        return Set.of();
-    }
+    Set<Long> newStores();
 
     /** How to call the node of a store in a log. */
     String nameOf(long store);

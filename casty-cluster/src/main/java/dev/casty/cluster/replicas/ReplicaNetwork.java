@@ -61,6 +61,11 @@ public final class ReplicaNetwork implements StoreNetwork {
     }
 
     @Override
+    public boolean isReplaced(long store) {
+        return stores.isReplaced(store);
+    }
+
+    @Override
     public Set<Long> liveStores() {
         return stores.live();
     }

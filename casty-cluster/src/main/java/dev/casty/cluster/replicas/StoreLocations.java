@@ -4,6 +4,7 @@ import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.view.MembershipView;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,11 +14,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Which process has which store, as they have said themselves. On the loop. */
 final class StoreLocations {
+    /** Of so many journals whose processes are gone it is remembered where they were. */
+    private static final int MAX_FORMER = 1_000;
+
     private final Peer self;
     private final MembershipView view;
     private final Map<Long, Peer> peers = new HashMap<>();
     /** Any thread may look for one. */
     private final Map<Peer, StoreAnnouncement> stores = new ConcurrentHashMap<>();
+    /** The oldest first. */
+    private final LinkedHashMap<Long, NodeAddress> formerPlaces = new LinkedHashMap<>();
 
     StoreLocations(Peer self, MembershipView view) {
         this.self = self;
@@ -30,13 +36,17 @@ final class StoreLocations {
             stores.remove(before);
         }
         stores.put(peer, announcement);
+        formerPlaces.remove(announcement.store());
     }
 
     /** The process will not come back. */
     void forget(Peer peer) {
         var announced = stores.remove(peer);
-        if (announced != null) {
-            peers.remove(announced.store(), peer);
+        if (announced != null && peers.remove(announced.store(), peer) && announced.hasJournal()) {
+            formerPlaces.put(announced.store(), peer.address());
+            if (formerPlaces.size() > MAX_FORMER) {
+                formerPlaces.pollFirstEntry();
+            }
         }
     }
 
@@ -54,6 +64,17 @@ final class StoreLocations {
         return announced != null && !announced.isOutdated();
     }
 
+    /** Whether a journal is lost, as far as anybody can tell: it takes no part, and a node with a journal is where it was. */
+    boolean isReplaced(long store) {
+        var place = placeOf(store);
+        return place != null && !takesPart(store) && hasJournalAt(place);
+    }
+
+    private @Nullable NodeAddress placeOf(long store) {
+        var peer = peers.get(store);
+        return peer == null ? formerPlaces.get(store) : peer.address();
+    }
+
     /** Where this node is, for people. */
     String ownName() {
         return self.address().toString();
@@ -61,10 +82,11 @@ final class StoreLocations {
 
     /** Where a store is or was last, for people. */
     String nameOf(long store) {
-        var peer = peers.get(store);
-        return peer == null
-                ? "the node of the journal " + Long.toHexString(store)
-                : peer.address().toString();
+        var place = placeOf(store);
+        if (place == null) {
+            return "the node of the journal " + Long.toHexString(store);
+        }
+        return isReplaced(store) ? "the former journal of " + place : place.toString();
     }
 
     /** The stores that {@linkplain #takesPart take part}. */

@@ -327,6 +327,12 @@ public final class Primary implements EpochOwner {
 
     @Override
     public String obstacle() {
+        if (phase == Phase.READING && own != null) {
+            return "too few of the nodes that had its copies answer. Missing are "
+                    + streams.silentFormer(effects::nameOf)
+                    + ": start them. If the journals are lost, \"casty-journal rescue\" goes on with what"
+                    + " is left";
+        }
         return "too few nodes with a copy answer. Missing are " + missing()
                 + ": start them, or wait until others take their place";
     }

@@ -89,6 +89,14 @@ final class ReplicaStreams {
                 .collect(Collectors.joining(", "));
     }
 
+    /** Which stores of the former epoch have not said what they have, for people. */
+    String silentFormer(LongFunction<String> names) {
+        return terms.former().stream()
+                .filter(each -> each != terms.self() && !to(each).hasHeard())
+                .map(names::apply)
+                .collect(Collectors.joining(", "));
+    }
+
     /** The own store has this change, and all before it. */
     void written(long position) {
         ownSafe = Math.max(ownSafe, position);

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.authority.Authority;
 import dev.casty.cluster.authority.Register;
-import dev.casty.cluster.replication.Message;
-import dev.casty.cluster.replication.Shard;
 import dev.casty.cluster.simulated.Agenda;
 import dev.casty.cluster.simulated.SimulatedLoop;
 import java.time.Duration;
@@ -66,44 +64,7 @@ class NewStoresTest {
                 Duration.ofSeconds(1).toNanos(),
                 Duration.ofMinutes(1).toNanos(),
                 Duration.ofMinutes(1).toNanos());
-        return new AgreedStores(store, new Registers(authority, loop), loop, settings, new Everybody());
-    }
-
-    private final class Everybody implements StoreNetwork {
-        @Override
-        public boolean isLive(long store) {
-            return true;
-        }
-
-        @Override
-        public Set<Long> liveStores() {
-            return all;
-        }
-
-        @Override
-        public Set<Long> newStores() {
-            return all;
-        }
-
-        @Override
-        public String nameOf(long store) {
-            return "node-" + store;
-        }
-
-        @Override
-        public String ownName() {
-            return "this";
-        }
-
-        @Override
-        public void send(long store, Message message) {
-            throw new AssertionError();
-        }
-
-        @Override
-        public void askToTake(long store, Shard shard) {
-            throw new AssertionError();
-        }
+        return new AgreedStores(store, new Registers(authority, loop), loop, settings, new QuietNetwork(all, all));
     }
 
     @Test

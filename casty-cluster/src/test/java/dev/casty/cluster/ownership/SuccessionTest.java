@@ -2,7 +2,6 @@ package dev.casty.cluster.ownership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.casty.cluster.replication.Message;
 import dev.casty.cluster.replication.ReplicaName;
 import dev.casty.cluster.replication.Shard;
 import java.util.HashSet;
@@ -15,37 +14,7 @@ class SuccessionTest {
     private static final Shard SHARD = ReplicaName.parse("quorum-3:/cart").shard();
 
     private final Set<Long> live = new HashSet<>(Set.of(1L, 2L, 3L, 4L, 5L));
-    private final StoreNetwork network = new StoreNetwork() {
-        @Override
-        public boolean isLive(long store) {
-            return live.contains(store);
-        }
-
-        @Override
-        public Set<Long> liveStores() {
-            return live;
-        }
-
-        @Override
-        public String nameOf(long store) {
-            return "node-" + store;
-        }
-
-        @Override
-        public String ownName() {
-            return "node-1";
-        }
-
-        @Override
-        public void send(long store, Message message) {
-            throw new AssertionError();
-        }
-
-        @Override
-        public void askToTake(long store, Shard shard) {
-            throw new AssertionError();
-        }
-    };
+    private final StoreNetwork network = new QuietNetwork(live, Set.of());
     private final AgreedStores agreed = new AgreedStores(1, null, null, null, network);
     private final Succession succession = new Succession(1, agreed, network);
 

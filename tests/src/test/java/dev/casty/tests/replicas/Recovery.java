@@ -46,11 +46,16 @@ public final class Recovery {
             var system = cluster.node(node);
             if (!system.health().ready()
                     || figure(system, "casty.cluster.founders") != founders
-                    || figure(system, "casty.cluster.copies.missing") != 0) {
+                    || missingCopies(system) != 0) {
                 return false;
             }
         }
         return true;
+    }
+
+    /** How many copies the actors of a node lack, as its meters say. */
+    static int missingCopies(ClusterSystem system) {
+        return figure(system, "casty.cluster.copies.missing");
     }
 
     private static int figure(ClusterSystem system, String name) {
@@ -69,7 +74,7 @@ public final class Recovery {
                     .append(" sees ")
                     .append(figure(system, "casty.cluster.founders"))
                     .append(" founders and misses ")
-                    .append(figure(system, "casty.cluster.copies.missing"))
+                    .append(missingCopies(system))
                     .append(" copies; its members are ")
                     .append(system.members())
                     .append("; ")
