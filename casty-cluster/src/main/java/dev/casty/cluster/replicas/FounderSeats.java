@@ -105,8 +105,8 @@ final class FounderSeats {
 
     private long leastNeeded(Charter charter) {
         return charter.stores().stream()
-                .filter(each -> !isLive(each))
-                .findFirst()
+                .filter(each -> !isLive(each) || !stays.test(each))
+                .min(Comparator.comparing(this::isLive))
                 .orElse(charter.stores().getLast());
     }
 
@@ -231,8 +231,8 @@ final class FounderSeats {
     }
 
     /**
-     * The next step of a replacement. A founder goes before another takes its seat. If too few of the others live for that, because one of them is away, the new one
-     * comes first: else those that are left could not decide who it is.
+     * The next step of a replacement. A founder that is away goes before another takes its seat, if enough others live. One that still votes goes after the new one
+     * has come: another founder may have died, unnoticed so far, and those that are left could never decide again.
      */
     private Charter next(Charter charter, LongPredicate goes, @Nullable Long candidate) {
         int seats = seats(charter);
@@ -242,12 +242,13 @@ final class FounderSeats {
         } else if (founders > seats) {
             return charter.without(leastNeeded(charter)).seating(seats);
         }
-        var fewer = charter.stores().stream()
-                .filter(goes::test)
-                .min(Comparator.comparing(this::isLive))
-                .map(charter::without)
-                .orElse(charter);
-        return candidate == null || hasMajority(fewer) || charter.stores().size() == ClusterConfig.MAX_FOUNDERS
+        var going = charter.stores().stream().filter(goes::test).min(Comparator.comparing(this::isLive));
+        if (going.isEmpty()) {
+            return charter;
+        }
+        var fewer = charter.without(going.get());
+        boolean goesFirst = !isLive(going.get()) && hasMajority(fewer);
+        return candidate == null || goesFirst || founders == ClusterConfig.MAX_FOUNDERS
                 ? fewer
                 : charter.with(candidate);
     }

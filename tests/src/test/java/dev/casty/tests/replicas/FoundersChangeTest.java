@@ -133,6 +133,22 @@ class FoundersChangeTest {
     }
 
     @Test
+    void aFounderMayLeaveBeforeAnybodyHasNoticedThatAnotherOneIsLost() {
+        ClusterSimulation.run(3, 3, cluster -> {
+            cluster.join();
+            assertThat(add(cluster, 3, 0)).containsExactly(0L);
+            Recovery.await(cluster, 3);
+            // It falls silent: to notice that takes seconds.
+            cluster.isolate(0);
+            cluster.pause(0, true);
+            cluster.leave(2);
+            cluster.kill(0);
+
+            assertThat(add(cluster, 3, 1)).containsExactly(0L, 1L);
+        });
+    }
+
+    @Test
     void foundersAreReplacedAtOnceIfSomebodySaysSo() {
         ClusterSimulation.run(4, 3, cluster -> {
             cluster.join();
