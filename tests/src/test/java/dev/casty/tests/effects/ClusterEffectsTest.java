@@ -88,7 +88,7 @@ class ClusterEffectsTest {
                 cluster.advance(QUIET);
             }
             cluster.advance(Duration.ofSeconds(90));
-            office.check(cluster.node(0), cluster.now());
+            office.check(cluster.node(0), cluster::now);
         });
     }
 

@@ -37,7 +37,7 @@ class CrashEffectsTest {
             var dead = new ArrayList<SystemEvent.DeadLetter>();
             simulation.system().events().subscribe(SystemEvent.DeadLetter.class, dead::add);
             simulation.advance(LONG);
-            office.check(simulation.system(), LONG);
+            office.check(simulation.system(), () -> LONG);
             assertThat(dead).isEmpty();
         });
     }

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Some clerks and their ledger, what they were told, and what has to come of it. */
@@ -100,11 +101,16 @@ final class Office {
         }
     }
 
+    private static int roundsUntil(Duration time) {
+        return (int) time.dividedBy(Clerk.INTERVAL) + 1;
+    }
+
     /** Nobody is asked before who has something to do: that must have woken them all. */
-    void check(ActorSystem system, Duration now) {
+    void check(ActorSystem system, Supplier<Duration> now) {
         var booked = ledger(system).ask(new Ledger.Look(), PATIENT);
         assertThat(booked.mistakes()).isEmpty();
         for (int clerk = 0; clerk < CLERKS; clerk++) {
+            int roundsBefore = roundsUntil(now.get());
             var books = clerk(system, clerk).ask(new Clerk.Look(), PATIENT);
             assertThat(books.mistakes()).as(name(clerk)).isEmpty();
             assertThat(books.plans()).as(name(clerk)).isEmpty();
@@ -115,7 +121,7 @@ final class Office {
                     .as(name(clerk))
                     .isEqualTo(books.entries());
             assertThat(books.booked()).as(name(clerk)).isEqualTo(books.entries());
-            assertThat(books.rounds()).as(name(clerk)).isEqualTo((int) now.dividedBy(Clerk.INTERVAL) + 1);
+            assertThat(books.rounds()).as(name(clerk)).isBetween(roundsBefore, roundsUntil(now.get()));
             assertThat(books.tasks()).as(name(clerk)).doesNotHaveDuplicates().containsAll(acknowledged.get(clerk));
             var others = new ArrayList<>(books.tasks());
             others.removeAll(acknowledged.get(clerk));
