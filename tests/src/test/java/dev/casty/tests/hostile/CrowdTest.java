@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Thousands of strangers at a node, whose memory is measured meanwhile, while another node goes on asking it. */
+@Slow
 class CrowdTest {
     /** So many that all that is kept for strangers has been taken before the measurement. */
     private static final int FIRST = 500;
@@ -113,7 +114,6 @@ class CrowdTest {
     }
 
     @Test
-    @Slow
     void thousandsWhoSendAHandshakeByteByByteCostNothing() throws InterruptedException {
         hold(FIRST);
         long before = node.usedBytes("before");
@@ -137,7 +137,6 @@ class CrowdTest {
     }
 
     @Test
-    @Slow
     void thousandsWhoAreLetInAndSendNoiseCostLittle() throws InterruptedException {
         var random = new Random(1);
         enter(random, FIRST);

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.casty.ActorSystem;
 import dev.casty.Supervision;
+import dev.casty.depth.Slow;
 import dev.casty.inspect.ActorQuery;
 import dev.casty.inspect.ActorQuery.Order;
 import dev.casty.inspect.ActorReport;
@@ -120,6 +121,7 @@ class InspectorTest {
     }
 
     @Test
+    @Slow
     void aCircleOfActorsThatWaitForEachOtherIsSeen() throws InterruptedException {
         var one = clerk("one");
         var other = clerk("other");

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.DevelopmentCluster;
+import dev.casty.depth.Slow;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /** The log says where replicated actors run, and which copies are missing: in few lines, however many actors there are. */
+@Slow
 class OwnershipLogTest {
     private static final int ACTORS = 80;
     private static final Duration PATIENT = Duration.ofMinutes(1);
