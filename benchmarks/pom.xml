@@ -48,6 +48,10 @@
     </dependency>
     <dependency>
       <groupId>dev.casty</groupId>
+      <artifactId>casty-dashboard</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.casty</groupId>
       <artifactId>casty-postgres</artifactId>
     </dependency>
     <!-- Its PostgreSQL server. -->

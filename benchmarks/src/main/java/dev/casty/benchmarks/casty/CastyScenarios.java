@@ -18,6 +18,15 @@ public final class CastyScenarios {
         return scenario;
     }
 
+    /** The same, while somebody looks at the dashboard. */
+    public static Scenario openWatched(Workload workload) {
+        var scenario = openMeasured(workload);
+        if (scenario instanceof SystemScenario known) {
+            OpenDashboard.watch(known.system);
+        }
+        return scenario;
+    }
+
     /** This workload, ready to run. */
     public static Scenario open(Workload workload) {
         return switch (workload) {

@@ -33,6 +33,18 @@ enum Peer {
             return CastyScenarios.openMeasured(workload);
         }
     },
+    /** The same with an open dashboard. */
+    CASTY_WATCHED("Casty, watched") {
+        @Override
+        boolean offers(Workload workload) {
+            return MEASURED.contains(workload);
+        }
+
+        @Override
+        Scenario open(Workload workload) throws Exception {
+            return CastyScenarios.openWatched(workload);
+        }
+    },
     /** The floor: what an expert writes by hand. All ratios are to this one. */
     LIMIT("limit") {
         @Override
