@@ -1,5 +1,6 @@
 package dev.casty.cluster.ownership;
 
+import dev.casty.cluster.authority.Register;
 import dev.casty.cluster.replication.Shard;
 import java.util.List;
 
@@ -10,6 +11,11 @@ public final class SoleCopies {
     /** The register of a shard. */
     public static String register(Shard shard) {
         return Grant.register(shard);
+    }
+
+    /** The stores that have what was acknowledged in a shard whose register holds this. */
+    public static List<Long> holders(Register register) {
+        return Grant.of(register).active();
     }
 
     /** What it says: nobody owns the shard, and whoever is next begins with what this store has. */

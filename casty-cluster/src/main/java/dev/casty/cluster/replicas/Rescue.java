@@ -23,7 +23,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a new cluster of the journals that are left when a majority of the founders is gone for good. The first journal gets the newest copy of each replicated actor, and
+ * Makes a new cluster of the journals that are left when a majority of the founders is gone for good, or of the copies of a shard. The first journal gets the newest copy of each replicated actor, and
  * decides alone until other nodes take the vacant seats. The others forget their copies, and begin as new stores. It has an origin of its own, so nodes of the former
  * cluster that come back after all are refused.
  */
@@ -36,7 +36,13 @@ final class Rescue {
     private final List<OpenJournal> journals;
     private final OpenJournal first;
     private final Charter charter;
+    /** Which stores the journals are, before anything is changed. */
+    private final List<Long> stores;
+
     private final Map<String, Found> copies = new TreeMap<>();
+    /** The stores that count for each shard, as the founders have agreed. */
+    private final Map<Shard, List<Long>> holders = new TreeMap<>();
+
     private volatile @Nullable JournalException failure;
 
     /**
@@ -55,6 +61,7 @@ final class Rescue {
     Rescue(List<OpenJournal> journals) {
         this.journals = journals;
         first = journals.getFirst();
+        stores = journals.stream().map(StoreNumber::known).toList();
         charter = journals.stream()
                 .map(Charters::known)
                 .max(Comparator.comparingLong(Charter::number))
@@ -69,17 +76,18 @@ final class Rescue {
      * @throws IllegalStateException if there is no need, with the reason
      */
     List<String> run(boolean changes) {
-        requireNeed();
         for (int place = 0; place < journals.size(); place++) {
             find(place);
         }
+        requireNeed();
+        var report = report();
         if (changes) {
             long store = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
             collect();
             begin(store);
             journals.stream().skip(1).forEach(this::release);
         }
-        return report();
+        return report;
     }
 
     private void requireNeed() {
@@ -87,17 +95,30 @@ final class Rescue {
             throw new IllegalStateException("no journal here knows of any founders, so there are no replicated actors"
                     + " that need them: just start the nodes");
         }
-        long here = journals.stream()
-                .map(StoreNumber::known)
-                .distinct()
-                .filter(charter.stores()::contains)
-                .count();
-        if (here >= charter.majority()) {
+        long here = countHere(charter.stores());
+        var shards =
+                copies.keySet().stream().map(each -> ReplicaName.parse(each).shard());
+        if (here >= charter.majority() && shards.distinct().allMatch(this::canBeOpened)) {
             throw new IllegalStateException(
                     "the journals of " + here + " of the " + charter.stores().size()
                             + " founders are here, and these can decide: start their nodes, and the others are"
                             + " replaced after replaceAfter");
         }
+    }
+
+    private long countHere(List<Long> wanted) {
+        return wanted.stream().filter(stores::contains).count();
+    }
+
+    /** Whether an owner finds enough of its copies. Known only where a majority of the founders is here. */
+    private boolean canBeOpened(Shard shard) {
+        var theirs = holdersOf(shard);
+        return countHere(theirs) >= shard.readQuorum(theirs.size());
+    }
+
+    private List<Long> holdersOf(Shard shard) {
+        return holders.computeIfAbsent(
+                shard, any -> SoleCopies.holders(Acceptor.newest(journals, SoleCopies.register(shard))));
     }
 
     private void find(int place) {
@@ -188,8 +209,10 @@ final class Rescue {
     }
 
     /** Whether a quorum may have had something newer. */
-    private static boolean isUncertain(ReplicaName name, Found found) {
+    private boolean isUncertain(ReplicaName name, Found found) {
         var shard = name.shard();
-        return found.holders() < shard.replicas() - shard.needed() + 1;
+        // A store keeps its copies when it is no replica any more, and they get old.
+        long here = countHere(charter.stores()) >= charter.majority() ? countHere(holdersOf(shard)) : found.holders();
+        return here < shard.replicas() - shard.needed() + 1;
     }
 }

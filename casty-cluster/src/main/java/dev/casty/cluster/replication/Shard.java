@@ -119,7 +119,7 @@ public record Shard(Consistency consistency, int replicas, int number) implement
     }
 
     /** How many of these stores have to be asked, so that one of them has what a quorum acknowledged. */
-    int readQuorum(int stores) {
+    public int readQuorum(int stores) {
         return stores == 0 ? 0 : Math.max(1, stores - quorum() + 1);
     }
 

@@ -29,8 +29,8 @@ final class Help {
           dead-letters DIR          the messages that actors have delivered, and their receivers can't handle
           resend DIR PATH ID        lets the actor that has delivered one send it once more
           drop DIR PATH ID --yes    drops it
-          rescue FOUNDERS DIR...    makes a new cluster of these journals when a majority of the founders is gone for
-                                    good; FOUNDERS are all of them, as in node-1:7100,node-2:7100
+          rescue FOUNDERS DIR...    makes a new cluster of these journals when most founders or copies are gone for
+                                    good; FOUNDERS are all founders, as in node-1:7100,node-2:7100
               --yes                 does it: else it only says what may be missing
           help, --version
 

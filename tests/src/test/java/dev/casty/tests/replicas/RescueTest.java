@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
+import dev.casty.cluster.Consistency;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.node.StartedNode;
+import dev.casty.depth.Slow;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.journal.StateForm;
@@ -18,13 +20,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.ServiceLoader;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Two of three founders are gone for good, with their disks. A command makes a new cluster of the third one's journal. */
+/** Two of three founders, or of three copies, are gone for good with their disks. A command makes a new cluster of the journals that are left. */
 class RescueTest {
     private static final Duration PATIENT = Duration.ofMinutes(1);
 
@@ -55,7 +58,7 @@ class RescueTest {
     private TallyRef start(MemoryJournal... journals) {
         for (int number = 0; number < journals.length; number++) {
             nodes.add(ClusterSystem.start(ClusterConfig.local()
-                    .port(founders[number].port())
+                    .port(number < founders.length ? founders[number].port() : 0)
                     .seeds(founders[0])
                     .founders(founders)
                     .journal(journals[number])
@@ -92,5 +95,36 @@ class RescueTest {
 
         var after = start(journals.get(2), new MemoryJournal(), new MemoryJournal());
         assertThat(after.ask(new Tally.AddAndTell(8), PATIENT)).containsExactly(7L, 8L);
+    }
+
+    @Test
+    @Slow
+    void actorsThatHaveLostMostOfTheirCopiesGoOnThoughTheFoundersAreThere() {
+        var journals = Stream.generate(MemoryJournal::new).limit(5).toArray(MemoryJournal[]::new);
+        start(journals);
+        Awaitility.await()
+                .atMost(PATIENT)
+                .until(() -> nodes.stream()
+                        .allMatch(each -> ((StartedNode) each).node().agreedStores() == 5));
+        tallies().forEach(each -> each.ask(new Tally.AddAndTell(7), PATIENT));
+        nodes.forEach(each -> ((StartedNode) each).kill());
+        nodes.clear();
+
+        assertThatThrownBy(() -> rescue(journals)).as("nothing is lost").hasMessageContaining("start their nodes");
+        assertThat(rescue(journals[0], journals[1], journals[2]))
+                .startsWith("51 replicated actors have a copy here. Others, of which none has, begin anew");
+
+        start(journals[0], journals[1], journals[2]);
+        assertThat(tallies())
+                .allSatisfy(
+                        each -> assertThat(each.ask(new Tally.All(), PATIENT)).containsExactly(7L));
+    }
+
+    /** So many that some have their copies on any two nodes. Each copy has all that was acknowledged. */
+    private List<TallyRef> tallies() {
+        var spec = TallyRef.spec().scope(ClusterScope.replicas(3).consistency(Consistency.ALL));
+        return IntStream.range(0, 50)
+                .mapToObj(each -> nodes.getFirst().actor("tally-" + each, spec))
+                .toList();
     }
 }

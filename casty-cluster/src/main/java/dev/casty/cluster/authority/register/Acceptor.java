@@ -18,8 +18,11 @@ import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Receipt;
+import dev.casty.journal.Stored;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import java.util.Comparator;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -74,7 +77,10 @@ public final class Acceptor {
     }
 
     private void recover(String key) {
-        var stored = journal.read(key);
+        slots.put(key.substring(PREFIX.length()), slotOf(journal.read(key)));
+    }
+
+    private static Slot slotOf(Stored stored) {
         var in = Unpooled.wrappedBuffer(stored.entries().getLast().payload());
         var slot = new Slot();
         slot.promised = RegisterCodec.readBallot(in);
@@ -82,7 +88,18 @@ public final class Acceptor {
         slot.register = RegisterCodec.readRegister(in);
         slot.written = slot.accepted;
         slot.records = stored.sequence();
-        slots.put(key.substring(PREFIX.length()), slot);
+        return slot;
+    }
+
+    /** What the founders of these journals have accepted last for a register. If they are a majority, nothing newer was decided. Blocks. */
+    public static Register newest(List<OpenJournal> journals, String register) {
+        return journals.stream()
+                .map(each -> each.read(keyOf(register)))
+                .filter(each -> !each.entries().isEmpty())
+                .map(Acceptor::slotOf)
+                .max(Comparator.comparing(each -> each.accepted))
+                .map(each -> each.register)
+                .orElse(Register.EMPTY);
     }
 
     /** Where a journal has what a founder knows of a register. */
