@@ -111,7 +111,7 @@ public final class ActorSpec<R extends ActorRef> {
 
     /**
      * Lets the actor leave memory when no message has come for this time. Its state stays in the journal, and the next
-     * message begins the actor again. Whoever has a ref of it notices nothing, and no message or ask is lost. For
+     * message begins the actor again. Senders notice nothing, and no message or ask is lost. For
      * {@code @Durable} classes, and not for children. {@code @OnStop} and {@code @OnStart} run as with any stop and
      * start, and changes by {@code @OnStop} are kept.
      *

@@ -82,7 +82,7 @@ public interface OpenJournal extends AutoCloseable {
     /**
      * Says what keeps this journal from taking entries now, or will when little more is written; empty if there is room to spare. Any thread may
      * ask, also of a closed journal. Returns at once. Asking makes the journal look again soon, so the answer changes though nobody
-     * writes. Those that can't tell need not override this.
+     * writes. A journal that can't tell need not override this.
      */
     default Optional<Obstacle> obstacle() {
         return Optional.empty();

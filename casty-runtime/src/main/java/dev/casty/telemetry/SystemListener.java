@@ -5,7 +5,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Is told what happens in a system. Give it to the builder of a system, or to {@link dev.casty.ActorSystem#listen} at any time. Who wants to hear of
+ * Is told what happens in a system. Give it to the builder of a system, or to {@link dev.casty.ActorSystem#listen} at any time. A listener that wants to hear of
  * messages as well implements {@link MessageListener}. All methods do nothing unless overridden, and more may follow.
  *
  * <p><b>Threads.</b> What happens to an actor is told at once, on the thread on which it happens, so several threads may call at a time. Long handlers, the journal

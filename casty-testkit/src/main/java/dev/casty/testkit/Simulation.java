@@ -202,7 +202,7 @@ public final class Simulation implements AutoCloseable {
     }
 
     /**
-     * Makes an actor that the test plays. Whoever looks for an actor of this name finds it.
+     * Makes an actor that the test plays. An actor that looks for one of this name finds it.
      *
      * @param ref the ref class that is generated for the actor, such as {@code BankRef.class}
      */
