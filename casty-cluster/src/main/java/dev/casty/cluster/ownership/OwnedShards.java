@@ -133,6 +133,7 @@ final class OwnedShards implements Primary.Effects, FencedPrimary.Effects {
             if (register == null) {
                 synced(primary);
             } else if (register.holds(next.toBytes())) {
+                holding.grant = next;
                 holding.version = register.version();
                 opened(primary);
             } else {
@@ -195,7 +196,7 @@ final class OwnedShards implements Primary.Effects, FencedPrimary.Effects {
     /** It goes on trying, but who waits is told that it takes long. */
     private void impatient(Holding holding) {
         long now = loop.nanoTime();
-        if (!holding.primary.isOpen() && now - holding.since > settings.patienceNanos()) {
+        if (holdings.has(holding) && !holding.primary.isOpen() && now - holding.since > settings.patienceNanos()) {
             holding.since = now;
             holding.isLate = true;
             inquiries.answer(holding.primary.ofShard(), new Owner.Nobody(holding.primary.obstacle()));
@@ -233,7 +234,7 @@ final class OwnedShards implements Primary.Effects, FencedPrimary.Effects {
     void reconfigure(Shard shard, List<Long> replicas) {
         var holding = holdings.of(shard);
         if (holding != null && holding.primary instanceof Primary primary && primary.isOpen() && lease.isHeld()) {
-            var next = holding.grant.open().to(self, lease.number(), replicas);
+            var next = holding.grant.to(self, lease.number(), replicas);
             registers.change(Grant.register(shard), holding.version, next.toBytes(), register -> {
                 if (!holdings.has(holding) || !holding.primary.isOpen()) {
                     return;
@@ -256,8 +257,7 @@ final class OwnedShards implements Primary.Effects, FencedPrimary.Effects {
             released.run();
             return;
         }
-        // While it is not open the former replicas still count.
-        var next = (holding.primary.isOpen() ? holding.grant.open() : holding.grant).released();
+        var next = holding.grant.released();
         log.gave(shard, successor);
         holding.primary.close(GIVEN_AWAY);
         registers.change(Grant.register(shard), holding.version, next.toBytes(), register -> {

@@ -46,7 +46,7 @@ public final class Primary implements EpochOwner {
 
     private final CopyFetcher fetcher;
     private long position;
-    /** Whether it goes on where another epoch of the same owner has ended. */
+    /** Whether it goes on where another epoch of the same owner has ended, and that one had all there was. */
     private volatile boolean heir;
 
     private volatile Object ownership = new Object();
@@ -190,7 +190,7 @@ public final class Primary implements EpochOwner {
 
     /** Goes on for the same owner: what that one has not acknowledged is in its own store, and will be in all. Before {@link #begin}. */
     public void forward(Primary before) {
-        heir = true;
+        heir = before.ownership() != null;
         ownership = before.ownership;
         pending.takeOver(before.pending, effects.nanoTime());
         early.addAll(before.early);

@@ -64,7 +64,7 @@ class NewStoresTest {
                 Duration.ofSeconds(1).toNanos(),
                 Duration.ofMinutes(1).toNanos(),
                 Duration.ofMinutes(1).toNanos());
-        return new AgreedStores(store, new Registers(authority, loop), loop, settings, new QuietNetwork(all, all));
+        return new AgreedStores(store, new Registers(authority, loop), loop, settings, new StandInNetwork(all, all));
     }
 
     @Test

@@ -14,7 +14,7 @@ class SuccessionTest {
     private static final Shard SHARD = ReplicaName.parse("quorum-3:/cart").shard();
 
     private final Set<Long> live = new HashSet<>(Set.of(1L, 2L, 3L, 4L, 5L));
-    private final StoreNetwork network = new QuietNetwork(live, Set.of());
+    private final StoreNetwork network = new StandInNetwork(live, Set.of());
     private final AgreedStores agreed = new AgreedStores(1, null, null, null, network);
     private final Succession succession = new Succession(1, agreed, network);
 

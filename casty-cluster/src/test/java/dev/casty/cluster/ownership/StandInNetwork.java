@@ -3,9 +3,18 @@ package dev.casty.cluster.ownership;
 import dev.casty.cluster.replication.Message;
 import dev.casty.cluster.replication.Shard;
 import java.util.Set;
+import java.util.function.BiConsumer;
 
-/** Nodes that are there, and to which nothing is to be sent. */
-record QuietNetwork(Set<Long> liveStores, Set<Long> newStores) implements StoreNetwork {
+/** Nodes that are there, and a way to them. */
+record StandInNetwork(Set<Long> liveStores, Set<Long> newStores, BiConsumer<Long, Message> way)
+        implements StoreNetwork {
+    /** Nothing is to be sent to them. */
+    StandInNetwork(Set<Long> liveStores, Set<Long> newStores) {
+        this(liveStores, newStores, (store, message) -> {
+            throw new AssertionError();
+        });
+    }
+
     @Override
     public boolean isLive(long store) {
         return liveStores.contains(store);
@@ -28,7 +37,7 @@ record QuietNetwork(Set<Long> liveStores, Set<Long> newStores) implements StoreN
 
     @Override
     public void send(long store, Message message) {
-        throw new AssertionError();
+        way.accept(store, message);
     }
 
     @Override
