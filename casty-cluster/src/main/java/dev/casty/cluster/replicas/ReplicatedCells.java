@@ -83,7 +83,8 @@ final class ReplicatedCells implements ShardActors, HostedActors {
             OwnershipSettings settings,
             boolean wakesActors,
             @Nullable SharedStates shared,
-            BooleanSupplier closing) {
+            BooleanSupplier closing,
+            Deletions deletions) {
         self = context.self().address();
         this.factory = factory;
         this.targets = targets;
@@ -91,8 +92,9 @@ final class ReplicatedCells implements ShardActors, HostedActors {
         this.replicas = replicas;
         evictions = new Evictions(context.loop(), settings.workNanos(), settings.patienceNanos(), this::residentsOf);
         journal = shared == null
-                ? new ReplicatedJournal(replicas, this::spec, context.loop(), limits, wakesActors, closing)
-                : new SharedStateJournal(shared, replicas, this::spec, closing);
+                ? new ReplicatedJournal(
+                        replicas, this::spec, context.loop(), limits, wakesActors, closing, deletions::announce)
+                : new SharedStateJournal(shared, replicas, this::spec, closing, deletions::announce);
     }
 
     /** An actor that runs here. */

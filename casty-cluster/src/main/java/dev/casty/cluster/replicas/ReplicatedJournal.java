@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,7 @@ final class ReplicatedJournal implements StateJournal {
     private final Limits limits;
     private final boolean wakesActors;
     private final BooleanSupplier closing;
+    private final Consumer<String> deleting;
     /** Under which ownership each state was read: of another one it is an old state, whoever owns the shard now. */
     private final Map<String, Object> ownerships = new ConcurrentHashMap<>();
 
@@ -38,6 +40,7 @@ final class ReplicatedJournal implements StateJournal {
      * @param specs how the actor of a key, or whose child has it, is made; null if it does not run here
      * @param wakesActors whether the journal of this node does
      * @param closing whether the node ends
+     * @param deleting told the key of a state that is about to be deleted
      */
     ReplicatedJournal(
             Function<ReplicaName, Replicas> replicas,
@@ -45,13 +48,15 @@ final class ReplicatedJournal implements StateJournal {
             Loop loop,
             Limits limits,
             boolean wakesActors,
-            BooleanSupplier closing) {
+            BooleanSupplier closing,
+            Consumer<String> deleting) {
         this.replicas = replicas;
         this.specs = specs;
         this.loop = loop;
         this.limits = limits;
         this.wakesActors = wakesActors;
         this.closing = closing;
+        this.deleting = deleting;
     }
 
     @Override
@@ -79,6 +84,9 @@ final class ReplicatedJournal implements StateJournal {
 
     @Override
     public void append(String key, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
+        if (kind == Entry.Kind.DELETION) {
+            deleting.accept(key);
+        }
         if (closing.getAsBoolean()) {
             receipt.failed(lost(key, "its node ends, and nothing of this was written"));
             return;

@@ -137,7 +137,8 @@ public final class ReplicationServices {
                 settings,
                 kept.wakesActors(),
                 shared,
-                closing);
+                closing,
+                new Deletions(loop, links, view));
         var versions = UncoordinatedStore.open(journal, loop, sleeping::expect);
         states = new KeptStates(copies, versions, own, shared);
         scopes = new ScopeInquiry(states, links, view, loop, self);

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,7 @@ final class SharedStateJournal implements StateJournal {
     private final Function<ReplicaName, Replicas> replicas;
     private final Function<String, @Nullable EncodedSpec> specs;
     private final BooleanSupplier closing;
+    private final Consumer<String> deleting;
     private final Map<String, Reading> readings = new ConcurrentHashMap<>();
 
     /** Under which owner a state was read: of another one it is an old state, whoever owns the shard now. */
@@ -38,16 +40,19 @@ final class SharedStateJournal implements StateJournal {
      * @param replicas who owns an actor
      * @param specs how the actor of a key, or whose child has it, is made; null if it does not run here
      * @param closing whether the node ends
+     * @param deleting told the key of a state that is about to be deleted
      */
     SharedStateJournal(
             SharedStates states,
             Function<ReplicaName, Replicas> replicas,
             Function<String, @Nullable EncodedSpec> specs,
-            BooleanSupplier closing) {
+            BooleanSupplier closing,
+            Consumer<String> deleting) {
         this.states = states;
         this.replicas = replicas;
         this.specs = specs;
         this.closing = closing;
+        this.deleting = deleting;
     }
 
     private @Nullable Object ownership(String key, ReplicaName name) {
@@ -73,6 +78,9 @@ final class SharedStateJournal implements StateJournal {
 
     @Override
     public void append(String key, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
+        if (kind == Entry.Kind.DELETION) {
+            deleting.accept(key);
+        }
         var spec = specs.apply(key);
         var owner = owner(key, spec, receipt);
         if (owner != null && spec != null) {

@@ -4,6 +4,7 @@ import dev.casty.ActorRef;
 import dev.casty.ActorSpec;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.link.ActorAddress;
+import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.replication.ReplicaName;
 import dev.casty.cluster.wire.Primitives;
@@ -155,10 +156,20 @@ public final class NamedTargets {
 
     // ---- what they are told: on the loop
 
-    /** A node that was asked says that the actor is not there. */
+    /** Tells a node that an actor is not on this one, nor anywhere else. Nodes of earlier versions read no further than the name. */
+    public static void sayNowhere(PeerLink to, String name) {
+        to.say(out -> {
+            Primitives.writeText(out.writeByte(ItemKind.NOT_HERE), name);
+            out.writeBoolean(true);
+        });
+    }
+
+    /** A node says that the actor is not there, or {@linkplain #sayNowhere nowhere}. */
     public void notHere(PeerLink from, ByteBuf item) {
         var target = existingTarget(Primitives.readText(item, ActorAddress.MAX_NAME_BYTES));
-        if (target != null) {
+        if (target != null && item.isReadable() && item.readBoolean()) {
+            target.moved(null);
+        } else if (target != null) {
             target.forget(from);
         }
     }

@@ -31,7 +31,8 @@ class ReplicatedJournalTest {
             new SimulatedLoop(new Agenda()),
             new Limits(100),
             true,
-            () -> closing);
+            () -> closing,
+            key -> {});
 
     /** Replicas that this node owns, until it doesn't. */
     private static final class Shards implements Replicas {

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.ActorStoppedException;
 import dev.casty.cluster.ClusterScope;
+import dev.casty.cluster.Consistency;
 import dev.casty.cluster.node.StartedNode;
+import dev.casty.depth.Depth;
 import dev.casty.testkit.ClusterSimulation;
 import java.time.Duration;
 import java.util.stream.IntStream;
@@ -33,6 +35,35 @@ class DeletedActorsTest {
             }
             assertThat(tally(cluster, 0, 1).ask(new Tally.AddAndTell(3))).containsExactly(3L);
         });
+    }
+
+    @Test
+    void aNodeThatKnewOneBeginsTheNextOfItsNameRightAfterTheDeletion() {
+        for (long seed = 1; seed <= Depth.scaled(40); seed++) {
+            for (var level : Consistency.values()) {
+                ClusterSimulation.run(
+                        seed,
+                        3,
+                        cluster ->
+                                deleteAndSpawn(cluster, ClusterScope.replicas(3).consistency(level)));
+            }
+            ClusterSimulation.runWithSharedJournal(seed, 3, cluster -> deleteAndSpawn(cluster, ClusterScope.cluster()));
+        }
+    }
+
+    /** Each node in turn, so that the actor is on the same node once, and twice on another one. */
+    private static void deleteAndSpawn(ClusterSimulation cluster, ClusterScope scope) {
+        cluster.delay(Duration.ofMillis(1), Duration.ofMillis(1));
+        var spec = TallyRef.spec().scope(scope);
+        for (int node = 0; node < cluster.size(); node++) {
+            cluster.node(node).actor("tally", spec).ask(new Tally.Add(1));
+        }
+        for (int node = 0; node < cluster.size(); node++) {
+            cluster.node(node).actor("tally", spec).ask(new Tally.Delete());
+
+            assertThat(cluster.node(node).actor("tally", spec).ask(new Tally.AddAndTell(2)))
+                    .containsExactly(2L);
+        }
     }
 
     private static int known(ClusterSimulation cluster) {
