@@ -8,6 +8,7 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.util.Iterator;
 import java.util.SortedSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -17,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * Changes who decides, by one store at a time, while everything goes on. This is the membership change of CASPaxos, with charters that have numbers:
  *
  * <ol>
- *   <li>The next charter is written into a register, by the majority of the one before. So there is one successor.
+ *   <li>The next charter is written into a register, by the majority of the one before. So there is one successor. A majority of its own founders has to answer first:
+ *       there is no way back from a charter that can decide nothing.
  *   <li>It is followed from then on. Founders who have it in their journal vote for nobody any more who goes by an older one. When a majority of the new founders
  *       has it, the former ones can't decide any more without one of these.
  *   <li>Each register that one of that majority knows is read. Thereby a majority of the new founders has what it holds, whoever had it before.
@@ -148,6 +150,11 @@ public final class Amendments {
         if (!next.mayFollow(now)) {
             throw new IllegalArgumentException(next + " can't follow " + now + ": one founder more, or one less");
         }
+        var rollCall = survey(next, now, done, none -> enact(version, next, done));
+        rollCall.callRoll(patienceNanos);
+    }
+
+    private void enact(long version, Charter next, Consumer<Boolean> done) {
         write(version, new Law(next, false), done, (written, law) -> {
             authority.follow(next);
             settle(written, next, done);
@@ -155,26 +162,32 @@ public final class Amendments {
     }
 
     private void settle(long version, Charter charter, Consumer<Boolean> done) {
-        var asking = new Survey(charter, new Ballot(++surveys, self), loop, effects, names -> {
+        Consumer<Boolean> reread = good -> {
+            if (good) {
+                write(version, new Law(charter, true), done, (written, law) -> {
+                    settled = charter.number();
+                    done.accept(true);
+                });
+            } else {
+                done.accept(false);
+            }
+        };
+        var asking = survey(charter, charter, done, names -> new Rereading(names, reread).begin());
+        asking.begin(patienceNanos);
+    }
+
+    /** One that gets the answers from now on, and has not begun. */
+    private Survey survey(Charter of, Charter under, Consumer<Boolean> done, Consumer<SortedSet<String>> answered) {
+        var made = new Survey(of, under, new Ballot(++surveys, self), loop, effects, names -> {
             survey = null;
             if (names == null) {
                 done.accept(false);
             } else {
-                new Rereading(names, good -> {
-                            if (good) {
-                                write(version, new Law(charter, true), done, (written, law) -> {
-                                    settled = charter.number();
-                                    done.accept(true);
-                                });
-                            } else {
-                                done.accept(false);
-                            }
-                        })
-                        .begin();
+                answered.accept(names);
             }
         });
-        survey = asking;
-        asking.begin(patienceNanos);
+        survey = made;
+        return made;
     }
 
     private void write(long over, Law next, Consumer<Boolean> done, BiConsumer<Long, Law> written) {
@@ -187,8 +200,7 @@ public final class Amendments {
         });
     }
 
-    private void then(
-            java.util.concurrent.CompletableFuture<Register> result, Consumer<Boolean> done, Consumer<Register> next) {
+    private void then(CompletableFuture<Register> result, Consumer<Boolean> done, Consumer<Register> next) {
         var unused = result.whenComplete((register, failure) -> loop.execute(() -> {
             if (register == null) {
                 done.accept(false);

@@ -12,11 +12,14 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Asks all founders which registers they know, until a majority has told everything. On the loop. */
+/** Asks all founders of a charter which registers they know, until a majority has told everything. Only a founder that votes tells that. On the loop. */
 final class Survey {
     private static final long RETRY_NANOS = 250_000_000;
+    /** Behind the names of all registers. */
+    private static final String LAST_NAME = "~";
 
     private final Charter charter;
+    private final Charter under;
     private final Ballot ballot;
     private final Loop loop;
     private final RegisterAuthority.Effects effects;
@@ -31,24 +34,38 @@ final class Survey {
     /**
      * Not begun yet.
      *
+     * @param charter whose founders are asked
+     * @param under the charter that they are to obey: the same, or the one before it
      * @param ballot the number of the survey
      * @param done gets the names; null if too few have answered in time
      */
     Survey(
             Charter charter,
+            Charter under,
             Ballot ballot,
             Loop loop,
             RegisterAuthority.Effects effects,
             Consumer<@Nullable SortedSet<String>> done) {
         this.charter = charter;
+        this.under = under;
         this.ballot = ballot;
         this.loop = loop;
         this.effects = effects;
         this.done = done;
     }
 
+    /** Asks for all names. */
     void begin(long patienceNanos) {
-        charter.stores().forEach(each -> reached.put(each, ""));
+        begin("", patienceNanos);
+    }
+
+    /** Asks for none: it shows that a majority votes. */
+    void callRoll(long patienceNanos) {
+        begin(LAST_NAME, patienceNanos);
+    }
+
+    private void begin(String after, long patienceNanos) {
+        charter.stores().forEach(each -> reached.put(each, after));
         ask(loop.nanoTime() + patienceNanos);
     }
 
@@ -65,7 +82,7 @@ final class Survey {
     }
 
     private void ask(Long founder) {
-        effects.send(founder, charter, new AskNames(reached.getOrDefault(founder, ""), ballot));
+        effects.send(founder, under, new AskNames(reached.getOrDefault(founder, ""), ballot));
     }
 
     /** A founder has answered. */
