@@ -3,7 +3,7 @@ package dev.casty.tests.leaving;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.ClusterScope;
-import dev.casty.cluster.DevelopmentCluster;
+import dev.casty.tests.patience.PatientCluster;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -13,7 +13,7 @@ class ClosedTwiceTest {
     @Test
     @Timeout(120)
     void aNodeThatHasLeftDoesNotWaitToLeaveOnceMore() {
-        try (var cluster = DevelopmentCluster.start(3, each -> each.leaveTimeout(Duration.ofHours(1)))) {
+        try (var cluster = PatientCluster.start(3, each -> each.leaveTimeout(Duration.ofHours(1)))) {
             TillRef till = cluster.node(0).actor("till", TillRef.spec().scope(ClusterScope.replicas(3)));
             till.ask(new Till.Order(1));
 

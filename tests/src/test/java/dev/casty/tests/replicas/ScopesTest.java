@@ -8,9 +8,9 @@ import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.Consistency;
-import dev.casty.cluster.DevelopmentCluster;
 import dev.casty.cluster.UnknownTypeException;
 import dev.casty.journal.MemoryJournal;
+import dev.casty.tests.patience.PatientCluster;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
@@ -34,7 +34,7 @@ class ScopesTest {
 
     @Test
     void withAnotherScopeItIsRefusedAndKeepsItsState() {
-        try (var cluster = DevelopmentCluster.start(3)) {
+        try (var cluster = PatientCluster.start(3)) {
             for (int i = 0; i < SCOPES.size(); i++) {
                 var name = "jar-" + i;
                 var own = jar(cluster.node(0), name, SCOPES.get(i));
@@ -56,7 +56,7 @@ class ScopesTest {
 
     @Test
     void itMovesAsTheMessageSays() {
-        try (var cluster = DevelopmentCluster.start(3)) {
+        try (var cluster = PatientCluster.start(3)) {
             var old = jar(cluster.node(0), "jar", ClusterScope.replicas(2));
             old.ask(new Jar.Put(5), PATIENCE);
             int coins = old.ask(new Jar.Break(), PATIENCE);
@@ -94,7 +94,7 @@ class ScopesTest {
 
     @Test
     void actorsWithoutAStateAndOfOtherClassesHaveTheirNamesToThemselves() {
-        try (var cluster = DevelopmentCluster.start(2)) {
+        try (var cluster = PatientCluster.start(2)) {
             var system = cluster.node(0);
             jar(system, "jar", ClusterScope.replicas(2)).ask(new Jar.Put(5), PATIENCE);
             var forgetful = JarRef.spec().durable(false).scope(ClusterScope.cluster());
