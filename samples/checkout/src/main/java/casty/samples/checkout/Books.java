@@ -9,7 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
+import java.util.stream.LongStream;
 
 /** The books of the shop and of the bank, side by side. What they count is wrong, so all of it should be zero. */
 final class Books {
@@ -24,7 +24,7 @@ final class Books {
     private int differing;
     private int chargedTwice;
     private Stock.Count teapots;
-    private int cents;
+    private long cents;
 
     /** Waits until the shop holds nothing for anybody. It asks no cart: each has to go on by itself. */
     Books(Shop shop) throws InterruptedException {
@@ -87,7 +87,7 @@ final class Books {
             differing += hasPaid == (stage == Stage.DELIVERED) ? 0 : 1;
         });
         teapots = awaitEmptyCarts();
-        cents -= teapots.delivered() * Cart.PRICE;
+        cents -= (long) teapots.delivered() * Cart.PRICE;
         System.err.println(stages.size() + " carts, " + payers.size() + " paid, " + teapots);
         if (!agree()) {
             throw new IllegalStateException("the books don't agree:" + System.lineSeparator() + this);
@@ -108,7 +108,7 @@ final class Books {
     }
 
     private boolean agree() {
-        return Stream.of(teapots.held(), missing(), unfinished, forgotten, chargedTwice, differing, cents)
+        return LongStream.of(teapots.held(), missing(), unfinished, forgotten, chargedTwice, differing, cents)
                 .allMatch(each -> each == 0);
     }
 

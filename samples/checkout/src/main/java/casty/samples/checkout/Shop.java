@@ -13,7 +13,9 @@ import java.util.function.IntFunction;
  * @param carts gives a customer's cart
  */
 record Shop(StockRef stock, IntFunction<CartRef> carts) {
-    static final int TEAPOTS = 100_000;
+    /** More than customers take in days: a shop that is sold out holds and charges nothing, and its books always agree. */
+    static final int TEAPOTS = 1_000_000_000;
+
     static final Duration IDLE = Duration.ofSeconds(1);
 
     // region shop

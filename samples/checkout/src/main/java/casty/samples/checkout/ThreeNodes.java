@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 /** A shop on three machines, each of which dies when it likes: often one of them, now and then all. */
 final class ThreeNodes {
     private static final int NODES = 3;
-    private static final int MOST_MILLIS = 15_000;
+    private static final int MOST_MILLIS = 5_000;
 
     private final Path folder;
     private final Bank bank;
