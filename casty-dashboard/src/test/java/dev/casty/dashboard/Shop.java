@@ -45,8 +45,9 @@ final class Shop implements AutoCloseable {
     /** Three that wait for each other, for so long. */
     void makeCircle(Duration patience) {
         var names = new String[] {"billing", "stock", "shipping"};
+        var begun = new CountDownLatch(names.length);
         for (int i = 0; i < names.length; i++) {
-            worker(names[i]).send(new Worker.AskOther(worker(names[(i + 1) % names.length]), patience));
+            worker(names[i]).send(new Worker.AskOther(worker(names[(i + 1) % names.length]), begun, patience));
         }
     }
 

@@ -10,7 +10,8 @@ import java.util.concurrent.CountDownLatch;
 final class Worker {
     record Hang(CountDownLatch begun, CountDownLatch end) {}
 
-    record AskOther(WorkerRef other, Duration patience) {}
+    /** Not before all of the circle have begun: one that has not would answer. */
+    record AskOther(WorkerRef other, CountDownLatch begun, Duration patience) {}
 
     record Hire(String name) {}
 
@@ -24,7 +25,9 @@ final class Worker {
 
     /** In a way in which no circle is refused. */
     @On
-    void askOther(AskOther order) {
+    void askOther(AskOther order) throws InterruptedException {
+        order.begun().countDown();
+        order.begun().await();
         order.other().askAsync(new Ping(), order.patience()).join();
     }
 
