@@ -1,0 +1,75 @@
+package dev.casty.tests.effects;
+
+import dev.casty.cluster.ClusterScope;
+import dev.casty.depth.Depth;
+import dev.casty.testkit.ClusterSimulation;
+import java.time.Duration;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/** As {@link ClusterEffectsTest}, of actors without replicas whose nodes share a database, which has its faults, too. */
+class SharedJournalEffectsTest {
+    private static final int NODES = 4;
+    private static final int FAULTS = 3;
+    private static final int TASKS = 3;
+    private static final long SEEDS = Math.max(2, Depth.scaled(12));
+    private static final long FIRST = Long.getLong("casty.seed", 1);
+    private static final Duration QUIET = Duration.ofSeconds(10);
+
+    /** Something bad that begins with {@code true} and ends with {@code false}. Node 0 is that of the clients. */
+    private static Consumer<Boolean> fault(ClusterSimulation cluster, SplittableRandom random) {
+        int node = 1 + random.nextInt(NODES - 1);
+        return switch (random.nextInt(8)) {
+            case 0 -> between(() -> cluster.kill(node), () -> cluster.restart(node));
+            case 1 -> between(() -> cluster.leave(node), () -> cluster.restart(node));
+            case 2 -> on -> cluster.pause(node, on);
+            case 3 -> between(() -> cluster.isolate(node), cluster::heal);
+            case 4 -> on -> cluster.cutJournal(node, on);
+            case 5 -> cluster::stopJournal;
+            case 6 -> on -> cluster.holdUpJournal(on ? 0.1 : 0);
+            default ->
+                on -> {
+                    cluster.loss(on ? 0.05 : 0);
+                    cluster.duplication(on ? 0.05 : 0);
+                };
+        };
+    }
+
+    private static Consumer<Boolean> between(Runnable begin, Runnable end) {
+        return on -> (on ? begin : end).run();
+    }
+
+    private static void work(ClusterSimulation cluster, Office office, SplittableRandom random) {
+        for (int task = 0; task < TASKS; task++) {
+            office.task(cluster.node(0), cluster.now());
+            cluster.advance(Duration.ofMillis(random.nextInt(12_000)));
+        }
+    }
+
+    /** Throws an {@link AssertionError} if anything is wrong. */
+    static void run(long seed) {
+        var random = new SplittableRandom(seed);
+        var office = new Office(random, ClusterScope.cluster());
+        ClusterSimulation.runWithSharedJournal(seed, NODES, cluster -> {
+            office.open(cluster.node(0));
+            for (int each = 0; each < FAULTS; each++) {
+                var fault = fault(cluster, random);
+                office.task(cluster.node(0), cluster.now());
+                fault.accept(true);
+                work(cluster, office, random);
+                fault.accept(false);
+                cluster.advance(QUIET);
+            }
+            cluster.advance(Duration.ofSeconds(90));
+            office.check(cluster.node(0), cluster::now);
+        });
+    }
+
+    @Test
+    void whatIsDueComesOnceAndWhatIsDeliveredTakesEffectOnce() {
+        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+            run(seed);
+        }
+    }
+}
