@@ -124,12 +124,14 @@ public interface ActorContext<R extends ActorRef> {
      * failures as the receiver may have restarts, less one, the message is put aside: it stays in the sender's state, and
      * {@link SystemEvent.DeadLetter} tells of it.
      *
-     * <p>An actor that has more than 10,000 messages to deliver takes no more mail until they are half as many. With
+     * <p>An actor that has more than 10,000 messages to deliver takes no more mail until they are half as many. If none
+     * of them is handled for a second, its receivers may be waiting for the actor itself. Then it handles what is in its
+     * mailbox, and has room for 1,000 more; the next time it waits twice as long, up to 17 minutes. With
      * {@link #deleteState()} an actor also gives up what it has yet to deliver.
      *
      * <p>What the handler of a receiver that is not durable returns, at once or with a {@code CompletionStage}, comes back as
-     * a message, if this actor takes messages of that class. The delivery ends with what its handler changes. So a call to the
-     * world outside is an actor that is not durable: see {@link #deliveryId()}.
+     * a message, before other mail, if this actor takes messages of that class. The delivery ends with what its handler
+     * changes. So a call to the world outside is an actor that is not durable: see {@link #deliveryId()}.
      *
      * @return a ref for handlers and hooks of this actor; only {@code send} works with it
      * @throws IllegalStateException if the actor is not durable

@@ -20,8 +20,6 @@ import org.jspecify.annotations.Nullable;
  * thread.
  */
 final class Delivering {
-    /** Whoever has to deliver more than this takes no more mail until it is half as much. */
-    static final int MAX_WAITING = 10_000;
     /** After this time somebody looks after what was not handled, also in the next run of the program. */
     private static final long LOOK_MILLIS = 10_000;
     /** Odd, so that no two entries give the same, and far from small numbers. */
@@ -34,6 +32,12 @@ final class Delivering {
     private final DeliverySender sender;
     private final DeliveryFailures failures;
     private final DeliveryEnds ends;
+    private final Backpressure backpressure;
+
+    /** How many messages that came back wait in front of the mailbox. The actor takes them though it is held up: they end deliveries. */
+    private int replies;
+    /** When it has {@linkplain #look looked} last, or was told to. */
+    private long lookedMillis;
 
     Delivering(Cell cell, Persistence persistence, Deliveries deliveries) {
         this.cell = cell;
@@ -42,6 +46,8 @@ final class Delivering {
         sender = new DeliverySender(cell);
         failures = new DeliveryFailures(cell, deliveries, sender);
         ends = new DeliveryEnds(cell, deliveries, ways, sender, failures);
+        backpressure = new Backpressure(cell);
+        lookedMillis = cell.environment().clock().wallMillis();
     }
 
     /** How the topmost parent of an actor is made; null if only the program, or a larger system, knows that. */
@@ -72,15 +78,32 @@ final class Delivering {
         return deliveries.waiting();
     }
 
+    /** Whether the actor is to take no mail now. */
+    boolean holdsUp() {
+        return backpressure.holdsUp(deliveries.waiting()) && replies == 0;
+    }
+
     // ---- in a handler
 
     void deliver(GeneratedRef to, Object message) {
         var form = DeliveredForm.of(message, to, persistence.state());
         var way = wayTo(to);
         var item = deliveries.add(way.channel, form.type(), form.signature(), form.bytes());
-        deliveries.wakeAt(cell.environment().clock().wallMillis() + LOOK_MILLIS);
+        long now = cell.environment().clock().wallMillis();
+        way.usedMillis = now;
+        deliveries.wakeAt(now + LOOK_MILLIS);
+        if (isLongAgo(lookedMillis, now)) {
+            // The journal never has an actor woken that puts that off with each message.
+            lookedMillis = now;
+            cell.remind();
+        }
         item.content(Asking.observe(cell.environment(), way.receiver, message));
         cell.hold(sender.first(way, item));
+    }
+
+    /** Also if the clock was set back since. */
+    private static boolean isLongAgo(long millis, long nowMillis) {
+        return Math.abs(nowMillis - millis) >= LOOK_MILLIS;
     }
 
     private Way wayTo(GeneratedRef to) {
@@ -121,7 +144,8 @@ final class Delivering {
         boolean isCurrent = attempt.isCurrent();
         if (item != null && reply != null && isCurrent && cell.type().messages().indexOf(reply.getClass()) >= 0) {
             var content = ObservedMessage.after(item.content(), cell, reply);
-            cell.add(new DeliveryReply(way, item, content)); // it is on its way until that is handled
+            replies++;
+            cell.bringBack(new DeliveryReply(this, way, item, content)); // it is on its way until that is handled
             return;
         }
         way.onTheirWay -= isCurrent ? 1 : 0;
@@ -143,11 +167,16 @@ final class Delivering {
             way.failures = 0;
             deliveries.handled(way.channel);
         }
+        backpressure.moved();
         sender.sendNext(way);
     }
 
     /** Handles the message that came back. That the delivery has ended is written with what the handler changes, and undone with it. */
     void handle(DeliveryReply reply) {
+        if (!reply.isFor(this)) {
+            return; // the state was read anew since, and the message is sent again
+        }
+        replies--;
         var way = reply.way();
         var item = reply.item();
         if (!deliveries.has(way.channel) || way.channel.first() != item) {
@@ -158,6 +187,7 @@ final class Delivering {
             way.onTheirWay = Math.max(0, way.onTheirWay - 1);
             way.failures = 0;
             way.vain = 0;
+            backpressure.moved();
             sender.sendNext(way);
         } else if (deliveries.has(way.channel)) {
             deliveries.putBack(way.channel, item);
@@ -191,9 +221,10 @@ final class Delivering {
     /** Sends again what has failed, or what nothing was heard of; says in the journal what was handled, and to receivers that nothing more comes. */
     void look() {
         ways.all().forEach(failures::goOn);
-        deliveries.wakeAt(cell.environment().clock().wallMillis() + LOOK_MILLIS);
-        if (deliveries.waiting() == 0) {
-            ends.look();
-        }
+        long now = cell.environment().clock().wallMillis();
+        lookedMillis = now;
+        deliveries.wakeAt(now + LOOK_MILLIS);
+        backpressure.look();
+        ends.look(way -> isLongAgo(way.usedMillis, now));
     }
 }

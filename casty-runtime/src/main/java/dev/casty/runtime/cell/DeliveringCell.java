@@ -91,8 +91,17 @@ abstract class DeliveringCell extends WatchingCell {
         var delivering =
                 delivering(persistence, persistence.state().deliveries(() -> Delivering.recipe(self(), false)));
         delivering.deliver(receiver, Objects.requireNonNull(message, "message"));
-        if (delivering.waiting() > Delivering.MAX_WAITING) {
+        if (delivering.holdsUp()) {
             holdUp(true);
+        }
+    }
+
+    /** Lets the actor take mail or not, after something that may have changed that. Not within a handler. */
+    private void regulate(Delivering delivering) {
+        boolean wasHeldUp = is(State.HELD_UP);
+        holdUp(delivering.holdsUp());
+        if (wasHeldUp && is(State.RUNNING)) {
+            lookForReminders();
         }
     }
 
@@ -132,13 +141,14 @@ abstract class DeliveringCell extends WatchingCell {
                 var delivering = extras().delivering;
                 if (delivering != null) {
                     delivering.look();
+                    regulate(delivering);
                 }
             }
             case SystemMessage.Delivered now -> {
                 var delivering = extras().delivering;
                 if (delivering != null) {
                     delivering.settle(now.attempt());
-                    holdUp(delivering.waiting() > Delivering.MAX_WAITING / 2);
+                    regulate(delivering);
                 }
             }
             default -> super.handleSystem(message);
@@ -153,6 +163,7 @@ abstract class DeliveringCell extends WatchingCell {
                 var delivering = extras().delivering;
                 if (delivering != null) {
                     delivering.handle(reply);
+                    regulate(delivering);
                 }
             }
             default -> super.deliver(envelope);

@@ -3,7 +3,7 @@ package dev.casty.runtime.cell;
 import dev.casty.ActorFailedException;
 import dev.casty.ActorStoppedException;
 import dev.casty.runtime.durable.Deliveries;
-import dev.casty.runtime.host.Effect;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,36 +30,19 @@ final class DeliveryEnds {
         this.failures = failures;
     }
 
-    /** A step of it, when nothing waits to be handled. */
-    void look() {
+    /** Writes what was handled, and begins to end the channels in which that is all, if they are unused. */
+    void look(Predicate<Way> isUnused) {
         if (deliveries.hasUnwritten()) {
-            writeWhatIsKnown();
-        } else {
-            endIdle();
+            deliveries.writeSoon();
+            cell.persistNow();
         }
-    }
-
-    /** Nothing is to be looked after any more, and the journal is to know that. */
-    private void writeWhatIsKnown() {
-        deliveries.writeSoon();
-        cell.persistNow();
-        cell.whenOwnIsSafe(new Effect() {
-            @Override
-            public void release() {
-                cell.remind();
-            }
-
-            @Override
-            public void refuse(String reason, Throwable cause) {}
-        });
-    }
-
-    /** The receivers of channels in which all was handled may forget them. */
-    private void endIdle() {
+        if (deliveries.hasUnwritten()) {
+            return; // the actor has failed, or is not running
+        }
         for (var way : ways.all()) {
             boolean isIdle = way.channel.isDone() && way.pausedUntil == null && way.onTheirWay == 0;
             var latest = way.channel.latest();
-            if (isIdle && latest != null) {
+            if (isIdle && latest != null && isUnused.test(way)) {
                 sender.sendEnd(way, latest);
             }
         }

@@ -6,15 +6,22 @@ import dev.casty.runtime.telemetry.ObservedMessage;
 
 /** What came back for something that an actor has delivered: a message for it, with whose handling the delivery ends. */
 final class DeliveryReply extends Envelope {
+    private final Delivering delivering;
     private final Way way;
     private final Item item;
     private final Object content;
 
     /** Of a message, or of an {@link ObservedMessage} with one. */
-    DeliveryReply(Way way, Item item, Object content) {
+    DeliveryReply(Delivering delivering, Way way, Item item, Object content) {
+        this.delivering = delivering;
         this.way = way;
         this.item = item;
         this.content = content;
+    }
+
+    /** Whether that one has sent what it answers, and not the one of a former life of the actor. */
+    boolean isFor(Delivering other) {
+        return delivering == other;
     }
 
     Way way() {

@@ -97,14 +97,14 @@ final class DeliverySender {
                 this, way, item, content, item.number(), item.comesAgain() ? -item.firstNumber() : previous);
     }
 
-    /** Tells the receiver that nothing more will come. That travels in the clothes of the last message, for other nodes know how to read it. */
+    /** Tells the receiver that nothing more will come, when all is safe that was written so far. That travels in the clothes of the last message, for other nodes know how to read it. */
     void sendEnd(Way way, Item latest) {
         way.isEnding = true;
         way.onTheirWay++;
         try {
             var element = latest.content();
             var content = element == null ? read(way, latest) : ObservedMessage.plain(element);
-            new DeliveryAttempt(this, way, null, content, 0, 0).begin();
+            cell.whenOwnIsSafe(new DeliveryAttempt(this, way, null, content, 0, 0));
         } catch (CodecException e) {
             DeliveryAttempt.fail(this, way, null, e);
         }

@@ -37,6 +37,9 @@ final class Way {
     /** The number of the last message that may be sent. Written by whoever says that it may. */
     volatile long safe;
 
+    /** When a handler has added a message last, in milliseconds since 1970; 0 if none has since the actor began. */
+    long usedMillis;
+
     /** Whether the receiver is told that nothing more will come: what comes takes another way. */
     boolean isEnding;
 

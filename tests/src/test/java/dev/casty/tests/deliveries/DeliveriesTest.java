@@ -144,6 +144,20 @@ class DeliveriesTest {
     }
 
     @Test
+    void anAnswerThatComesWhileTheStateIsReadAnewIsHandledOnce() {
+        var journal = new StoppingJournal();
+        Simulation.run(1, journal, simulation -> {
+            var ada = simulation.system().actor("ada", CourierRef.spec());
+            var call = new Courier.Call(simulation.system().actor("phone", PhoneRef.spec(Duration.ofMillis(50))), 1);
+            ada.ask(call);
+            journal.fillUp("/ada");
+            ada.send(call);
+            simulation.advance(LONG);
+            assertThat(ada.ask(new Courier.Look())).isEqualTo(new Courier.Counts(0, 1, 1));
+        });
+    }
+
+    @Test
     void aSimulationThatGoesOnWithTheSameSeedDeliversAnew() {
         var journal = new StoppingJournal();
         for (int life = 0; life < 3; life++) {

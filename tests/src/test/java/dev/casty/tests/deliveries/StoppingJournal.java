@@ -4,6 +4,7 @@ import dev.casty.journal.Due;
 import dev.casty.journal.Entry;
 import dev.casty.journal.Journal;
 import dev.casty.journal.JournalException;
+import dev.casty.journal.JournalFullException;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Receipt;
@@ -18,6 +19,7 @@ final class StoppingJournal implements Journal {
     private final MemoryJournal memory = new MemoryJournal();
     private int left = Integer.MAX_VALUE;
     private String refused = "";
+    private String full = "";
     private String held = "";
     private final Deque<Runnable> waiting = new ArrayDeque<>();
 
@@ -29,6 +31,11 @@ final class StoppingJournal implements Journal {
     /** Has no room for the next entry of this actor. */
     void refuseNext(String path) {
         refused = path;
+    }
+
+    /** As {@link #refuseNext}, and the actor makes a pause before it reads its state again, as for a full disk. */
+    void fillUp(String path) {
+        full = path;
     }
 
     /** Lets the entries of this actor wait from now on. */
@@ -64,6 +71,9 @@ final class StoppingJournal implements Journal {
                 } else if (key.equals(refused)) {
                     refused = "";
                     receipt.failed(new JournalException("there is no room"));
+                } else if (key.equals(full)) {
+                    full = "";
+                    receipt.failed(new JournalFullException("the disk is full", null));
                 } else if (key.equals(held)) {
                     waiting.add(() -> open.append(key, sequence, kind, payload, receipt));
                 } else {

@@ -1,0 +1,62 @@
+package dev.casty.tests.deliveries;
+
+import dev.casty.annotation.Actor;
+import dev.casty.annotation.Durable;
+import dev.casty.annotation.On;
+
+/** Delivers as much at once as it is told, and counts what comes. */
+@Actor
+@Durable
+final class Courier {
+    /** Has so many parcels delivered. */
+    record Ship(CourierRef to, int count, int returns) {}
+
+    /** Goes back to its sender so many more times. */
+    record Parcel(CourierRef from, int returns) {}
+
+    /** Has so many calls made. */
+    record Call(PhoneRef phone, int count) {}
+
+    record Answer() {}
+
+    record Look() {}
+
+    record Counts(int parcels, int calls, int answers) {}
+
+    int parcels;
+    int calls;
+    int answers;
+
+    @On
+    void ship(Ship order, CourierContext ctx) {
+        for (int each = 0; each < order.count(); each++) {
+            ctx.deliverTo(order.to()).send(new Parcel(ctx.self(), order.returns()));
+        }
+    }
+
+    @On
+    void take(Parcel parcel, CourierContext ctx) {
+        parcels++;
+        if (parcel.returns() > 0) {
+            ship(new Ship(parcel.from(), 1, parcel.returns() - 1), ctx);
+        }
+    }
+
+    @On
+    void call(Call order, CourierContext ctx) {
+        calls += order.count();
+        for (int each = 0; each < order.count(); each++) {
+            ctx.deliverTo(order.phone()).send(new Phone.Ring());
+        }
+    }
+
+    @On
+    void answer(Answer answer) {
+        answers++;
+    }
+
+    @On
+    Counts look(Look question) {
+        return new Counts(parcels, calls, answers);
+    }
+}

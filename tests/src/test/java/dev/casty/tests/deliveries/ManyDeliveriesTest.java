@@ -1,0 +1,165 @@
+package dev.casty.tests.deliveries;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.casty.ActorSystem;
+import dev.casty.cluster.ClusterScope;
+import dev.casty.depth.Slow;
+import dev.casty.journal.Journal;
+import dev.casty.journal.MemoryJournal;
+import dev.casty.runtime.durable.Deliveries;
+import dev.casty.runtime.insight.StoredState;
+import dev.casty.testkit.ClusterSimulation;
+import dev.casty.testkit.Simulation;
+import dev.casty.tests.deliveries.Courier.Call;
+import dev.casty.tests.deliveries.Courier.Counts;
+import dev.casty.tests.deliveries.Courier.Ship;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An actor that delivers much is held up, but never for ever, and what it remembers of it does not only grow. */
+class ManyDeliveriesTest {
+    /** An actor that has more to deliver is held up. */
+    private static final int LIMIT = 10_000;
+
+    private static final Duration SECOND = Duration.ofSeconds(1);
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+    private static final Duration NEVER = Duration.ofDays(365);
+
+    private final Journal journal = new MemoryJournal();
+
+    private static CourierRef courier(ActorSystem system, String name) {
+        return system.actor(name, CourierRef.spec());
+    }
+
+    private static Counts counts(CourierRef courier) {
+        return courier.ask(new Courier.Look());
+    }
+
+    /** Gives one order after the other, each when the one before was taken, and counts their calls. */
+    private static void keepCalling(CourierRef courier, Call order, AtomicInteger taken) {
+        var unused = courier.askAsync(order, NEVER).thenRun(() -> {
+            taken.addAndGet(order.count());
+            keepCalling(courier, order, taken);
+        });
+    }
+
+    @Test
+    void anActorTakesOrdersAsFastAsItsReceiverAnswers() {
+        Simulation.run(1, journal, simulation -> {
+            var phone = simulation.system().actor("phone", PhoneRef.spec(Duration.ofMillis(10)));
+            var taken = new AtomicInteger();
+            keepCalling(courier(simulation.system(), "ada"), new Call(phone, 100), taken);
+            simulation.advance(Duration.ofSeconds(45));
+            assertThat(taken).as("4,500 are answered").hasValue(LIMIT + 100);
+            simulation.advance(Duration.ofSeconds(10));
+            assertThat(taken).as("half of them were answered").hasValue(LIMIT + 100 + LIMIT / 2 + 100);
+        });
+    }
+
+    @Test
+    void aReceiverThatHangsLetsTheListGrowEverMoreSlowly() {
+        Simulation.run(1, journal, simulation -> {
+            var phone = simulation.system().actor("phone", PhoneRef.spec(NEVER));
+            var taken = new AtomicInteger();
+            keepCalling(courier(simulation.system(), "ada"), new Call(phone, 100), taken);
+            simulation.advance(Duration.ofMinutes(10));
+            assertThat(taken).hasValueBetween(LIMIT, 5 * LIMIT / 2);
+        });
+    }
+
+    @Test
+    void anActorWithTooManyCallsToMakeTakesTheirAnswers() {
+        Simulation.run(1, journal, simulation -> {
+            var ada = courier(simulation.system(), "ada");
+            ada.send(new Call(simulation.system().actor("phone", PhoneRef.spec(Duration.ofMillis(1))), LIMIT + 1));
+            simulation.advance(MINUTE);
+            assertThat(counts(ada).answers()).isEqualTo(LIMIT + 1);
+        });
+    }
+
+    @Test
+    void anActorMayDeliverTooMuchToItself() {
+        Simulation.run(1, journal, simulation -> {
+            var ada = courier(simulation.system(), "ada");
+            ada.send(new Ship(ada, LIMIT + 1, 0));
+            simulation.advance(MINUTE);
+            assertThat(counts(ada).parcels()).isEqualTo(LIMIT + 1);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void twoActorsThatHaveTooMuchForEachOtherGoOn(int returns) {
+        Simulation.run(1, journal, simulation -> {
+            var ada = courier(simulation.system(), "ada");
+            var bob = courier(simulation.system(), "bob");
+            ada.send(new Ship(bob, 2 * LIMIT, returns));
+            simulation.advance(MINUTE);
+            assertThat(counts(ada).parcels()).isEqualTo(LIMIT * (returns + 1));
+            assertThat(counts(bob).parcels()).isEqualTo(LIMIT * (returns + 1));
+        });
+    }
+
+    @Test
+    @Slow
+    void twoActorsOfAClusterThatHaveTooMuchForEachOtherGoOn() {
+        ClusterSimulation.run(1, 2, cluster -> {
+            var pinned = CourierRef.spec().scope(ClusterScope.cluster().onThisNode());
+            var ada = cluster.node(0).actor("ada", pinned);
+            var bob = cluster.node(1).actor("bob", pinned);
+            ada.send(new Ship(bob, 2 * LIMIT, 1));
+            cluster.advance(MINUTE);
+            assertThat(counts(ada).parcels()).isEqualTo(2 * LIMIT);
+        });
+    }
+
+    @Test
+    void whatComesBackBehindManyOrdersIsReached() {
+        Simulation.run(1, journal, simulation -> {
+            var ada = courier(simulation.system(), "ada");
+            var bob = courier(simulation.system(), "bob");
+            for (int order = 0; order < 400; order++) {
+                ada.send(new Ship(bob, 100, 1));
+            }
+            simulation.advance(MINUTE);
+            assertThat(counts(ada).parcels()).isEqualTo(4 * LIMIT);
+        });
+    }
+
+    @Test
+    void anActorThatNeverRestsForgetsItsFormerReceivers() {
+        Simulation.run(1, journal, simulation -> serveCustomers(simulation, courier(simulation.system(), "ada")));
+        assertThat(channels("/ada")).isBetween(1, 25);
+    }
+
+    @Test
+    void aReceiverThatHangsKeepsNoOthersInMind() {
+        Simulation.run(1, journal, simulation -> {
+            var ada = courier(simulation.system(), "ada");
+            ada.ask(new Call(simulation.system().actor("phone", PhoneRef.spec(NEVER)), 1));
+            serveCustomers(simulation, ada);
+            simulation.advance(MINUTE);
+        });
+        assertThat(channels("/ada")).isEqualTo(1);
+    }
+
+    /** A new one each second. */
+    private static void serveCustomers(Simulation simulation, CourierRef courier) {
+        for (int customer = 0; customer < 100; customer++) {
+            courier.ask(new Ship(courier(simulation.system(), "customer-" + customer), 1, 0));
+            simulation.advance(SECOND);
+        }
+    }
+
+    private int channels(String path) {
+        try (var open = journal.open()) {
+            var state = new StoredState();
+            open.read(path).entries().forEach(entry -> state.add(entry.payload()));
+            return Deliveries.read(state.fields().get("@deliveries")).channels().size();
+        }
+    }
+}
