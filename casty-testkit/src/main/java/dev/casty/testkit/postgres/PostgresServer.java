@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -152,13 +153,14 @@ public final class PostgresServer implements AutoCloseable {
     }
 
     private static boolean isReady(Path state, long pid) throws IOException {
-        if (!Files.exists(state)) {
-            return false;
+        try {
+            var lines = Files.readAllLines(state);
+            return lines.size() >= 8
+                    && lines.getFirst().equals("" + pid)
+                    && lines.getLast().startsWith("ready");
+        } catch (NoSuchFileException e) {
+            return false; // also for a moment when the server replaces the file of one that was killed
         }
-        var lines = Files.readAllLines(state);
-        return lines.size() >= 8
-                && lines.getFirst().equals("" + pid)
-                && lines.getLast().startsWith("ready");
     }
 
     private static void sleep() {
@@ -177,6 +179,7 @@ public final class PostgresServer implements AutoCloseable {
 
     /** Ends it in the middle of its work. */
     public void kill() {
+        pause(); // or it may start a process that nobody kills, and that holds what the next server needs
         end("KILL");
     }
 
