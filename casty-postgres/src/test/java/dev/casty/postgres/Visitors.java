@@ -1,21 +1,18 @@
 package dev.casty.postgres;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.casty.AskException;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.depth.Depth;
+import dev.casty.testkit.history.History;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Visitors who go through turnstiles all the time, and what they were told. */
 final class Visitors implements AutoCloseable {
@@ -27,12 +24,11 @@ final class Visitors implements AutoCloseable {
     private final ClusterSystem system;
     private final AtomicLong numbers = new AtomicLong();
     private final AtomicBoolean ended = new AtomicBoolean();
-    private final Queue<Passage> passages = new ConcurrentLinkedQueue<>();
+    private final List<History<Long, Integer>> histories =
+            Stream.generate(History<Long, Integer>::new).limit(TURNSTILES).toList();
+    private final AtomicLong passed = new AtomicLong();
     private final AtomicLong failures = new AtomicLong();
     private final List<Thread> threads = new ArrayList<>();
-
-    /** What a visitor was told: as the which one it went through. */
-    private record Passage(int turnstile, long visitor, int place) {}
 
     /** So many come at a time, by way of this node. */
     Visitors(ClusterSystem system, int count) {
@@ -47,36 +43,38 @@ final class Visitors implements AutoCloseable {
 
     private void come(int first) {
         for (int turnstile = first; !ended.get(); turnstile = (turnstile + 1) % TURNSTILES) {
-            long visitor = numbers.incrementAndGet();
-            try {
-                passages.add(
-                        new Passage(turnstile, visitor, turnstile(turnstile).ask(new Turnstile.Pass(visitor))));
-            } catch (AskException e) {
-                failures.incrementAndGet(); // it may have gone through or not
-            }
+            pass(turnstile, numbers.incrementAndGet());
             LockSupport.parkNanos(REST_NANOS);
         }
     }
 
+    private void pass(int turnstile, long visitor) {
+        try {
+            histories
+                    .get(turnstile)
+                    .ask(
+                            "turnstile-" + turnstile,
+                            visitor,
+                            () -> turnstile(turnstile).ask(new Turnstile.Pass(visitor)));
+            passed.incrementAndGet();
+        } catch (AskException e) {
+            failures.incrementAndGet(); // it may have gone through or not
+        }
+    }
+
     long passed() {
-        return passages.size();
+        return passed.get();
     }
 
     long failures() {
         return failures.get();
     }
 
-    /** Makes sure that each who was told so went through once, and at that place. */
+    /** Makes sure that each turnstile was one actor all the time, which has forgotten nothing. */
     void check() {
         close();
         for (int each = 0; each < TURNSTILES; each++) {
-            int turnstile = each;
-            var all = turnstile(turnstile).ask(new Turnstile.All(), PATIENCE);
-            assertThat(new HashSet<>(all)).as("who went through more than once").hasSameSizeAs(all);
-            assertThat(passages)
-                    .filteredOn(passage -> passage.turnstile() == turnstile)
-                    .allSatisfy(
-                            passage -> assertThat(all.get(passage.place() - 1)).isEqualTo(passage.visitor()));
+            Passages.check(histories.get(each).operations(), turnstile(each).ask(new Turnstile.All(), PATIENCE));
         }
     }
 
