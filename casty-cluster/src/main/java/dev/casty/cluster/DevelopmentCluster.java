@@ -7,11 +7,13 @@ import dev.casty.cluster.node.WireTypes;
 import dev.casty.cluster.transport.NettyTransport;
 import dev.casty.cluster.transport.TransportSettings;
 import dev.casty.journal.MemoryJournal;
+import dev.casty.journal.SharedJournal;
 import dev.casty.runtime.host.Seams;
 import dev.casty.runtime.host.TypeIndex;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
@@ -21,10 +23,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A cluster in this JVM, for tests and for trying things out. Its nodes are real ones, which talk to each other over
- * sockets of the loopback address. Each has a journal in memory. A test can kill nodes and cut them off.
+ * sockets of the loopback address. Each has a journal in memory, unless they are to share one. A test can kill nodes and cut them off.
  *
  * <pre>{@code
  * try (var cluster = DevelopmentCluster.start(3)) {
@@ -49,10 +52,15 @@ public final class DevelopmentCluster implements AutoCloseable {
     private final AtomicInteger next = new AtomicInteger();
 
     private final UnaryOperator<ClusterConfig.Builder> settings;
+    /** Null if each node has a journal of its own. */
+    private final @Nullable SharedJournal shared;
+
     private final int slowness;
 
-    private DevelopmentCluster(int size, UnaryOperator<ClusterConfig.Builder> settings) {
+    private DevelopmentCluster(
+            int size, UnaryOperator<ClusterConfig.Builder> settings, @Nullable SharedJournal shared) {
         this.settings = settings;
+        this.shared = shared;
         slowness = Math.ceilDiv(size, FAST_NODES);
     }
 
@@ -74,10 +82,29 @@ public final class DevelopmentCluster implements AutoCloseable {
      * @param settings changes the settings of each node, but for its address, seeds, founders and journal
      */
     public static DevelopmentCluster start(int size, UnaryOperator<ClusterConfig.Builder> settings) {
+        return start(size, settings, null);
+    }
+
+    /**
+     * As {@link #start(int)}, with nodes that all have this journal, such as a database. The state of an actor outlives its node there.
+     * A node that is {@linkplain #isolate cut off} from the others still reaches the journal.
+     */
+    public static DevelopmentCluster startWithSharedJournal(int size, SharedJournal journal) {
+        return startWithSharedJournal(size, journal, UnaryOperator.identity());
+    }
+
+    /** As {@link #startWithSharedJournal(int, SharedJournal)}, with other settings, as for {@link #start(int, UnaryOperator)}. */
+    public static DevelopmentCluster startWithSharedJournal(
+            int size, SharedJournal journal, UnaryOperator<ClusterConfig.Builder> settings) {
+        return start(size, settings, Objects.requireNonNull(journal, "journal"));
+    }
+
+    private static DevelopmentCluster start(
+            int size, UnaryOperator<ClusterConfig.Builder> settings, @Nullable SharedJournal shared) {
         if (size < 1 || size > MAX_NODES) {
             throw new IllegalArgumentException("a development cluster has 1 to " + MAX_NODES + " nodes, not " + size);
         }
-        var cluster = new DevelopmentCluster(size, settings);
+        var cluster = new DevelopmentCluster(size, settings, shared);
         try {
             for (int i = 0; i < size; i++) {
                 cluster.bind();
@@ -114,18 +141,24 @@ public final class DevelopmentCluster implements AutoCloseable {
 
     private void make(int number) {
         var address = transports.get(number).address();
-        var config = settings.apply(presets())
-                .port(address.port())
-                .journal(new MemoryJournal())
-                .founders(transports.stream()
-                        .limit(ClusterConfig.MAX_FOUNDERS)
-                        .map(NettyTransport::address)
-                        .toArray(NodeAddress[]::new));
+        var config = settings.apply(presets()).port(address.port());
+        if (shared == null) {
+            config.journal(new MemoryJournal()).founders(founders());
+        } else {
+            config.journal(shared);
+        }
         if (number > 0) {
             config.seeds(transports.getFirst().address());
         }
         nodes.add(new StartedNode(
                 config.build(), transports.get(number), Seams.ofThisMachine(address.toString()), types));
+    }
+
+    private NodeAddress[] founders() {
+        return transports.stream()
+                .limit(ClusterConfig.MAX_FOUNDERS)
+                .map(NettyTransport::address)
+                .toArray(NodeAddress[]::new);
     }
 
     /** The first node begins alone. The others find it, some at once: to join is mostly to wait for others. */
@@ -185,7 +218,7 @@ public final class DevelopmentCluster implements AutoCloseable {
 
     /**
      * Ends a node like a process that is killed: the others are not told, and have to notice. The messages in its
-     * mailboxes are lost, and so is its journal.
+     * mailboxes are lost, and so is a journal of its own.
      */
     public void kill(int number) {
         nodes.get(number).kill();
