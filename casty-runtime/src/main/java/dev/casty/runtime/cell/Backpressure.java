@@ -58,12 +58,13 @@ final class Backpressure {
         } else if (stage == Stage.HELD_UP && waiting <= low) {
             stage = Stage.FREE;
             doublings = 0;
+            cell.remind(); // of what has fallen due meanwhile
         } else if (stage == Stage.CAUGHT_UP) {
             stage = Stage.FREE;
             low = Math.max(LOW, waiting);
             high = Math.max(HIGH, waiting + ROOM);
         }
-        if (waiting <= LOW && low > LOW) {
+        if (waiting <= LOW) {
             low = LOW;
             high = HIGH;
             doublings = 0;

@@ -96,15 +96,6 @@ abstract class DeliveringCell extends WatchingCell {
         }
     }
 
-    /** Lets the actor take mail or not, after something that may have changed that. Not within a handler. */
-    private void regulate(Delivering delivering) {
-        boolean wasHeldUp = is(State.HELD_UP);
-        holdUp(delivering.holdsUp());
-        if (wasHeldUp && is(State.RUNNING)) {
-            lookForReminders();
-        }
-    }
-
     private Delivering delivering(Persistence persistence, Deliveries deliveries) {
         var known = extras().delivering;
         if (known == null || !known.isOf(persistence, deliveries)) {
@@ -141,14 +132,14 @@ abstract class DeliveringCell extends WatchingCell {
                 var delivering = extras().delivering;
                 if (delivering != null) {
                     delivering.look();
-                    regulate(delivering);
+                    holdUp(delivering.holdsUp());
                 }
             }
             case SystemMessage.Delivered now -> {
                 var delivering = extras().delivering;
                 if (delivering != null) {
                     delivering.settle(now.attempt());
-                    regulate(delivering);
+                    holdUp(delivering.holdsUp());
                 }
             }
             default -> super.handleSystem(message);
@@ -163,7 +154,7 @@ abstract class DeliveringCell extends WatchingCell {
                 var delivering = extras().delivering;
                 if (delivering != null) {
                     delivering.handle(reply);
-                    regulate(delivering);
+                    holdUp(delivering.holdsUp());
                 }
             }
             default -> super.deliver(envelope);

@@ -3,6 +3,7 @@ package dev.casty.tests.deliveries;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
+import java.time.Duration;
 
 /** Delivers as much at once as it is told, and counts what comes. */
 @Actor
@@ -16,6 +17,9 @@ final class Courier {
 
     /** Has so many calls made. */
     record Call(PhoneRef phone, int count) {}
+
+    /** Has an order come again and again. */
+    record Repeat(Call order, Duration interval) {}
 
     record Answer() {}
 
@@ -48,6 +52,11 @@ final class Courier {
         for (int each = 0; each < order.count(); each++) {
             ctx.deliverTo(order.phone()).send(new Phone.Ring());
         }
+    }
+
+    @On
+    void repeat(Repeat plan, CourierContext ctx) {
+        ctx.remindEvery("calls", plan.interval(), plan.order());
     }
 
     @On

@@ -61,6 +61,18 @@ class ManyDeliveriesTest {
     }
 
     @Test
+    void remindersWaitLikeMail() {
+        Simulation.run(1, journal, simulation -> {
+            var phone = simulation.system().actor("phone", PhoneRef.spec(Duration.ofMillis(100)));
+            courier(simulation.system(), "ada").ask(new Courier.Repeat(new Call(phone, 1_000), SECOND));
+            simulation.advance(MINUTE);
+        });
+        assertThat(deliveries("/ada").channels())
+                .singleElement()
+                .satisfies(calls -> assertThat(calls.last()).isEqualTo(LIMIT + 1_000));
+    }
+
+    @Test
     void aReceiverThatHangsLetsTheListGrowEverMoreSlowly() {
         Simulation.run(1, journal, simulation -> {
             var phone = simulation.system().actor("phone", PhoneRef.spec(NEVER));
@@ -133,7 +145,7 @@ class ManyDeliveriesTest {
     @Test
     void anActorThatNeverRestsForgetsItsFormerReceivers() {
         Simulation.run(1, journal, simulation -> serveCustomers(simulation, courier(simulation.system(), "ada")));
-        assertThat(channels("/ada")).isBetween(1, 25);
+        assertThat(deliveries("/ada").channels()).hasSizeBetween(1, 25);
     }
 
     @Test
@@ -144,7 +156,7 @@ class ManyDeliveriesTest {
             serveCustomers(simulation, ada);
             simulation.advance(MINUTE);
         });
-        assertThat(channels("/ada")).isEqualTo(1);
+        assertThat(deliveries("/ada").channels()).hasSize(1);
     }
 
     /** A new one each second. */
@@ -155,11 +167,11 @@ class ManyDeliveriesTest {
         }
     }
 
-    private int channels(String path) {
+    private Deliveries deliveries(String path) {
         try (var open = journal.open()) {
             var state = new StoredState();
             open.read(path).entries().forEach(entry -> state.add(entry.payload()));
-            return Deliveries.read(state.fields().get("@deliveries")).channels().size();
+            return Deliveries.read(state.fields().get("@deliveries"));
         }
     }
 }
