@@ -1,5 +1,6 @@
 package dev.casty.benchmarks.durable;
 
+import dev.casty.benchmarks.fork.Folders;
 import dev.casty.benchmarks.fork.ForkedJvm;
 import dev.casty.benchmarks.fork.Outcome;
 import dev.casty.benchmarks.fork.Plan;
@@ -12,7 +13,6 @@ import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -46,7 +46,7 @@ public final class DurableForks {
             }
             return new Section(markdown(Files.getFileStore(folder)), results.failures());
         } finally {
-            delete(folder);
+            Folders.delete(folder);
         }
     }
 
@@ -55,7 +55,7 @@ public final class DurableForks {
         var measured = subject.readsBaskets() ? baskets : Files.createDirectory(own.resolve("journal"));
         var jvm = jvm(subject.id() + "-" + number, DurableMeasurement.class, own, subject.name(), measured.toString());
         results.add(subject, report(jvm));
-        delete(own);
+        Folders.delete(own);
     }
 
     /** Whose temporary files, which are libraries and locks of the peers, go with its folder. */
@@ -104,13 +104,5 @@ public final class DurableForks {
                         new SpaceTable(results, plan.changes()),
                         new PutTable(results),
                         new CodecTable(results));
-    }
-
-    private static void delete(Path folder) throws IOException {
-        try (var all = Files.walk(folder)) {
-            for (var each : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(each);
-            }
-        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.casty.benchmarks.harness;
 
+import dev.casty.benchmarks.fork.Heap;
 import dev.casty.benchmarks.fork.Rate;
 import dev.casty.benchmarks.fork.Reading;
 import dev.casty.benchmarks.fork.Timing;
@@ -28,7 +29,7 @@ final class Measurement {
     }
 
     private static double bytes(Rate idle) throws Exception {
-        double userObject = Heap.bytesOfUserObject();
+        double userObject = UserObject.bytes();
         long before = Heap.used();
         idle.run(Workload.IDLE_ACTORS);
         return (Heap.used() - before) / (double) Workload.IDLE_ACTORS - userObject;

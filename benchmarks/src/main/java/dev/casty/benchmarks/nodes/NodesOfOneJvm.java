@@ -1,6 +1,7 @@
 package dev.casty.benchmarks.nodes;
 
 import com.sun.management.OperatingSystemMXBean;
+import dev.casty.benchmarks.fork.Heap;
 import dev.casty.benchmarks.fork.Reading;
 import dev.casty.benchmarks.fork.Spread;
 import dev.casty.cluster.ClusterScope;
@@ -29,8 +30,6 @@ final class NodesOfOneJvm {
     private static final int ACTORS = 200;
     private static final long SETTLE_MILLIS = 5_000;
     private static final long IDLE_MILLIS = 10_000;
-    private static final int COLLECTIONS = 3;
-    private static final long BETWEEN_MILLIS = 100;
 
     private NodesOfOneJvm() {}
 
@@ -48,7 +47,7 @@ final class NodesOfOneJvm {
     private static void measure(int size) throws InterruptedException, IOException {
         // The classes are to be there before: they take as long for one node as for a hundred.
         DevelopmentCluster.start(2).close();
-        long empty = heap();
+        long empty = Heap.used();
 
         long begin = System.nanoTime();
         long before = cpuNanos();
@@ -58,7 +57,7 @@ final class NodesOfOneJvm {
 
         Thread.sleep(SETTLE_MILLIS);
         new Reading(IDLE, idleCores()).print();
-        new Reading(HEAP, (heap() - empty) / MEGABYTE).print();
+        new Reading(HEAP, (Heap.used() - empty) / MEGABYTE).print();
         new Reading(CONNECTIONS, connections()).print();
         new Reading(FIRST_ASK, firstAskMillis(cluster)).print();
     }
@@ -73,14 +72,6 @@ final class NodesOfOneJvm {
     /** What all threads of this JVM have computed: unlike the time it takes, this hardly depends on what else the machine does. */
     private static long cpuNanos() {
         return ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getProcessCpuTime();
-    }
-
-    private static long heap() throws InterruptedException {
-        for (int i = 0; i < COLLECTIONS; i++) {
-            System.gc();
-            Thread.sleep(BETWEEN_MILLIS);
-        }
-        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
     }
 
     /** Each has two ends here. */

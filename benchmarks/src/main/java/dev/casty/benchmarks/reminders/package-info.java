@@ -1,0 +1,2 @@
+/** What reminders cost while they wait, and how late they come. Start at {@link dev.casty.benchmarks.reminders.Reminders}. */
+package dev.casty.benchmarks.reminders;
