@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * Measures how long an actor is away whose process is killed while others work: {@code j run casty-postgres dev.casty.postgres.Failover local 100 1}, or {@code lan}. So many nodes as the last number says are killed
+ * Measures how long an actor is away whose process is killed while others work: with the arguments {@code local 100 1}, or {@code lan 100 1}, for 100 kills. So many nodes as the last number says are killed
  * one after the other, and then replaced; three are left.
  */
 final class Failover {
