@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Nodes leave whole clusters, in virtual time, while customers order; each seed is another run. */
 class LeavingSeedsTest {
-    private static final int SEEDS = Depth.scaled(10);
+    private static final int SEEDS = Depth.scaled(20);
     private static final long FIRST = Long.getLong("casty.seed", 0);
 
     @Test
