@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** Prints how late reminders come, and what they cost while they wait. Each figure is of several JVMs, which take turns. */
-public final class Reminders {
+public final class ReminderCosts {
     private static final List<String> CARTS = List.of("1000000", "10000000");
     private static final List<String> OPTIONS = List.of("-Xmx512m");
     private static final Duration TIMEOUT = Duration.ofMinutes(30);
@@ -32,7 +32,7 @@ public final class Reminders {
     private final Path folder;
     private final Results<Subject> results = new Results<>(Subject.class);
 
-    private Reminders(Path folder) {
+    private ReminderCosts(Path folder) {
         this.folder = folder;
     }
 
@@ -40,9 +40,9 @@ public final class Reminders {
     public static void main(String[] args) throws IOException, InterruptedException {
         var folder = Files.createTempDirectory("casty-reminders-");
         try {
-            System.out.println(new Reminders(folder).punctuality());
+            System.out.println(new ReminderCosts(folder).punctuality());
             for (var carts : args.length == 0 ? CARTS : List.of(args)) {
-                System.out.println(new Reminders(folder.resolve(carts)).atRest(carts));
+                System.out.println(new ReminderCosts(folder.resolve(carts)).atRest(carts));
             }
         } finally {
             Folders.delete(folder);
