@@ -1,12 +1,12 @@
 package dev.casty.benchmarks.compile;
 
+import dev.casty.benchmarks.fork.Folders;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -38,7 +38,7 @@ public final class CompileTime {
         try {
             new CompileTime(project).run();
         } finally {
-            delete(project);
+            Folders.delete(project);
         }
     }
 
@@ -122,17 +122,9 @@ public final class CompileTime {
     private Path fresh(String name) throws IOException {
         var folder = project.resolve(name);
         if (Files.exists(folder)) {
-            delete(folder);
+            Folders.delete(folder);
         }
         return Files.createDirectories(folder);
-    }
-
-    private static void delete(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
     }
 
     private static double median(double[] values) {

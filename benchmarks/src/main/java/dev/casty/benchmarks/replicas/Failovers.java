@@ -1,13 +1,12 @@
 package dev.casty.benchmarks.replicas;
 
+import dev.casty.benchmarks.fork.Folders;
 import dev.casty.benchmarks.page.Figures;
 import dev.casty.benchmarks.page.Table;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -54,18 +53,10 @@ final class Failovers {
                     add(loss, trio.lose());
                 }
             } finally {
-                delete(folder);
+                Folders.delete(folder);
             }
         } catch (IOException | InterruptedException | RuntimeException e) {
             fail(loss, e);
-        }
-    }
-
-    private static void delete(Path folder) throws IOException {
-        try (var files = Files.walk(folder)) {
-            for (var each : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(each);
-            }
         }
     }
 
