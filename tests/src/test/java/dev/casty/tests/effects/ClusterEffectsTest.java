@@ -15,7 +15,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ClusterEffectsTest {
     private static final int NODES = 4;
     private static final int FAULTS = 3;
-    private static final int TASKS = 3;
     private static final long SEEDS = Math.max(2, Depth.scaled(12));
     private static final long FIRST = Long.getLong("casty.seed", 1);
     private static final Duration QUIET = Duration.ofSeconds(10);
@@ -26,29 +25,29 @@ class ClusterEffectsTest {
         switch (random.nextInt(7)) {
             case 0 -> {
                 cluster.kill(node);
-                work(cluster, office, random);
+                office.work(cluster);
                 cluster.restart(node);
             }
             case 2 -> {
                 cluster.pause(node, true);
-                work(cluster, office, random);
+                office.work(cluster);
                 cluster.pause(node, false);
             }
             case 3 -> {
                 cluster.isolate(node);
-                work(cluster, office, random);
+                office.work(cluster);
                 cluster.heal();
             }
             case 1 -> {
                 cluster.leave(node);
-                work(cluster, office, random);
+                office.work(cluster);
                 cluster.restart(node);
             }
             case 4 -> {
                 Recovery.await(cluster, NODES);
                 cluster.kill(node);
                 cluster.loseJournal(node);
-                work(cluster, office, random);
+                office.work(cluster);
                 cluster.restart(node);
                 Recovery.await(cluster, NODES);
             }
@@ -63,17 +62,10 @@ class ClusterEffectsTest {
             default -> {
                 cluster.loss(0.05);
                 cluster.duplication(0.05);
-                work(cluster, office, random);
+                office.work(cluster);
                 cluster.loss(0);
                 cluster.duplication(0);
             }
-        }
-    }
-
-    private static void work(ClusterSimulation cluster, Office office, SplittableRandom random) {
-        for (int task = 0; task < TASKS; task++) {
-            office.task(cluster.node(0), cluster.now());
-            cluster.advance(Duration.ofMillis(random.nextInt(12_000)));
         }
     }
 

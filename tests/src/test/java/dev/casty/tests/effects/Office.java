@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Some clerks and their ledger, what they were told, and what has to come of it. */
 final class Office {
     static final int CLERKS = 3;
+    private static final int TASKS = 3;
     private static final int MAX_SECONDS = 40;
     private static final Duration PATIENT = Duration.ofSeconds(20);
     /** When simulations begin. */
@@ -78,6 +79,14 @@ final class Office {
             if (isSound) {
                 unknown.get(clerk).add(number);
             }
+        }
+    }
+
+    /** Gives some tasks by way of node 0, and lets some seconds pass after each. */
+    void work(ClusterSimulation cluster) {
+        for (int task = 0; task < TASKS; task++) {
+            task(cluster.node(0), cluster.now());
+            cluster.advance(Duration.ofMillis(random.nextInt(12_000)));
         }
     }
 

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Test;
 class SharedJournalEffectsTest {
     private static final int NODES = 4;
     private static final int FAULTS = 3;
-    private static final int TASKS = 3;
     private static final long SEEDS = Math.max(2, Depth.scaled(12));
     private static final long FIRST = Long.getLong("casty.seed", 1);
     private static final Duration QUIET = Duration.ofSeconds(10);
@@ -40,13 +39,6 @@ class SharedJournalEffectsTest {
         return on -> (on ? begin : end).run();
     }
 
-    private static void work(ClusterSimulation cluster, Office office, SplittableRandom random) {
-        for (int task = 0; task < TASKS; task++) {
-            office.task(cluster.node(0), cluster.now());
-            cluster.advance(Duration.ofMillis(random.nextInt(12_000)));
-        }
-    }
-
     /** Throws an {@link AssertionError} if anything is wrong. */
     static void run(long seed) {
         var random = new SplittableRandom(seed);
@@ -57,7 +49,7 @@ class SharedJournalEffectsTest {
                 var fault = fault(cluster, random);
                 office.task(cluster.node(0), cluster.now());
                 fault.accept(true);
-                work(cluster, office, random);
+                office.work(cluster);
                 fault.accept(false);
                 cluster.advance(QUIET);
             }
