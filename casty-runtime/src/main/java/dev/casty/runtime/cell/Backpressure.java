@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Says when an actor has so much to deliver that it is to take no more mail. For the actor's own thread.
  *
  * <p>A fixed limit would deadlock actors that deliver to each other, or to themselves: each would wait until the other takes its mail. Such a circle may span nodes, and
- * nobody sees it whole. So the limit is raised when nothing moves, as Parks does for process networks ("Bounded Scheduling of Process Networks", 1995): the actor handles
+ * nobody sees it whole. So the limit is raised when nothing moves: the actor handles
  * what is in its mailbox, and then has some more room. A receiver that hangs looks the same. Therefore the wait doubles each time, and the list grows ever more slowly.
  */
 final class Backpressure {

@@ -115,6 +115,21 @@ class DeliveriesTest {
     }
 
     @Test
+    void aReceiverIsNotToldToForgetWhatItsSenderMaySendAgain() {
+        var journal = new StoppingJournal();
+        Simulation.run(1, journal, simulation -> {
+            var bob = simulation.system().actor("bob", CourierRef.spec());
+            simulation.system().actor("ada", CourierRef.spec()).ask(new Courier.Ship(bob, 1, 0));
+            journal.hold("/ada");
+            simulation.advance(Duration.ofMinutes(1));
+            assertThat(endsOfChannels(journal.read("/bob"))).containsExactly(0L);
+            journal.goOn();
+            simulation.advance(Duration.ofMinutes(1));
+            assertThat(endsOfChannels(journal.read("/bob"))).hasSize(1).doesNotContain(0L);
+        });
+    }
+
+    @Test
     void aReceiverThatCanNotForgetYetIsToldAgain() {
         var journal = new StoppingJournal();
         Simulation.run(1, journal, simulation -> {

@@ -84,6 +84,21 @@ class ManyDeliveriesTest {
     }
 
     @Test
+    void theWaitForAReceiverThatHangsEndsEverySeventeenMinutesAtLast() {
+        Simulation.run(1, journal, simulation -> {
+            var phone = simulation.system().actor("phone", PhoneRef.spec(NEVER));
+            var taken = new AtomicInteger();
+            keepCalling(courier(simulation.system(), "ada"), new Call(phone, 100), taken);
+            simulation.advance(Duration.ofMinutes(40));
+            int before = taken.get();
+            simulation.advance(Duration.ofSeconds(2 * 1_024));
+            assertThat(taken.get() - before)
+                    .as("twice its mailbox, and room for 1,000")
+                    .isBetween(2_000, 2_600);
+        });
+    }
+
+    @Test
     void anActorWithTooManyCallsToMakeTakesTheirAnswers() {
         Simulation.run(1, journal, simulation -> {
             var ada = courier(simulation.system(), "ada");

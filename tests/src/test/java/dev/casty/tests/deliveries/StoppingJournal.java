@@ -11,8 +11,10 @@ import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** A journal that stops before an entry, as a machine does. The next run finds what was written until then. */
 final class StoppingJournal implements Journal {
@@ -22,6 +24,13 @@ final class StoppingJournal implements Journal {
     private String full = "";
     private String held = "";
     private final Deque<Runnable> waiting = new ArrayDeque<>();
+
+    private @Nullable OpenJournal opened;
+
+    /** What the system that runs has written of an actor. */
+    Stored read(String path) {
+        return Objects.requireNonNull(opened, "no system runs").read(path);
+    }
 
     /** Stops after so many entries of the next run. */
     void stopAfter(int entries) {
@@ -63,6 +72,7 @@ final class StoppingJournal implements Journal {
     @Override
     public OpenJournal open() {
         var open = memory.open();
+        opened = open;
         return new OpenJournal() {
             @Override
             public void append(String key, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
