@@ -24,8 +24,6 @@
     <exec.mainClass>dev.casty.benchmarks.harness.Harness</exec.mainClass>
     <!-- With what is provided: CompileTime runs the processor. -->
     <exec.classpathScope>test</exec.classpathScope>
-    <!-- Options of the harness, see its class. -->
-    <benchmark/>
 
     <pekko.version>1.7.0</pekko.version>
     <pekko-jdbc.version>1.1.1</pekko-jdbc.version>
@@ -169,15 +167,31 @@
           </annotationProcessorPaths>
         </configuration>
       </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <configuration>
-          <arguments combine.children="append">
-            <argument>${benchmark}</argument>
-          </arguments>
-        </configuration>
-      </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- The argument of the program, such as the options of the harness. Without the property there is none, not an empty one. -->
+      <id>argument</id>
+      <activation>
+        <property>
+          <name>benchmark</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <configuration>
+              <arguments combine.children="append">
+                <argument>${benchmark}</argument>
+              </arguments>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>
