@@ -110,9 +110,10 @@ public final class ReplicationServices {
         var kept = own == null ? new MemoryJournal().open() : own;
         store = StoreNumber.of(kept, random);
         journal = new AgingJournal(kept, loop);
-        sleeping = new SleepingReplicas(context.local(), kept, this::replicasOf, loop);
-        copies = Store.open(journal, loop, ReplicatedEntry::wakeMillis, sleeping::expect);
         stores = new StoreLocations(self, view);
+        var wakeUps = new PendingWakeUps(this::replicasOf, stores::takesPart, loop);
+        sleeping = new SleepingReplicas(context.local(), kept, wakeUps, loop);
+        copies = Store.open(journal, loop, ReplicatedEntry::wakeMillis, sleeping::changed);
         authority = new EmbeddedAuthority(self, store, stores, transport, journal, own != null);
         var name = self.address().toString();
         var registers = given != null ? given : all == null ? null : Authority.in(all.journal());
@@ -139,7 +140,7 @@ public final class ReplicationServices {
                 shared,
                 closing,
                 new Deletions(loop, links, view));
-        var versions = UncoordinatedStore.open(journal, loop, sleeping::expect);
+        var versions = UncoordinatedStore.open(journal, loop, sleeping::changed);
         states = new KeptStates(copies, versions, own, shared);
         scopes = new ScopeInquiry(states, links, view, loop, self);
         // There is one scope for all durable actors then.

@@ -1,22 +1,19 @@
 package dev.casty.cluster.replicas;
 
-import dev.casty.cluster.replicas.ActivationRequest.Outcome;
 import dev.casty.cluster.replication.JournaledCopy;
 import dev.casty.cluster.replication.ReplicaName;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.host.HostedSystem;
 import dev.casty.runtime.host.Waker;
-import java.util.List;
 import java.util.Objects;
-import java.util.function.Function;
 
 /**
- * Wakes replicated actors that have reminders. The journal of each node with a copy knows when that is; if all nodes share one, it is asked by an actor's owner. All of them look then who runs the actor: the one whose it is lets
- * it begin, and if nobody has it because its node is dead, one of the others takes it over. A journal tells of an actor again until that has happened.
+ * Wakes replicated actors that have reminders. The journal of each node with a copy knows when that is; if all nodes share one, the actor's owner asks it. A journal tells
+ * of an actor again until the actor has changed, and {@link PendingWakeUps} sees to it in between.
  */
 final class SleepingReplicas {
-    private final Function<ReplicaName, Replicas> replicas;
+    private final PendingWakeUps wakeUps;
     private final Loop loop;
     private final Waker waker;
 
@@ -24,10 +21,9 @@ final class SleepingReplicas {
      * Of one node.
      *
      * @param journal where its copies are
-     * @param replicas how those of an actor are kept
      */
-    SleepingReplicas(HostedSystem local, OpenJournal journal, Function<ReplicaName, Replicas> replicas, Loop loop) {
-        this.replicas = replicas;
+    SleepingReplicas(HostedSystem local, OpenJournal journal, PendingWakeUps wakeUps, Loop loop) {
+        this.wakeUps = wakeUps;
         this.loop = loop;
         waker = local.ownJournal() == null
                 ? local.waker(journal, this::wake)
@@ -41,6 +37,12 @@ final class SleepingReplicas {
 
     /** The journal is about to know when an actor wants to be woken. */
     void expect(long wakeMillis) {
+        waker.expect(wakeMillis);
+    }
+
+    /** The same with a record of this node's copy, after which the journal's earlier word of the actor counts no more. On the loop. */
+    void changed(String key, long wakeMillis) {
+        wakeUps.remove(key);
         waker.expect(wakeMillis);
     }
 
@@ -60,15 +62,6 @@ final class SleepingReplicas {
     }
 
     private void wakeActor(String key) {
-        var top = ReplicaName.parse(ReplicaName.parse(key).root());
-        var below = key.length() == top.key().length()
-                ? List.<String>of()
-                : List.of(key.substring(top.key().length() + 1).split("/", -1));
-        var request = new ActivationRequest(top.key(), null, null, null);
-        loop.execute(() -> replicas.apply(top).activate(top, request, outcome -> {
-            if (outcome instanceof Outcome.Runs(var cell)) {
-                cell.remind(below);
-            }
-        }));
+        loop.execute(() -> wakeUps.add(key));
     }
 }

@@ -16,7 +16,7 @@ import io.netty.buffer.Unpooled;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.LongConsumer;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** The copies of actors with {@code ONE} that a node has: in memory, and in its journal. On the loop, but for what says otherwise. */
@@ -31,7 +31,7 @@ final class UncoordinatedStore {
 
     private final OpenJournal journal;
     private final Loop loop;
-    private final LongConsumer wakeAt;
+    private final ObjLongConsumer<String> wakeAt;
     private final Map<String, Held> copies = new ConcurrentHashMap<>();
 
     /** A copy, and what is known of the others. */
@@ -58,7 +58,7 @@ final class UncoordinatedStore {
         private volatile boolean refused;
     }
 
-    private UncoordinatedStore(OpenJournal journal, Loop loop, LongConsumer wakeAt) {
+    private UncoordinatedStore(OpenJournal journal, Loop loop, ObjLongConsumer<String> wakeAt) {
         this.journal = journal;
         this.loop = loop;
         this.wakeAt = wakeAt;
@@ -67,9 +67,9 @@ final class UncoordinatedStore {
     /**
      * With what the journal has. Blocks while it reads that.
      *
-     * @param wakeAt is told when an actor wants to be woken, as the journal is about to know
+     * @param wakeAt is told with each record of an actor when that wants to be woken, as the journal is about to know
      */
-    static UncoordinatedStore open(OpenJournal journal, Loop loop, LongConsumer wakeAt) {
+    static UncoordinatedStore open(OpenJournal journal, Loop loop, ObjLongConsumer<String> wakeAt) {
         var store = new UncoordinatedStore(journal, loop, wakeAt);
         for (var key : journal.keys()) {
             if (key.startsWith(PREFIX)) {
@@ -156,7 +156,7 @@ final class UncoordinatedStore {
             return;
         }
         journal.append(
-                PREFIX + key, ++held.records, kind, withWakeTime(held, ByteBufUtil.getBytes(out)), new Receipt() {
+                PREFIX + key, ++held.records, kind, withWakeTime(key, held, ByteBufUtil.getBytes(out)), new Receipt() {
                     @Override
                     public void safe() {
                         if (held.refused) {
@@ -173,14 +173,11 @@ final class UncoordinatedStore {
                 });
     }
 
-    private byte[] withWakeTime(Held held, byte[] record) {
+    private byte[] withWakeTime(String key, Held held, byte[] record) {
         var entries = held.current.entries();
         long wakeMillis = entries.isEmpty() ? WakeTime.NEVER : ReplicatedEntry.wakeMillis(entries.getLast());
-        if (wakeMillis == WakeTime.NEVER) {
-            return record;
-        }
-        wakeAt.accept(wakeMillis);
-        return WakeTime.put(wakeMillis, record);
+        wakeAt.accept(key, wakeMillis);
+        return wakeMillis == WakeTime.NEVER ? record : WakeTime.put(wakeMillis, record);
     }
 
     /** Nothing more is written of a copy until the journal has been read again. */

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
+import java.util.function.ObjLongConsumer;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
@@ -30,7 +30,7 @@ public final class Store {
     private final OpenJournal journal;
     private final Loop loop;
     private final ToLongFunction<Entry> wakeTimes;
-    private final LongConsumer wakeAt;
+    private final ObjLongConsumer<String> wakeAt;
     private final Map<Shard, Holding> holdings = new TreeMap<>();
 
     private static final class Holding {
@@ -56,7 +56,7 @@ public final class Store {
         }
     }
 
-    private Store(OpenJournal journal, Loop loop, ToLongFunction<Entry> wakeTimes, LongConsumer wakeAt) {
+    private Store(OpenJournal journal, Loop loop, ToLongFunction<Entry> wakeTimes, ObjLongConsumer<String> wakeAt) {
         this.journal = journal;
         this.loop = loop;
         this.wakeTimes = wakeTimes;
@@ -65,7 +65,7 @@ public final class Store {
 
     /** What a journal has, of actors that nobody has to wake. Blocks while it reads that. */
     public static Store open(OpenJournal journal, Loop loop) {
-        return open(journal, loop, any -> WakeTime.NEVER, any -> {});
+        return open(journal, loop, any -> WakeTime.NEVER, (key, millis) -> {});
     }
 
     /**
@@ -73,9 +73,10 @@ public final class Store {
      *
      * @param loop on which everything else happens
      * @param wakeTimes when the actor wants to be woken whose last entry this is
-     * @param wakeAt is told what the journal is about to know of that
+     * @param wakeAt is told with each record of an actor what the journal is about to know of that
      */
-    public static Store open(OpenJournal journal, Loop loop, ToLongFunction<Entry> wakeTimes, LongConsumer wakeAt) {
+    public static Store open(
+            OpenJournal journal, Loop loop, ToLongFunction<Entry> wakeTimes, ObjLongConsumer<String> wakeAt) {
         var store = new Store(journal, loop, wakeTimes, wakeAt);
         for (var key : journal.keys()) {
             if (key.startsWith(COPY)) {
@@ -265,7 +266,7 @@ public final class Store {
             kept.head = record.head();
             kept.deleted = record.deletes();
         }
-        journal.append(COPY + key, ++kept.records, record.kind(), bytesOf(record), new Told(safe -> {
+        journal.append(COPY + key, ++kept.records, record.kind(), bytesOf(key, record), new Told(safe -> {
             if (!safe) {
                 reread(holding, key, holding.copies.computeIfAbsent(key, any -> kept));
             }
@@ -274,15 +275,12 @@ public final class Store {
     }
 
     /** The record has to say for the journal when the actor wants to be woken: its entries lie inside. */
-    private byte[] bytesOf(CopyRecord record) {
+    private byte[] bytesOf(String key, CopyRecord record) {
         long wakeMillis = record.counts() && !record.entries().isEmpty()
                 ? wakeTimes.applyAsLong(record.entries().getLast())
                 : WakeTime.NEVER;
-        if (wakeMillis == WakeTime.NEVER) {
-            return record.toBytes();
-        }
-        wakeAt.accept(wakeMillis);
-        return WakeTime.put(wakeMillis, record.toBytes());
+        wakeAt.accept(key, wakeMillis);
+        return wakeMillis == WakeTime.NEVER ? record.toBytes() : WakeTime.put(wakeMillis, record.toBytes());
     }
 
     /** After a refused entry only the journal knows what it has. */

@@ -21,7 +21,8 @@ class UncoordinatedStoreTest {
 
     private final Agenda agenda = new Agenda();
     private final Disk disk = new Disk();
-    private final UncoordinatedStore store = UncoordinatedStore.open(disk, new SimulatedLoop(agenda), any -> {});
+    private final UncoordinatedStore store =
+            UncoordinatedStore.open(disk, new SimulatedLoop(agenda), (key, millis) -> {});
 
     /** A journal whose disk can be full. */
     private static final class Disk implements OpenJournal {
@@ -63,7 +64,7 @@ class UncoordinatedStoreTest {
     }
 
     private Version written() {
-        return UncoordinatedStore.open(disk, new SimulatedLoop(agenda), any -> {})
+        return UncoordinatedStore.open(disk, new SimulatedLoop(agenda), (key, millis) -> {})
                 .held(KEY)
                 .current
                 .version();

@@ -17,10 +17,11 @@ import org.jspecify.annotations.Nullable;
  * <p>The wall clock says who is due. The wait for that is by the monotonic clock, and short, since the other one may jump meanwhile.
  */
 public final class Waker {
+    /** After this time the journal tells an actor again that has not changed. */
+    public static final long AGAIN_MILLIS = 5_000;
+
     /** How many actors are woken before the journal is asked for the next. They are read by then. */
     private static final int MAX_AT_ONCE = 256;
-    /** After this time the journal tells an actor again that has not changed. */
-    private static final long AGAIN_MILLIS = 5_000;
     /** So late is noticed at most that the wall clock has jumped. */
     private static final long MAX_WAIT_MILLIS = 5_000;
 

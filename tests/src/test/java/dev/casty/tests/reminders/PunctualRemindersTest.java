@@ -1,0 +1,100 @@
+package dev.casty.tests.reminders;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.casty.Scope;
+import dev.casty.cluster.ClusterScope;
+import dev.casty.cluster.Consistency;
+import dev.casty.testkit.ClusterSimulation;
+import dev.casty.tests.reminders.Diary.Later;
+import dev.casty.tests.reminders.Diary.Read;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A reminder that falls due while its actor changes its node comes as soon as asks are answered again. All times are virtual. */
+class PunctualRemindersTest {
+    private static final int NODES = 3;
+    private static final int DIARIES = 30;
+    private static final Duration DUE = Duration.ofSeconds(30);
+    /** From the time of one diary to that of the next. */
+    private static final Duration APART = Duration.ofMillis(20);
+
+    private static final Duration SLACK = Duration.ofMillis(300);
+
+    @BeforeEach
+    void nothingHasComeYet() {
+        Diary.CAME.clear();
+    }
+
+    static Stream<Scope> replicated() {
+        return Stream.of(
+                ClusterScope.replicas(NODES), ClusterScope.replicas(NODES).consistency(Consistency.ONE));
+    }
+
+    @ParameterizedTest
+    @MethodSource("replicated")
+    void remindersComeWithinTheFailoverOfADeadNode(Scope scope) {
+        ClusterSimulation.run(1, NODES, simulation -> check(simulation, scope, each -> each.kill(2)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("replicated")
+    void remindersComeWithinTheFailoverOfAPausedNode(Scope scope) {
+        ClusterSimulation.run(1, NODES, simulation -> check(simulation, scope, each -> each.pause(2, true)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("replicated")
+    void remindersComeWhileANodeLeaves(Scope scope) {
+        ClusterSimulation.run(1, NODES, simulation -> check(simulation, scope, each -> each.leave(2)));
+    }
+
+    @Test
+    void remindersComeWithinTheFailoverWhereAllShareAJournal() {
+        ClusterSimulation.runWithSharedJournal(
+                1, NODES, simulation -> check(simulation, ClusterScope.cluster(), each -> each.kill(2)));
+    }
+
+    private static void check(ClusterSimulation simulation, Scope scope, Consumer<ClusterSimulation> fault) {
+        var asked = diaries(simulation, "asked-", scope);
+        var reminded = diaries(simulation, "reminded-", scope);
+        asked.forEach(each -> each.ask(new Later("tea", Duration.ofDays(1), "tomorrow")));
+        reminded.forEach(each -> each.ask(new Read()));
+        var first = simulation.now().plus(DUE);
+        for (int number = 0; number < DIARIES; number++) {
+            var delay = first.plus(APART.multipliedBy(number)).minus(simulation.now());
+            reminded.get(number).ask(new Later("tea", delay, "tea " + number));
+        }
+        simulation.advance(first.minus(simulation.now()));
+
+        fault.accept(simulation);
+        asked.stream().map(PunctualRemindersTest::askUntilAnswered).toList().forEach(simulation::await);
+        var failover = simulation.now().minus(first);
+        var lastDue = APART.multipliedBy(DIARIES);
+        simulation.advance(
+                failover.compareTo(lastDue) < 0 ? lastDue.minus(failover).plus(SLACK) : SLACK);
+
+        assertThat(Diary.CAME.stream().distinct())
+                .as("after a failover of %s", failover)
+                .hasSize(DIARIES);
+    }
+
+    private static List<DiaryRef> diaries(ClusterSimulation simulation, String prefix, Scope scope) {
+        var spec = DiaryRef.spec("Ada").scope(scope);
+        return IntStream.range(0, DIARIES)
+                .mapToObj(number -> simulation.node(0).actor(prefix + number, spec))
+                .toList();
+    }
+
+    private static CompletableFuture<List<String>> askUntilAnswered(DiaryRef diary) {
+        return diary.askAsync(new Read(), SLACK).exceptionallyCompose(failure -> askUntilAnswered(diary));
+    }
+}
