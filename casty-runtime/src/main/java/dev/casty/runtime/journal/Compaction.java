@@ -2,6 +2,7 @@ package dev.casty.runtime.journal;
 
 import dev.casty.journal.JournalFullException;
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.Map;
@@ -32,8 +33,11 @@ final class Compaction {
     /** Where there are fewer keys than one for so many bytes of a segment, they are asked what they need of it: that takes less time than to read it. */
     private static final int BYTES_A_KEY = 1024;
 
-    /** What is yet to be looked at in the oldest segment; null if that is not being emptied. */
-    private @Nullable Iterator<Map.Entry<String, Position>> left;
+    /** Null if the oldest segment is not being emptied. */
+    private @Nullable Rest left;
+
+    /** What is yet to be looked at in the oldest segment, in the order in which it lies there. */
+    private record Rest(SegmentWindow window, Iterator<Map.Entry<String, Position>> entries) {}
 
     Compaction(ActiveSegment active, SpareSegment spare, KeyIndex index, Deque<Segment> segments) {
         this.active = active;
@@ -70,13 +74,10 @@ final class Compaction {
     /** Copies about so many bytes; when nothing is left to copy, deletes the segment. Says whether it did that. */
     boolean run(int bytes) throws IOException {
         var oldest = segments.getFirst();
-        var entries = left;
-        if (entries == null) {
-            entries = index.size() < oldest.size() / BYTES_A_KEY ? needed(oldest) : new SegmentReader(oldest);
-            left = entries;
-        }
+        var rest = left == null ? begin(new SegmentWindow(oldest)) : left;
+        left = rest;
         try {
-            copy(oldest, entries, bytes);
+            copy(oldest, rest, bytes);
             active.writeBatch();
             if (isNeeded(oldest)) {
                 return false;
@@ -93,15 +94,25 @@ final class Compaction {
         return true;
     }
 
-    private Iterator<Map.Entry<String, Position>> needed(Segment segment) {
-        return index.liveIn(segment.number()).toList().iterator();
+    private Rest begin(SegmentWindow window) {
+        return index.size() < window.segment().size() / BYTES_A_KEY
+                ? needed(window)
+                : new Rest(window, new SegmentReader(window));
+    }
+
+    private Rest needed(SegmentWindow window) {
+        var entries = index.liveIn(window.segment().number())
+                .sorted(Map.Entry.comparingByValue(Comparator.comparingInt(Position::offset)))
+                .toList();
+        return new Rest(window, entries.iterator());
     }
 
     private boolean isNeeded(Segment segment) {
         return index.liveBytes(segment.number()) > 0;
     }
 
-    private void copy(Segment oldest, Iterator<Map.Entry<String, Position>> entries, int most) throws IOException {
+    private void copy(Segment oldest, Rest rest, int most) throws IOException {
+        var entries = rest.entries();
         try {
             // Often nothing is needed of it, or nothing more: then there is no use in reading the rest.
             for (int bytes = 0; bytes < most && isNeeded(oldest) && entries.hasNext(); ) {
@@ -111,13 +122,13 @@ final class Compaction {
                 if (of == null) {
                     bytes += position.length() / LOOKED_AT;
                 } else {
-                    active.copy(of, oldest.readBody(position.offset(), position.length()));
+                    active.copy(of, rest.window().body(position));
                     bytes += position.length();
                 }
             }
         } catch (DamagedRecordException e) {
             // Nobody may need what is damaged. So each key is asked what it needs, which takes longer.
-            left = needed(oldest);
+            left = needed(rest.window());
         }
     }
 }

@@ -175,9 +175,14 @@ final class Segment implements Closeable {
     ByteBuffer readBody(int offset, int length) {
         var record = ByteBuffer.allocate(length);
         read(record, offset);
-        if (record.hasRemaining()
+        return body(record.flip(), offset, length);
+    }
+
+    /** The same, of the bytes that were read there. */
+    ByteBuffer body(ByteBuffer record, int offset, int length) {
+        if (record.remaining() < length
                 || record.getInt(0) != length - Records.HEADER_BYTES
-                || Records.crc(number, offset, record.flip()) != record.getInt(4)) {
+                || Records.crc(number, offset, record) != record.getInt(4)) {
             throw new JournalException(describe() + " is damaged at offset " + offset
                     + ": the record there was valid before, and is not any more. Restore the file from a copy");
         }

@@ -8,18 +8,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Goes through the entries of a segment that is sealed, by their keys. Reads a part at a time, so that nobody waits for all of it. */
 final class SegmentReader implements Iterator<Map.Entry<String, Position>> {
-    private static final int PART_BYTES = 256 << 10;
-
     private final Segment segment;
-    /** What was read last, and where it begins. */
-    private ByteBuffer part = ByteBuffer.allocate(0);
-
-    private int partStart;
+    private final SegmentWindow window;
     private int offset = Segment.HEADER_BYTES;
     private Map.@Nullable Entry<String, Position> next;
 
-    SegmentReader(Segment segment) {
-        this.segment = segment;
+    SegmentReader(SegmentWindow window) {
+        this.window = window;
+        segment = window.segment();
     }
 
     /** @throws DamagedRecordException if there is something that is no record */
@@ -62,19 +58,11 @@ final class SegmentReader implements Iterator<Map.Entry<String, Position>> {
 
     /** So many bytes from where the next record begins. */
     private ByteBuffer record(int length) {
-        if (offset + length > partStart + part.limit()) {
-            int bytes = Math.min(Math.max(PART_BYTES, length), segment.size() - offset);
-            part = part.capacity() < bytes
-                    ? ByteBuffer.allocate(bytes)
-                    : part.clear().limit(bytes);
-            segment.read(part, offset);
-            if (part.hasRemaining()) {
-                throw damaged();
-            }
-            part.flip();
-            partStart = offset;
+        var bytes = window.bytes(offset, length);
+        if (bytes.remaining() < length) {
+            throw damaged();
         }
-        return part.slice(offset - partStart, length);
+        return bytes;
     }
 
     private DamagedRecordException damaged() {
