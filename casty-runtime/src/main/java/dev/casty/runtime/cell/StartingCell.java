@@ -91,6 +91,11 @@ abstract class StartingCell extends PassivatingCell {
         var persistence = persistence();
         if (persistence != null) {
             recovered(persistence.recover(made));
+            var passivation = extras().passivation;
+            if (passivation != null && passivation.forwarding() == null) {
+                // With the first change: an actor that changes once and leaves memory is one entry, not three.
+                persistence.state().alwaysMadeBy(Delivering.recipe(self(), false));
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.casty.runtime.dispatch;
 
+import io.netty.buffer.ByteBuf;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,7 @@ public abstract class Runner {
     private @Nullable Thread thread;
 
     private @Nullable Object attachment;
+    private @Nullable ByteBuf buffer;
 
     /** For dispatchers. */
     protected Runner() {}
@@ -48,6 +50,18 @@ public abstract class Runner {
     /** Leaves something here. On the runner's own thread. */
     public final void attach(Object left) {
         attachment = left;
+    }
+
+    /** Takes the buffer that a task has left here, which the processor has at hand; null if none is here. On the runner's own thread. */
+    public final @Nullable ByteBuf takeBuffer() {
+        var left = buffer;
+        buffer = null;
+        return left;
+    }
+
+    /** Leaves a buffer here for the next task that encodes something. On the runner's own thread. */
+    public final void leaveBuffer(ByteBuf left) {
+        buffer = left;
     }
 
     /** The current thread's, or null where it is nobody's worker. */

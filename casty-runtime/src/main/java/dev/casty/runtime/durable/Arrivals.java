@@ -6,6 +6,7 @@ import dev.casty.codec.Unpacker;
 import dev.casty.journal.WakeTime;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -22,62 +23,112 @@ final class Arrivals implements StatePart {
     /** Longer than a message can be on its way. */
     private static final long KEPT_MILLIS = 600_000;
 
-    private static final Mark NOTHING = new Mark(0, 0);
     private static final int PARTS = 3;
 
     private final Map<Long, Mark> marks = new HashMap<>();
     /** Those that have ended, the first to end first. Some may be there twice, or have been forgotten. */
     private final Deque<Long> ended = new ArrayDeque<>();
-    /** What is different now, in the order in which it came to be so. */
-    private final List<Change> changes = new ArrayList<>();
+    /** Those that are different now, in the order in which they came to be so. */
+    private final List<Mark> changed = new ArrayList<>();
+    /** The one that was looked for last: each message needs it twice, and the next one often again. */
+    private @Nullable Mark recent;
 
-    /** The number of the last message, and when the channel has ended, in milliseconds since 1970; 0 if it has not. */
-    private record Mark(long last, long endedMillis) {}
+    /** What is known of a channel. It is changed in place, with each message. */
+    private static final class Mark {
+        final long channel;
+        /** The number of the last message; 0 if the channel is forgotten. */
+        long last;
+        /** When the channel has ended, in milliseconds since 1970; 0 if it has not. */
+        long endedMillis;
 
-    private record Change(long channel, Mark before, Mark now) {}
+        /** Whether the entries say something else, which is then this. */
+        boolean isChanged;
 
-    private Mark mark(long channel) {
-        return marks.getOrDefault(channel, NOTHING);
+        long writtenLast;
+        long writtenEndedMillis;
+
+        Mark(long channel) {
+            this.channel = channel;
+        }
+
+        void write(Packer out) {
+            out.packArrayHeader(PARTS);
+            out.packLong(channel);
+            out.packLong(last);
+            out.packLong(endedMillis);
+        }
+    }
+
+    private @Nullable Mark find(long channel) {
+        if (recent == null || recent.channel != channel) {
+            recent = marks.get(channel);
+        }
+        return recent;
+    }
+
+    private Mark findOrAdd(long channel) {
+        var known = find(channel);
+        return known == null ? marks.computeIfAbsent(channel, Mark::new) : known;
     }
 
     /** The number of the last message that was handled; 0 if there was none. */
     long last(long channel) {
-        return mark(channel).last();
+        var mark = find(channel);
+        return mark == null ? 0 : mark.last;
     }
 
     /** A message is handled. */
     void note(long channel, long number) {
-        change(channel, new Mark(number, 0));
+        change(channel, number, 0);
     }
 
     /** Nothing more will come. Forgets what has ended long ago. */
     void end(long channel, long nowMillis) {
         for (var first = ended.peek(); first != null && !isKept(first, nowMillis); first = ended.peek()) {
             ended.remove();
-            if (mark(first).endedMillis() > 0) {
-                change(first, NOTHING);
+            if (endedMillis(first) > 0) {
+                change(first, 0, 0);
             }
         }
-        change(channel, new Mark(last(channel), nowMillis));
+        change(channel, last(channel), nowMillis);
+    }
+
+    private long endedMillis(long channel) {
+        var mark = find(channel);
+        return mark == null ? 0 : mark.endedMillis;
     }
 
     private boolean isKept(long channel, long nowMillis) {
-        long since = mark(channel).endedMillis();
+        long since = endedMillis(channel);
         return since > 0 && nowMillis - since <= KEPT_MILLIS;
     }
 
-    private void change(long channel, Mark now) {
-        changes.add(new Change(channel, put(channel, now), now));
+    private void change(long channel, long last, long endedMillis) {
+        var mark = findOrAdd(channel);
+        if (!mark.isChanged) {
+            mark.isChanged = true;
+            mark.writtenLast = mark.last;
+            mark.writtenEndedMillis = mark.endedMillis;
+            changed.add(mark);
+        }
+        set(mark, last, endedMillis);
     }
 
-    /** What was there before. */
-    private Mark put(long channel, Mark now) {
-        boolean isKept = now.last() > 0;
-        if (isKept && now.endedMillis() > 0) {
-            ended.add(channel);
+    private void set(Mark mark, long last, long endedMillis) {
+        mark.last = last;
+        mark.endedMillis = endedMillis;
+        if (last > 0 && endedMillis > 0) {
+            ended.add(mark.channel);
         }
-        var before = isKept ? marks.put(channel, now) : marks.remove(channel);
-        return before == null ? NOTHING : before;
+    }
+
+    /** The entries say what the mark does. */
+    private void settle(Mark mark) {
+        mark.isChanged = false;
+        if (mark.last <= 0) {
+            marks.remove(mark.channel);
+            recent = null;
+        }
     }
 
     @Override
@@ -88,46 +139,44 @@ final class Arrivals implements StatePart {
     @Override
     public void load(Unpacker in) {
         in.unpackArrayHeader();
-        put(in.unpackLong(), new Mark(in.unpackLong(), in.unpackLong()));
+        var mark = findOrAdd(in.unpackLong());
+        set(mark, in.unpackLong(), in.unpackLong());
+        settle(mark);
     }
 
-    /** If a channel is there twice, the last element counts. */
     @Override
     public byte @Nullable [] change(Encoder encoder) {
-        return changes.isEmpty()
-                ? null
-                : encoder.encode(out -> {
-                    out.packArrayHeader(changes.size());
-                    changes.forEach(each -> write(each.channel(), each.now(), out));
-                });
+        return encode(changed, encoder);
     }
 
-    private static void write(long channel, Mark mark, Packer out) {
-        out.packArrayHeader(PARTS);
-        out.packLong(channel);
-        out.packLong(mark.last());
-        out.packLong(mark.endedMillis());
+    private static byte @Nullable [] encode(Collection<Mark> some, Encoder encoder) {
+        return some.isEmpty()
+                ? null
+                : encoder.encode(out -> {
+                    out.packArrayHeader(some.size());
+                    for (var mark : some) {
+                        mark.write(out);
+                    }
+                });
     }
 
     @Override
     public void accept() {
-        changes.clear();
+        for (var mark : changed) {
+            settle(mark);
+        }
+        changed.clear();
     }
 
     @Override
     public void undo() {
-        changes.reversed().forEach(each -> put(each.channel(), each.before()));
-        changes.clear();
+        changed.reversed().forEach(mark -> set(mark, mark.writtenLast, mark.writtenEndedMillis));
+        accept();
     }
 
     @Override
     public byte @Nullable [] whole(Encoder encoder) {
-        return marks.isEmpty()
-                ? null
-                : encoder.encode(out -> {
-                    out.packArrayHeader(marks.size());
-                    marks.forEach((channel, mark) -> write(channel, mark, out));
-                });
+        return encode(marks.values(), encoder);
     }
 
     @Override

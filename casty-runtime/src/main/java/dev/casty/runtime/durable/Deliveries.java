@@ -44,11 +44,21 @@ public final class Deliveries implements StatePart {
     private final List<Consumer<Packer>> known = new ArrayList<>();
     /** Where messages were handled of which no entry says so. One that has ended since is still among them. */
     private final List<Channel> progressed = new ArrayList<>();
-    /** What the handler has added, and how to undo that. */
-    private final List<Consumer<Packer>> news = new ArrayList<>();
+    /** What the handler has added. */
+    private final List<Addition> news = new ArrayList<>();
 
-    private final List<Runnable> undoing = new ArrayList<>();
     private boolean isUrgent;
+
+    /** A new message; if that is null, the channel itself is new. */
+    private record Addition(Channel channel, @Nullable Item item) {
+        void write(Packer out) {
+            if (item == null) {
+                channel.writeOpening(out);
+            } else {
+                item.write(out, channel.id());
+            }
+        }
+    }
 
     Deliveries() {}
 
@@ -58,8 +68,7 @@ public final class Deliveries implements StatePart {
     public Channel open(long id, byte[] receiver, byte @Nullable [] recipe) {
         var channel = new Channel(id, receiver, recipe);
         channels.put(id, channel);
-        news.add(channel::writeOpening);
-        undoing.add(() -> remove(id));
+        news.add(new Addition(channel, null));
         return channel;
     }
 
@@ -89,12 +98,7 @@ public final class Deliveries implements StatePart {
         item.follows(channel.items.isEmpty() ? channel.latest : channel.items.getLast());
         channel.items.addLast(item);
         count(channel);
-        news.add(out -> item.write(out, channel.id()));
-        undoing.add(() -> {
-            channel.items.remove(item);
-            channel.last = item.number() - 1;
-            count(channel);
-        });
+        news.add(new Addition(channel, item));
         return item;
     }
 
@@ -307,7 +311,9 @@ public final class Deliveries implements StatePart {
                 }
             }
             known.forEach(each -> each.accept(out));
-            news.forEach(each -> each.accept(out));
+            for (var each : news) {
+                each.write(out);
+            }
         });
     }
 
@@ -319,18 +325,30 @@ public final class Deliveries implements StatePart {
     @Override
     public void accept() {
         known.clear();
-        progressed.forEach(channel -> channel.hasProgressed = false);
+        for (var channel : progressed) {
+            channel.hasProgressed = false;
+        }
         progressed.clear();
         news.clear();
-        undoing.clear();
         isUrgent = false;
     }
 
     @Override
     public void undo() {
-        undoing.reversed().forEach(Runnable::run);
-        undoing.clear();
+        news.reversed().forEach(this::undo);
         news.clear();
+    }
+
+    private void undo(Addition added) {
+        var channel = added.channel();
+        var item = added.item();
+        if (item == null) {
+            remove(channel.id());
+        } else {
+            channel.items.removeLastOccurrence(item);
+            channel.last = item.number() - 1;
+            count(channel);
+        }
     }
 
     @Override

@@ -3,37 +3,30 @@ package dev.casty.runtime.durable;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Surroundings;
 import dev.casty.codec.Unpacker;
+import dev.casty.runtime.dispatch.Runner;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Encodes an actor's fields, and keeps the buffer for it. For the actor's own thread. */
+/** Encodes an actor's fields. The buffer for it is the worker's: one for each actor would be cold, and idle most of the time. Any thread. */
 final class Encoder {
-    private static final int INITIAL_BYTES = 64;
-    /** A larger buffer is not kept for the next time: an actor is idle most of the time. */
-    private static final int MAX_KEPT_BYTES = 4096;
+    private static final int INITIAL_BYTES = 256;
+    /** A larger buffer is not kept for the next time. */
+    private static final int MAX_KEPT_BYTES = 16 << 10;
 
     private final Surroundings surroundings;
-    private @Nullable ByteBuf buffer;
 
     Encoder(Surroundings surroundings) {
         this.surroundings = surroundings;
     }
 
-    /** For another thread. */
-    Encoder another() {
-        return new Encoder(surroundings);
-    }
-
     /** What {@code writing} writes. */
     byte[] encode(Consumer<Packer> writing) {
-        var out = write(writing);
-        var copy = new byte[out.readableBytes()];
-        out.readBytes(copy);
-        return copy;
+        return Objects.requireNonNull(encodeIfOther(writing, null), "encoding");
     }
 
     /** As {@link #encode}; null if that is more than so many bytes. */
@@ -49,12 +42,24 @@ final class Encoder {
 
     /** As {@link #encode}; null if it is just what is known. */
     byte @Nullable [] encodeIfOther(Consumer<Packer> writing, byte @Nullable [] known) {
-        var out = write(writing);
-        int length = out.readableBytes();
+        var runner = Runner.current();
+        // Taken away, because a codec of the user's may do anything, also what encodes.
+        var left = runner == null ? null : runner.takeBuffer();
+        var out = left == null ? Unpooled.buffer(INITIAL_BYTES) : left.clear();
+        writing.accept(new Packer(out, surroundings));
+        var encoding = copyIfOther(out, known);
+        if (runner != null && out.capacity() <= MAX_KEPT_BYTES) {
+            runner.leaveBuffer(out);
+        }
+        return encoding;
+    }
+
+    private static byte @Nullable [] copyIfOther(ByteBuf out, byte @Nullable [] known) {
         int start = out.arrayOffset();
-        return known != null && Arrays.equals(out.array(), start, start + length, known, 0, known.length)
+        int end = start + out.readableBytes();
+        return known != null && Arrays.equals(out.array(), start, end, known, 0, known.length)
                 ? null
-                : Arrays.copyOfRange(out.array(), start, start + length);
+                : Arrays.copyOfRange(out.array(), start, end);
     }
 
     /** What is in two arrays, in one. */
@@ -72,15 +77,5 @@ final class Encoder {
     /** For what was encoded. */
     Unpacker reader(byte[] encoding) {
         return new Unpacker(Unpooled.wrappedBuffer(encoding), surroundings);
-    }
-
-    private ByteBuf write(Consumer<Packer> writing) {
-        var kept = buffer;
-        if (kept == null || kept.capacity() > MAX_KEPT_BYTES) {
-            kept = Unpooled.buffer(INITIAL_BYTES);
-            buffer = kept;
-        }
-        writing.accept(new Packer(kept.clear(), surroundings));
-        return kept;
     }
 }

@@ -30,7 +30,7 @@ abstract class FieldMemory<A> {
 
     /** A value that won't change any more. */
     interface Copy {
-        /** Encodes it. Any thread, with an encoder of its own. */
+        /** Encodes it. Any thread. */
         byte[] encode(Encoder encoder);
     }
 

@@ -75,15 +75,20 @@ public final class KnownState {
         return memory == null ? new StateParts() : memory.parts();
     }
 
-    /** How the actor is made by whoever knows its path, and keeps that as long as there is a state. */
-    void alwaysMadeBy(byte @Nullable [] recipe) {
+    /** How the actor is made by whoever knows its path, and keeps that as long as there is a state. It goes with the next entry. */
+    public void alwaysMadeBy(byte @Nullable [] recipe) {
         parts().alwaysMadeBy(recipe);
+    }
+
+    /** The actor leaves memory, so there is no next entry to wait for. */
+    void writeRecipeSoon() {
+        parts().writeRecipeSoon();
     }
 
     /** The messages that the actor sends itself later; null if it never had any. */
     public @Nullable Reminders remindersIfAny() {
         var parts = partsIfAny();
-        return parts == null ? null : parts.reminders();
+        return parts == null ? null : parts.remindersIfAny();
     }
 
     /**
@@ -109,7 +114,7 @@ public final class KnownState {
     /** What the actor has yet to deliver to others; null if it never had anything. */
     public @Nullable Deliveries deliveriesIfAny() {
         var parts = partsIfAny();
-        return parts == null ? null : parts.deliveries();
+        return parts == null ? null : parts.deliveriesIfAny();
     }
 
     /** The same, to be added to. See {@link #reminders}. */

@@ -198,6 +198,7 @@ public final class Persistence {
      */
     public void leave(byte @Nullable [] recipe) {
         state.alwaysMadeBy(recipe);
+        state.writeRecipeSoon();
         leaving = true;
     }
 

@@ -17,6 +17,8 @@ public final class Recipe implements StatePart {
     private byte @Nullable [] current;
     /** Whether it counts by itself. */
     private boolean isKept;
+    /** Whether it is reason enough for an entry. */
+    private boolean isUrgent;
 
     Recipe() {}
 
@@ -53,6 +55,11 @@ public final class Recipe implements StatePart {
         isKept = true;
     }
 
+    /** If no entry has it yet, it gets one of its own. */
+    void writeSoon() {
+        isUrgent = true;
+    }
+
     boolean isKept() {
         return isKept;
     }
@@ -80,8 +87,14 @@ public final class Recipe implements StatePart {
     }
 
     @Override
+    public boolean canWait() {
+        return !isUrgent;
+    }
+
+    @Override
     public void accept() {
         written = current;
+        isUrgent = false;
     }
 
     @Override

@@ -39,6 +39,7 @@ public final class StateMemory<A> {
     private final Encoder encoder;
     private final EditRecorder recorder = new EditRecorder();
     private final List<FieldMemory<A>> fields;
+    private final boolean isWhole;
     private byte[] behaviors = NO_BEHAVIORS;
     /** As what the entries say that the behaviours were written. */
     private String behaviorSignature = Signatures.UNKNOWN;
@@ -55,6 +56,7 @@ public final class StateMemory<A> {
         for (int field = 0; field < type.size(); field++) {
             fields.add(FieldMemory.of(type, field, encoder, recorder));
         }
+        isWhole = fields.stream().noneMatch(EditsMemory.class::isInstance);
     }
 
     // ---- reading
@@ -168,7 +170,7 @@ public final class StateMemory<A> {
      * journal.
      */
     public boolean isWhole() {
-        return fields.stream().noneMatch(EditsMemory.class::isInstance);
+        return isWhole;
     }
 
     /** Gives a new instance what is known, and begins to watch its fields. Its behaviours, the lowest first. */
@@ -363,7 +365,7 @@ public final class StateMemory<A> {
         }
         var stack = behaviors;
         var all = parts == null ? null : parts.whole(encoder);
-        return () -> encode(copies, stack, all, encoder.another());
+        return () -> encode(copies, stack, all);
     }
 
     /** Whether the class was compiled by a version of Casty that gives it signatures. */
@@ -372,12 +374,12 @@ public final class StateMemory<A> {
                 || fields.stream().anyMatch(each -> !each.signature().equals(Signatures.UNKNOWN));
     }
 
-    private byte[] encode(@Nullable Copy[] copies, byte[] stack, @Nullable PartChanges later, Encoder own) {
+    private byte[] encode(@Nullable Copy[] copies, byte[] stack, @Nullable PartChanges later) {
         var all = new @Nullable FieldChange[copies.length];
         for (int field = 0; field < all.length; field++) {
             var copy = copies[field];
-            all[field] = copy == null ? null : new FieldChange(copy.encode(own), false);
+            all[field] = copy == null ? null : new FieldChange(copy.encode(encoder), false);
         }
-        return EntryWriter.write(type, new StateDelta(all, stack, true, hasSignatures(), later), own);
+        return EntryWriter.write(type, new StateDelta(all, stack, true, hasSignatures(), later), encoder);
     }
 }

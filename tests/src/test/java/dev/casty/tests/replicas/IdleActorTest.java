@@ -53,6 +53,21 @@ class IdleActorTest {
     }
 
     @Test
+    void oneThatChangesOnceAndLeavesMemoryIsOneEntry() {
+        var journal = new MemoryJournal();
+        Simulation.run(1, journal, simulation -> {
+            simulation
+                    .system()
+                    .actor("cart", TallyRef.spec().passivateAfter(IDLE))
+                    .ask(new Tally.Add(1));
+            simulation.advance(IDLE.plus(MOMENT));
+        });
+        try (var open = journal.open()) {
+            assertThat(open.read("/cart").sequence()).isEqualTo(1);
+        }
+    }
+
+    @Test
     void itIsTheSameForWhoeverAsksForItsNameAndForItsOldRefs() {
         simulate(simulation -> {
             var ref = simulation.system().actor("sleeper", spec());

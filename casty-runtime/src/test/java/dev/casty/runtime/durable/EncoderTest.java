@@ -1,0 +1,58 @@
+package dev.casty.runtime.durable;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.casty.codec.CodecException;
+import dev.casty.codec.Surroundings;
+import dev.casty.runtime.dispatch.Runner;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+/** The actors of one worker encode into one buffer, and see nothing of each other. */
+class EncoderTest {
+    private final Encoder encoder = new Encoder(Surroundings.NONE);
+
+    private static final class OneWorker extends Runner {
+        static void perform(Runnable test) {
+            CompletableFuture.runAsync(
+                            () -> {
+                                new OneWorker().bind();
+                                test.run();
+                            },
+                            Thread::startVirtualThread)
+                    .join();
+        }
+
+        @Override
+        public boolean givesWay() {
+            return false;
+        }
+    }
+
+    @Test
+    void aCodecMayEncodeSomethingElseMeanwhile() {
+        OneWorker.perform(() -> {
+            encoder.encode(out -> out.packInt(9));
+            var outer = encoder.encode(out -> {
+                out.packInt(1);
+                assertThat(encoder.encode(inner -> inner.packInt(2))).containsExactly(2);
+                out.packInt(3);
+            });
+            assertThat(outer).containsExactly(1, 3);
+        });
+    }
+
+    @Test
+    void nothingIsLeftOfACodecThatHasFailed() {
+        OneWorker.perform(() -> {
+            encoder.encode(out -> out.packInt(9));
+            assertThatThrownBy(() -> encoder.encode(out -> {
+                        out.packInt(1);
+                        throw new CodecException("half of it");
+                    }))
+                    .isInstanceOf(CodecException.class);
+            assertThat(encoder.encode(out -> out.packInt(2))).containsExactly(2);
+        });
+    }
+}
