@@ -22,38 +22,53 @@ final class DeliveryTable {
 
     @Override
     public String toString() {
-        double asks = results.median(Subject.CASTY_MANY, Changes.RATE);
-        var table = new Table(List.of("deliveries", "aim", "ratio to asks", "microseconds", "deliveries a second"));
-        add(
-                table,
-                "one pair",
-                "at most " + Figures.ratio(MOST),
-                Changes.MICROS,
-                Subject.DELIVERED_ONE,
-                Subject.CASTY_ONE);
-        add(
-                table,
-                Subject.IN_FLIGHT + " pairs at once",
-                "at least " + Figures.rate(Double.isNaN(asks) ? LEAST : Math.min(LEAST, LEAST_OF_ASKS * asks)),
-                Changes.RATE,
-                Subject.DELIVERED_MANY,
-                Subject.CASTY_MANY);
         return """
-            ### A delivery
+            ## Deliveries
 
-            Two durable actors deliver a message to each other again and again. Each time the `int` of one of them changes. The asks are those of
-            the tables above: of a plain thread, and of %d virtual threads.
+            Two durable actors deliver a message to each other again and again. Each time an `int` of one of them changes, as with each of the
+            asks beside them. Median (least to most) of the forks; ratios are of medians.
 
+            %s
             %s\
-            """.formatted(Subject.ASKERS, table);
+            """.formatted(one(), many());
     }
 
-    private void add(Table table, String title, String aim, String reading, Subject deliveries, Subject asks) {
-        table.row(List.of(
+    private Table one() {
+        var table = new Table(List.of("one in flight", "at most", "ratio to the ask", "microseconds"));
+        table.row(one("a delivery of one pair", Figures.ratio(MOST), Subject.DELIVERED_ONE));
+        table.row(one("an ask of a plain thread", "", Subject.ASKED_ONE));
+        return table;
+    }
+
+    private List<String> one(String title, String aim, Subject subject) {
+        return List.of(
                 title,
                 aim,
-                results.ratio(deliveries, asks, reading),
-                results.cell(deliveries, Changes.MICROS, Figures::digits),
-                results.cell(deliveries, Changes.RATE, Figures::rate)));
+                results.ratio(subject, Subject.ASKED_ONE, Changes.MICROS),
+                results.cell(subject, Changes.MICROS, Figures::digits));
+    }
+
+    private Table many() {
+        double asks = results.median(Subject.ASKED_MANY, Changes.RATE);
+        var aim = Figures.rate(Double.isNaN(asks) ? LEAST : Math.min(LEAST, LEAST_OF_ASKS * asks));
+        var table = new Table(List.of(
+                Subject.IN_FLIGHT + " in flight",
+                "at least",
+                "a second",
+                "ratio to asks of " + Subject.ACTORS + " actors",
+                "ratio to asks of as many actors"));
+        table.row(many("deliveries of %d pairs".formatted(Subject.IN_FLIGHT), aim, Subject.DELIVERED_MANY));
+        table.row(many("asks of %d actors".formatted(Subject.ACTORS), "", Subject.ASKED_MANY));
+        table.row(many("asks of %,d actors".formatted(2 * Subject.IN_FLIGHT), "", Subject.ASKED_SPREAD));
+        return table;
+    }
+
+    private List<String> many(String title, String aim, Subject subject) {
+        return List.of(
+                title,
+                aim,
+                results.cell(subject, Changes.RATE, Figures::rate),
+                results.ratio(subject, Subject.ASKED_MANY, Changes.RATE),
+                results.ratio(subject, Subject.ASKED_SPREAD, Changes.RATE));
     }
 }

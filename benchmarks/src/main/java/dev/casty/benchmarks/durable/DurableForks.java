@@ -14,10 +14,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The part of the benchmarks about durable actors: all subjects by turns, in several forks. Each fork has a folder of its own,
+ * The parts of the benchmarks about durable actors: the subjects of one by turns, in several forks. Each fork has a folder of its own,
  * which is deleted when it has ended; the journal that is recovered is written once, before.
  */
 public final class DurableForks {
@@ -31,20 +33,32 @@ public final class DurableForks {
         this.disk = disk;
     }
 
-    /** Measures. */
+    /** Measures changes of state, recovery, and space on disk. */
     public Section measure() throws IOException, InterruptedException {
+        return measure(Subject.DURABLE, this::markdown);
+    }
+
+    /** Measures deliveries, and asks beside them. */
+    public Section measureDeliveries() throws IOException, InterruptedException {
+        return measure(Subject.DELIVERIES, store -> new DeliveryTable(results).toString());
+    }
+
+    private Section measure(Set<Subject> subjects, Function<FileStore, String> markdown)
+            throws IOException, InterruptedException {
         var folder = Files.createTempDirectory(Files.createDirectories(disk), "casty-durable-");
         try {
             var baskets = Files.createDirectory(folder.resolve("baskets"));
-            report(jvm("baskets", Baskets.class, folder, baskets.toString()));
+            if (subjects.stream().anyMatch(Subject::readsBaskets)) {
+                report(jvm("baskets", Baskets.class, folder, baskets.toString()));
+            }
             for (int fork = 1; fork <= plan.forks(); fork++) {
                 for (var subject : Subject.values()) {
-                    if (fork <= subject.mostForks()) {
+                    if (subjects.contains(subject) && fork <= subject.mostForks()) {
                         run(subject, fork, folder, baskets);
                     }
                 }
             }
-            return new Section(markdown(Files.getFileStore(folder)), results.failures());
+            return new Section(markdown.apply(Files.getFileStore(folder)), results.failures());
         } finally {
             Folders.delete(folder);
         }
@@ -93,13 +107,11 @@ public final class DurableForks {
             %s
             %s
             %s
-            %s
             %s\
             """.formatted(
                         store.type(),
                         store.name(),
                         new ChangeTables(results),
-                        new DeliveryTable(results),
                         new RecoveryTable(results),
                         new SpaceTable(results, plan.changes()),
                         new PutTable(results),

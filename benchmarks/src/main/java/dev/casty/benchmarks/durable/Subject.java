@@ -3,8 +3,10 @@ package dev.casty.benchmarks.durable;
 import dev.casty.benchmarks.fork.Reading;
 import dev.casty.benchmarks.fork.Timing;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /** What is measured in a fork of its own. Those that are compared stand next to each other, and so take turns. */
 enum Subject {
@@ -18,8 +20,6 @@ enum Subject {
     CASTY_MANY_OF_ONE,
     CASTY_MANY_WAITING,
     ROCKSDB_MANY,
-    DELIVERED_ONE,
-    DELIVERED_MANY,
     CHECKED_READ,
     RECOVERY,
     SPACE_SMALL,
@@ -28,7 +28,17 @@ enum Subject {
     PUT_MANY,
     CODEC_BY_HAND,
     CODEC_BY_CASTY,
-    CODEC_BY_REFERENCE;
+    CODEC_BY_REFERENCE,
+    ASKED_ONE,
+    DELIVERED_ONE,
+    ASKED_MANY,
+    ASKED_SPREAD,
+    DELIVERED_MANY;
+
+    /** Those of the part about durable actors. */
+    static final Set<Subject> DURABLE = Set.copyOf(EnumSet.range(RAW_ONE, CODEC_BY_REFERENCE));
+    /** Those of the part about deliveries. */
+    static final Set<Subject> DELIVERIES = Set.copyOf(EnumSet.range(ASKED_ONE, DELIVERED_MANY));
 
     /** How many changes are in flight where there are many. */
     static final int IN_FLIGHT = 512;
@@ -51,6 +61,8 @@ enum Subject {
      * of many classes.
      */
     private static final int WARMER = 10;
+    /** The same for deliveries and the asks beside them: on two slow cores the compiler is busy with them for 20 seconds. */
+    private static final int WARMEST = 40;
 
     /**
      * Measures it, and checks what was measured.
@@ -60,6 +72,8 @@ enum Subject {
     List<Reading> measure(Path folder, Extent extent) throws Exception {
         var timing = extent.timing();
         var warmer = timing.warmer(WARMER);
+        var warmest = timing.warmer(WARMEST);
+        var few = new Askers(ASKERS, IN_FLIGHT / ASKERS);
         return switch (this) {
             case RAW_ONE -> Changes.measure(RawChanges.overwriting(folder, 1), 1, timing);
             case APPENDED_ONE -> Changes.measure(RawChanges.appending(folder, 1), 1, timing);
@@ -67,12 +81,10 @@ enum Subject {
             case ROCKSDB_ONE -> Changes.measure(new RocksDbChanges(folder, 1, 1), 1, timing);
             case RAW_MANY -> Changes.measure(RawChanges.overwriting(folder, IN_FLIGHT), IN_FLIGHT, timing);
             case APPENDED_MANY -> Changes.measure(RawChanges.appending(folder, IN_FLIGHT), IN_FLIGHT, timing);
-            case CASTY_MANY -> many(folder, new Askers(ASKERS, IN_FLIGHT / ASKERS), warmer);
+            case CASTY_MANY -> many(folder, few, warmer);
             case CASTY_MANY_OF_ONE -> many(folder, new Askers(0, IN_FLIGHT), warmer);
             case CASTY_MANY_WAITING -> many(folder, new Askers(IN_FLIGHT, 1), warmer);
             case ROCKSDB_MANY -> Changes.measure(new RocksDbChanges(folder, ACTORS, IN_FLIGHT), IN_FLIGHT, timing);
-            case DELIVERED_ONE -> Changes.measure(new Rallies(folder, 1), HITS, warmer);
-            case DELIVERED_MANY -> Changes.measure(new Rallies(folder, IN_FLIGHT), HITS * IN_FLIGHT, warmer);
             case CHECKED_READ -> Recovery.readAndCheck(folder);
             case RECOVERY -> Recovery.measure(folder, extent);
             case SPACE_SMALL -> Space.measure(folder, SMALL, extent);
@@ -82,6 +94,11 @@ enum Subject {
             case CODEC_BY_HAND -> CodecRounds.measure("ByHand", warmer);
             case CODEC_BY_CASTY -> CodecRounds.measure("ByCasty", warmer);
             case CODEC_BY_REFERENCE -> CodecRounds.measure("ByReference", warmer);
+            case ASKED_ONE -> Changes.measure(new CastyChanges(folder, 1, Askers.ONE_BY_ONE), 1, warmest);
+            case DELIVERED_ONE -> Changes.measure(new Rallies(folder, 1), HITS, warmest);
+            case ASKED_MANY -> many(folder, few, warmest);
+            case ASKED_SPREAD -> Changes.measure(new CastyChanges(folder, 2 * IN_FLIGHT, few), IN_FLIGHT, warmest);
+            case DELIVERED_MANY -> Changes.measure(new Rallies(folder, IN_FLIGHT), HITS * IN_FLIGHT, warmest);
         };
     }
 

@@ -44,6 +44,13 @@ enum Part {
             return new DurableForks(options.plan(), options.disk()).measure();
         }
     },
+    /** What durable actors deliver to each other. */
+    DELIVERIES {
+        @Override
+        Section measure(Options options) throws IOException, InterruptedException {
+            return new DurableForks(options.plan(), options.disk()).measureDeliveries();
+        }
+    },
     /** What messages to another process cost. */
     REMOTE {
         @Override
