@@ -11,7 +11,12 @@ import java.util.Set;
 /**
  * Sees to it that each shard of a journal that all nodes share has an owner, though nobody sends its actors anything: some of them may want to be woken, and the journal
  * is asked for those by the owner alone. Each node takes what falls to it, some at a time: when the nodes are others than before, and now and then, because an owner may lose
- * a shard and live. On the loop.
+ * a shard and live.
+ *
+ * <p>A node whose lease has ended is still named as the owner of what it had, and nobody may take that from it as long as it lives. It does not look at shards that fall to
+ * others. So the node to which such a shard falls asks it to look after the shard: it takes the shard once more, and gives it away.
+ *
+ * <p>On the loop.
  */
 final class SharedShards {
     /** Each takes some questions to the authority, and this node's lease has to be renewed between them: if more wait there than it answers in time, all that the node owns is lost. */
@@ -34,6 +39,8 @@ final class SharedShards {
 
     private Set<Long> nodes = Set.of();
     private int checks;
+    /** Whether the nodes are those of the last round, so that their owners have had time to give shards away. */
+    private boolean isSettled;
 
     SharedShards(
             OwnerFinder finder,
@@ -58,6 +65,7 @@ final class SharedShards {
         var present = new HashSet<>(agreed.list().stores());
         present.removeIf(each -> each != self && !network.isLive(each));
         if (!present.equals(nodes) || ++checks % CHECKS_BETWEEN_ROUNDS == 0) {
+            isSettled = present.equals(nodes);
             nodes = present;
             left.clear();
             again.clear();
@@ -83,6 +91,8 @@ final class SharedShards {
         looking--;
         if (owner instanceof Owner.Nobody) {
             again.add(shard);
+        } else if (isSettled && owner instanceof Owner.There(long store)) {
+            network.askToTake(store, shard);
         }
         goOn();
     }

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reminders of clustered actors come wherever the actor lives then. Nobody sends them anything. */
 class ClusterRemindersTest {
@@ -76,6 +77,26 @@ class ClusterRemindersTest {
                 assertThat(Diary.CAME).containsExactly("tea");
             });
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 300, 600})
+    void remindersComeAfterASharedJournalHasStoppedWhileShardsMoved(int millisAfterTheJoin) {
+        int diaries = 40;
+        ClusterSimulation.runWithSharedJournal(1, NODES, simulation -> {
+            var spec = DiaryRef.spec("Ada").scope(ClusterScope.cluster());
+            for (int each = 0; each < diaries; each++) {
+                simulation.node(0).actor("ada-" + each, spec).ask(new Later("tea", Duration.ofMinutes(3), "tea"));
+            }
+            simulation.advance(Duration.ofSeconds(10));
+            simulation.join();
+            simulation.advance(Duration.ofMillis(millisAfterTheJoin));
+            simulation.stopJournal(true);
+            simulation.advance(Duration.ofSeconds(30));
+            simulation.stopJournal(false);
+            simulation.advance(Duration.ofMinutes(3));
+            assertThat(Diary.CAME).hasSize(diaries);
+        });
     }
 
     @ParameterizedTest
