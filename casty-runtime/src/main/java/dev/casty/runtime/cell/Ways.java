@@ -14,16 +14,11 @@ import org.jspecify.annotations.Nullable;
 final class Ways {
     private final Map<Channel, Way> all = new LinkedHashMap<>();
     private final Map<Target, Way> byReceiver = new HashMap<>();
-    /** The one of them that was looked for last. */
-    private @Nullable Way recent;
 
     /** The one that new messages for a receiver take; null if there is none. */
     @Nullable
     Way to(Target receiver) {
-        if (recent == null || recent.target != receiver) {
-            recent = byReceiver.get(receiver);
-        }
-        return recent;
+        return byReceiver.get(receiver);
     }
 
     /** The way of a channel, which new messages for the receiver take from now on. */
@@ -31,14 +26,12 @@ final class Ways {
         var way = new Way(channel, to.actorType(), to.target(), receiver);
         all.put(channel, way);
         byReceiver.put(way.target, way);
-        recent = null;
         return way;
     }
 
     /** New messages for the receiver take another way. */
     void close(Way way) {
         byReceiver.remove(way.target, way);
-        recent = null;
     }
 
     /** Nothing more comes on it. */
