@@ -87,6 +87,8 @@ final class CrashingStorage implements Storage {
     private int openFiles;
     private long capacity = Long.MAX_VALUE;
     private boolean copyOnWrite;
+    private int reads;
+    private long unreadable = -1;
 
     /** The machine stops at this step: it and all that follow fail. */
     synchronized CrashingStorage stopAt(int step) {
@@ -104,6 +106,16 @@ final class CrashingStorage implements Storage {
     synchronized void failOnce(String operation) {
         failing = operation;
         failsOnce = true;
+    }
+
+    /** From now on the byte at this offset of each file can't be read. */
+    synchronized void unreadableAt(long offset) {
+        unreadable = offset;
+    }
+
+    /** How often a file was read. */
+    synchronized int reads() {
+        return reads;
     }
 
     synchronized int steps() {
@@ -370,7 +382,8 @@ final class CrashingStorage implements Storage {
         @Override
         public void read(ByteBuffer bytes, long position) throws IOException {
             synchronized (CrashingStorage.this) {
-                if ("read".equals(failing)) {
+                reads++;
+                if ("read".equals(failing) || position <= unreadable && unreadable < position + bytes.remaining()) {
                     throw new IOException("simulated failure of read");
                 }
                 int count = (int) Math.max(0, Math.min(bytes.remaining(), disk.seen.length - position));

@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.JournalException;
-import dev.casty.runtime.storage.StorageFile;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,8 +19,6 @@ class SegmentWindowTest {
     private final CrashingStorage storage = new CrashingStorage();
     private final List<Position> positions = new ArrayList<>();
     private Segment segment;
-    private int reads;
-    private int unreadable = -1;
 
     @BeforeEach
     void fillASegment() throws IOException {
@@ -32,17 +28,16 @@ class SegmentWindowTest {
             }
             log.flush();
         }
-        var file = new Watched(storage.open(Segment.name(1)));
-        segment = new Segment(storage, 1, file, SEGMENT, Segment.FIRST_FORMAT);
+        segment = Segment.open(storage, 1);
         var reader = new SegmentReader(new SegmentWindow(segment));
         while (positions.size() < RECORDS) {
             positions.add(reader.next().getValue());
         }
-        reads = 0;
     }
 
     @Test
     void recordsThatLieTogetherTakeFewReads() {
+        int before = storage.reads();
         var window = new SegmentWindow(segment);
         var keys = positions.stream().map(each -> Records.key(window.body(each)));
         assertThat(keys)
@@ -50,7 +45,7 @@ class SegmentWindowTest {
                 .doesNotHaveDuplicates()
                 .startsWith("/0")
                 .endsWith("/" + (RECORDS - 1));
-        assertThat(reads).isEqualTo(3);
+        assertThat(storage.reads() - before).isEqualTo(3);
     }
 
     @Test
@@ -62,49 +57,13 @@ class SegmentWindowTest {
 
     @Test
     void aSectorThatCannotBeReadConcernsItsOwnRecordAlone() {
-        unreadable = positions.get(1).offset();
+        int unreadable = positions.get(1).offset();
+        storage.unreadableAt(unreadable);
         var window = new SegmentWindow(segment);
         assertThat(Records.key(window.body(positions.get(0)))).isEqualTo("/0");
         assertThatThrownBy(() -> window.body(positions.get(1)))
                 .isInstanceOf(JournalException.class)
                 .hasMessageContaining("can't be read at offset " + unreadable);
         assertThat(Records.key(window.body(positions.get(2)))).isEqualTo("/2");
-    }
-
-    private final class Watched implements StorageFile {
-        private final StorageFile file;
-
-        Watched(StorageFile file) {
-            this.file = file;
-        }
-
-        @Override
-        public void read(ByteBuffer bytes, long position) throws IOException {
-            reads++;
-            if (position <= unreadable && unreadable < position + bytes.remaining()) {
-                throw new IOException("Input/output error");
-            }
-            file.read(bytes, position);
-        }
-
-        @Override
-        public void write(ByteBuffer bytes, long position) throws IOException {
-            file.write(bytes, position);
-        }
-
-        @Override
-        public long size() throws IOException {
-            return file.size();
-        }
-
-        @Override
-        public void force() throws IOException {
-            file.force();
-        }
-
-        @Override
-        public void close() throws IOException {
-            file.close();
-        }
     }
 }
