@@ -3,6 +3,7 @@ package dev.casty.tests.reminders;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.Scope;
+import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.Consistency;
 import dev.casty.testkit.ClusterSimulation;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Reminders of clustered actors come wherever the actor lives then. Nobody sends them anything. */
 class ClusterRemindersTest {
     private static final int NODES = 3;
+    private static final Duration LEASE = ClusterConfig.lan().build().lease();
 
     @BeforeEach
     void nothingHasComeYet() {
@@ -86,7 +88,7 @@ class ClusterRemindersTest {
         ClusterSimulation.runWithSharedJournal(1, NODES, simulation -> {
             var spec = DiaryRef.spec("Ada").scope(ClusterScope.cluster());
             for (int each = 0; each < diaries; each++) {
-                simulation.node(0).actor("ada-" + each, spec).ask(new Later("tea", Duration.ofMinutes(3), "tea"));
+                simulation.node(0).actor("ada-" + each, spec).ask(new Later("tea", Duration.ofSeconds(30), "tea"));
             }
             simulation.advance(Duration.ofSeconds(10));
             simulation.join();
@@ -94,7 +96,8 @@ class ClusterRemindersTest {
             simulation.stopJournal(true);
             simulation.advance(Duration.ofSeconds(30));
             simulation.stopJournal(false);
-            simulation.advance(Duration.ofMinutes(3));
+            // Ten until the former owner is asked, and two for leases to begin and shards to move.
+            simulation.advance(LEASE.multipliedBy(12));
             assertThat(Diary.CAME).hasSize(diaries);
         });
     }

@@ -9,6 +9,7 @@ import dev.casty.testkit.ClusterSimulation;
 import dev.casty.tests.reminders.Diary.Later;
 import dev.casty.tests.reminders.Diary.Read;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -78,13 +79,16 @@ class PunctualRemindersTest {
         fault.accept(simulation);
         asked.stream().map(PunctualRemindersTest::askUntilAnswered).toList().forEach(simulation::await);
         var failover = simulation.now().minus(first);
-        var lastDue = APART.multipliedBy(DIARIES);
-        simulation.advance(
-                failover.compareTo(lastDue) < 0 ? lastDue.minus(failover).plus(SLACK) : SLACK);
+        var deadline =
+                Collections.max(List.of(failover, APART.multipliedBy(DIARIES))).plus(SLACK);
+        simulation.advance(deadline.minus(failover));
 
         assertThat(Diary.CAME.stream().distinct())
                 .as("after a failover of %s", failover)
                 .hasSize(DIARIES);
+        for (int number = 0; number < DIARIES; number++) {
+            assertThat(reminded.get(number).ask(new Read())).containsOnlyOnce("Ada: tea " + number);
+        }
     }
 
     private static List<DiaryRef> diaries(ClusterSimulation simulation, String prefix, Scope scope) {

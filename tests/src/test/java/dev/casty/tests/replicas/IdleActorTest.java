@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Actors of one process that leave memory when nobody needs them. See {@link PassivationTest} for those of a cluster. */
 class IdleActorTest {
@@ -52,14 +53,15 @@ class IdleActorTest {
         });
     }
 
-    @Test
-    void oneThatChangesOnceAndLeavesMemoryIsOneEntry() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void oneThatLeavesMemoryIsOneEntryWhetherItHasChangedOnceOrNever(boolean changes) {
         var journal = new MemoryJournal();
         Simulation.run(1, journal, simulation -> {
-            simulation
-                    .system()
-                    .actor("cart", TallyRef.spec().passivateAfter(IDLE))
-                    .ask(new Tally.Add(1));
+            var cart = simulation.system().actor("cart", TallyRef.spec().passivateAfter(IDLE));
+            if (changes) {
+                cart.ask(new Tally.Add(1));
+            }
             simulation.advance(IDLE.plus(MOMENT));
         });
         try (var open = journal.open()) {
