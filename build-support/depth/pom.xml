@@ -7,6 +7,7 @@
     <groupId>dev.casty</groupId>
     <artifactId>casty-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>casty-depth</artifactId>
 

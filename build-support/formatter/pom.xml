@@ -7,6 +7,7 @@
     <groupId>dev.casty</groupId>
     <artifactId>casty-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>casty-formatter</artifactId>
   <packaging>pom</packaging>
@@ -56,7 +57,7 @@
                 <classpath/>
                 <argument>${project.basedir}/Format.java</argument>
                 <argument>${format}</argument>
-                <argument>${project.basedir}/..</argument>
+                <argument>${project.basedir}/../..</argument>
               </arguments>
             </configuration>
           </execution>
