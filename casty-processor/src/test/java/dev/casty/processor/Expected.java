@@ -6,20 +6,19 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Whole generated files, compared as text or, with {@code -Dcasty.rewrite=true}, written anew. */
+/** The golden files in {@code expected}. With {@code -Dcasty.rewrite=true} they are updated instead of compared. */
 final class Expected {
+    private static final Path FOLDER = Path.of("src/test/resources/expected");
+
     private Expected() {}
 
-    static void check(Compiled result, Path folder) throws IOException {
+    static void check(String name, String actual) throws IOException {
+        var file = FOLDER.resolve(name);
         if (Boolean.getBoolean("casty.rewrite")) {
-            for (var each : result.generated().entrySet()) {
-                var file = folder.resolve(each.getKey());
-                Files.createDirectories(file.getParent());
-                Files.writeString(file, each.getValue());
-            }
+            Files.writeString(file, actual);
         }
-        for (var each : result.generated().entrySet()) {
-            assertThat(folder.resolve(each.getKey())).exists().hasContent(each.getValue());
-        }
+        assertThat(file)
+                .as("%s; if the change is intended, run with -Dcasty.rewrite=true", name)
+                .hasContent(actual);
     }
 }

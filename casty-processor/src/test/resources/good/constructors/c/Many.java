@@ -10,6 +10,8 @@ import java.util.Map;
 public final class Many {
     record Work() {}
 
+    List<Object> arguments = List.of();
+
     public Many() {}
 
     Many(String... names) throws IOException {
@@ -19,12 +21,18 @@ public final class Many {
     protected <T extends Comparable<T> & Runnable, E extends Exception> Many(List<? extends T> all, Class<E> failure) throws E {}
 
     @SafeVarargs
-    public Many(int first, List<String>... rest) {}
+    public Many(int first, List<String>... rest) {
+        arguments = List.of(first, rest[0]);
+    }
 
     @SuppressWarnings("unchecked")
-    public Many(long first, Map<String, Integer>... rest) {}
+    public Many(long first, Map<String, Integer>... rest) {
+        arguments = List.of(first, rest[0]);
+    }
 
-    public Many(Work work, int[][] grid, char single, byte[]... bytes) {}
+    public Many(Work work, int[][] grid, char single, byte[]... bytes) {
+        arguments = List.of(work, grid[0][0], single, bytes[0][0]);
+    }
 
     private Many(Runnable hidden) {}
 

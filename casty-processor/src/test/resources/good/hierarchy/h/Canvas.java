@@ -24,7 +24,7 @@ final class Canvas {
     final class Drawing implements Behavior {
         @On
         double drawn(Drawn shape) {
-            return 0;
+            return 3;
         }
 
         @On
@@ -34,12 +34,12 @@ final class Canvas {
 
         @On
         double circle(Round.Circle circle) {
-            return 0;
+            return 4;
         }
 
         @On
         double ellipse(Round.Oval.Ellipse ellipse) {
-            return 0;
+            return 5;
         }
     }
 

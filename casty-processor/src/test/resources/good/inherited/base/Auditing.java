@@ -13,5 +13,7 @@ public interface Auditing {
     }
 
     @OnStart
-    default void begin(ActorContext<?> ctx) {}
+    default void begin(ActorContext<?> ctx) {
+        ctx.unstashAll();
+    }
 }

@@ -7,6 +7,8 @@ import java.util.List;
 public abstract class Base<T, R> implements Auditing {
     public record Ping() {}
 
+    public boolean stopped;
+
     @On
     public abstract R on(T msg);
 
@@ -16,5 +18,7 @@ public abstract class Base<T, R> implements Auditing {
     }
 
     @OnStop
-    public void stop() {}
+    public void stop() {
+        stopped = true;
+    }
 }

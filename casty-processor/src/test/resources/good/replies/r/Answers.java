@@ -108,7 +108,9 @@ final class Answers {
     }
 
     @On
-    void on(ReplyTo<Integer> replyTo, AnswersContext ctx, Late msg) throws Exception {}
+    void on(ReplyTo<Integer> replyTo, AnswersContext ctx, Late msg) throws Exception {
+        replyTo.send(7);
+    }
 
     @On
     double on(Fixed msg) {

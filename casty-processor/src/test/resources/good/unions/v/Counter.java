@@ -1,5 +1,6 @@
 package v;
 
+import dev.casty.ActorSpec;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 import u.Observers_OpenRef;
@@ -12,9 +13,13 @@ public final class Counter {
 
     Counter(Observers_OpenRef open) {}
 
+    public static ActorSpec<CounterRef> spec() {
+        return CounterRef.spec(null);
+    }
+
     @On
     int count(Count msg) {
-        return 0;
+        return 3;
     }
 
     @On

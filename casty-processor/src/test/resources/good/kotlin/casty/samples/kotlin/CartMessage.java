@@ -25,11 +25,11 @@ public abstract interface CartMessage {
         }
 
         public final java.lang.String component1() {
-            return null;
+            return "tea";
         }
         
         public final int component2() {
-            return 0;
+            return 2;
         }
 
         public final casty.samples.kotlin.CartMessage.AddItem copy(java.lang.String article, int pieces) {
@@ -82,7 +82,7 @@ public abstract interface CartMessage {
     @kotlin.Metadata(mv = {2, 4, 0}, k = 1, xi = 48, d1 = {"\u0000$\n\u0002\u0018\u0002\n\u0002\u0018\u0002\n\u0002\b\u0003\n\u0002\u0010\u000b\n\u0000\n\u0002\u0010\u0000\n\u0000\n\u0002\u0010\b\n\u0000\n\u0002\u0010\u000e\n\u0000\b\u00c6\n\u0018\u00002\u00020\u0001B\t\b\u0002\u00a2\u0006\u0004\b\u0002\u0010\u0003J\u0014\u0010\u0004\u001a\u00020\u00052\b\u0010\u0006\u001a\u0004\u0018\u00010\u0007H\u00d6\u0083\u0004J\n\u0010\b\u001a\u00020\tH\u00d6\u0081\u0004J\n\u0010\n\u001a\u00020\u000bH\u00d6\u0081\u0004\u00a8\u0006\f"}, d2 = {"Lcasty/samples/kotlin/CartMessage$GetTotal;", "Lcasty/samples/kotlin/CartMessage;", "<init>", "()V", "equals", "", "other", "", "hashCode", "", "toString", "", "casty-sample-kotlin"})
     public static final class GetTotal implements casty.samples.kotlin.CartMessage {
         
-        public static final casty.samples.kotlin.CartMessage.GetTotal INSTANCE = null;
+        public static final casty.samples.kotlin.CartMessage.GetTotal INSTANCE = new GetTotal();
         
         private GetTotal() {
             super();
