@@ -11,15 +11,14 @@
   <artifactId>casty-benchmarks</artifactId>
 
   <name>Casty Benchmarks</name>
-  <description>Benchmarks: whole workloads of Casty and its peers, and JMH. The build compiles them; a person runs them.</description>
+  <description>Benchmarks: whole workloads of Casty and its peers, and JMH. Built only with -Pbenchmarks, as in CI.</description>
 
   <properties>
     <!-- Not published. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <javac.main>${javac.programs}</javac.main>
-    <!-- All parts: mvn -q -pl benchmarks -am compile exec:exec; in three minutes with the option quick, see its class.
-         JMH: mvn -q -pl benchmarks -am compile exec:exec "-Dexec.args=-cp %classpath org.openjdk.jmh.Main -prof gc" -->
+    <!-- All parts: mvn -q -Pbenchmarks -pl benchmarks -am compile exec:exec; in three minutes with the option quick, see its class.
+         JMH: mvn -q -Pbenchmarks -pl benchmarks -am compile exec:exec "-Dexec.args=-cp %classpath org.openjdk.jmh.Main -prof gc" -->
     <exec.skip>false</exec.skip>
     <exec.mainClass>dev.casty.benchmarks.harness.Harness</exec.mainClass>
     <!-- With what is provided: CompileTime runs the processor. -->

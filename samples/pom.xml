@@ -5,93 +5,218 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>dev.casty</groupId>
-    <artifactId>casty-parent</artifactId>
+    <artifactId>casty-sample-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>parent/pom.xml</relativePath>
   </parent>
   <artifactId>casty-samples</artifactId>
-  <packaging>pom</packaging>
 
   <name>Casty Samples</name>
-  <description>The user guide as programs, a folder a chapter.</description>
-
-  <modules>
-    <module>first-cart</module>
-    <module>asking</module>
-    <module>lifecycle</module>
-    <module>supervision</module>
-    <module>behaviours</module>
-    <module>children</module>
-    <module>unions</module>
-    <module>timers</module>
-    <module>provided</module>
-    <module>mixed-handlers</module>
-    <module>overload</module>
-    <module>durable-cart</module>
-    <module>checkout</module>
-    <module>evolution</module>
-    <module>monitoring</module>
-    <module>tracing</module>
-    <module>night-shift</module>
-    <module>cluster</module>
-    <module>replicated-cart</module>
-    <module>kubernetes</module>
-    <module>kotlin</module>
-    <module>shop-service</module>
-    <module>testing</module>
-    <module>shopping-cart</module>
-    <module>tests</module>
-  </modules>
+  <description>The programs of the user guide, one folder per chapter, and the tests of their output.</description>
 
   <properties>
-    <!-- Not published. -->
-    <maven.install.skip>true</maven.install.skip>
-    <maven.deploy.skip>true</maven.deploy.skip>
-    <javac.main>${javac.programs}</javac.main>
+    <sample.parent>${project.basedir}/parent</sample.parent>
+    <!-- Some programs start processes and wait for them. -->
+    <forks.deep>3</forks.deep>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>dev.casty</groupId>
-      <artifactId>casty-runtime</artifactId>
+      <artifactId>casty-cluster</artifactId>
     </dependency>
-    <!-- On the processor path below; named here too, or Maven does not build it first. -->
     <dependency>
       <groupId>dev.casty</groupId>
-      <artifactId>casty-processor</artifactId>
-      <scope>provided</scope>
-      <optional>true</optional>
+      <artifactId>casty-dashboard</artifactId>
     </dependency>
     <dependency>
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-classic</artifactId>
-      <scope>runtime</scope>
+      <groupId>dev.casty</groupId>
+      <artifactId>casty-micrometer</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.casty</groupId>
+      <artifactId>casty-opentelemetry</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-registry-prometheus</artifactId>
+      <version>${micrometer.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.opentelemetry</groupId>
+      <artifactId>opentelemetry-sdk</artifactId>
+      <version>${opentelemetry.version}</version>
     </dependency>
   </dependencies>
 
   <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
-      <!-- One logback.xml for all chapters. -->
-      <resource>
-        <directory>${project.basedir}/../logback</directory>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <annotationProcessorPaths combine.children="append">
-            <path>
-              <groupId>dev.casty</groupId>
-              <artifactId>casty-processor</artifactId>
-              <version>${project.version}</version>
-            </path>
-          </annotationProcessorPaths>
-        </configuration>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>chapters</id>
+            <goals>
+              <goal>add-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>first-cart/src/main/java</source>
+                <source>asking/src/main/java</source>
+                <source>lifecycle/src/main/java</source>
+                <source>supervision/src/main/java</source>
+                <source>behaviours/src/main/java</source>
+                <source>children/src/main/java</source>
+                <source>unions/src/main/java</source>
+                <source>timers/src/main/java</source>
+                <source>provided/src/main/java</source>
+                <source>mixed-handlers/src/main/java</source>
+                <source>overload/src/main/java</source>
+                <source>durable-cart/src/main/java</source>
+                <source>checkout/src/main/java</source>
+                <source>evolution/src/main/java</source>
+                <source>cluster/src/main/java</source>
+                <source>replicated-cart/src/main/java</source>
+                <source>monitoring/src/main/java</source>
+                <source>tracing/src/main/java</source>
+                <source>night-shift/src/main/java</source>
+                <source>testing/src/main/java</source>
+              </sources>
+            </configuration>
+          </execution>
+          <execution>
+            <id>chapter-on-testing</id>
+            <goals>
+              <goal>add-test-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>testing/src/test/java</source>
+              </sources>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Runs the program in one folder: mvn -q -pl samples -am compile exec:exec -Dsample=first-cart -->
+      <id>run</id>
+      <activation>
+        <property>
+          <name>sample</name>
+        </property>
+      </activation>
+      <properties>
+        <exec.skip>false</exec.skip>
+        <exec.mainClass>casty.samples.${sample.package}.Main</exec.mainClass>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- A sample's package is named after the first word of its folder. -->
+                <id>package-of-sample</id>
+                <goals>
+                  <goal>regex-property</goal>
+                </goals>
+                <configuration>
+                  <name>sample.package</name>
+                  <value>${sample}</value>
+                  <regex>-.*</regex>
+                  <failIfNoMatch>false</failIfNoMatch>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
+    <profile>
+      <id>checkout</id>
+      <activation>
+        <property>
+          <name>sample</name>
+          <value>checkout</value>
+        </property>
+      </activation>
+      <properties>
+        <!-- How often the shop is killed: -Dkills=300. -->
+        <kills>3</kills>
+        <!-- On how many nodes it runs: -Dnodes=3. -->
+        <nodes>1</nodes>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <configuration>
+              <arguments combine.children="append">
+                <argument>${kills}</argument>
+                <argument>${nodes}</argument>
+              </arguments>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
+    <profile>
+      <!-- Inactive while a sample runs: -am would build the test dependencies, and exec:exec would also run the shopping cart. -->
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!sample</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.casty</groupId>
+          <artifactId>casty-sample-shopping-cart</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.casty</groupId>
+          <artifactId>casty-sample-kubernetes</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.casty</groupId>
+          <artifactId>casty-testkit</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.casty</groupId>
+          <artifactId>casty-depth</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.junit.jupiter</groupId>
+          <artifactId>junit-jupiter</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <!-- Runs the tests that fail on purpose. -->
+        <dependency>
+          <groupId>org.junit.platform</groupId>
+          <artifactId>junit-platform-launcher</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.assertj</groupId>
+          <artifactId>assertj-core</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -5,8 +5,9 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>dev.casty</groupId>
-    <artifactId>casty-samples</artifactId>
+    <artifactId>casty-sample-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../parent/pom.xml</relativePath>
   </parent>
   <artifactId>casty-sample-shopping-cart</artifactId>
 

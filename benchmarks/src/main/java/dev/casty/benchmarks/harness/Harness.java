@@ -6,12 +6,12 @@ import java.io.IOException;
  * Measures Casty and its peers, and puts the figures into {@code docs/performance.md}:
  *
  * <pre>
- * mvn -B -q -pl benchmarks -am compile exec:exec                         # everything, 5 forks each
- * mvn -B -q -pl benchmarks -am compile exec:exec -Dbenchmark=--quick     # everything, in 3 minutes, printed only
- * mvn -B -q -pl benchmarks -am compile exec:exec "-Dbenchmark=--workload ring,big --peer casty,limit --forks 3"
- * mvn -B -q -pl benchmarks -am compile exec:exec "-Dbenchmark=--part fairness"
- * mvn -B -q -pl benchmarks -am compile exec:exec "-Dbenchmark=--part durable --disk /mnt/fast"
- * mvn -B -q -pl benchmarks -am compile exec:exec "-Dbenchmark=--part remote --output ../docs/performance.md"
+ * mvn -B -q -Pbenchmarks -pl benchmarks -am compile exec:exec                         # everything, 5 forks each
+ * mvn -B -q -Pbenchmarks -pl benchmarks -am compile exec:exec -Dbenchmark=--quick     # everything, in 3 minutes, printed only
+ * mvn -B -q -Pbenchmarks -pl benchmarks -am compile exec:exec "-Dbenchmark=--workload ring,big --peer casty,limit --forks 3"
+ * mvn -B -q -Pbenchmarks -pl benchmarks -am compile exec:exec "-Dbenchmark=--part fairness"
+ * mvn -B -q -Pbenchmarks -pl benchmarks -am compile exec:exec "-Dbenchmark=--part durable --disk /mnt/fast"
+ * mvn -B -q -Pbenchmarks -pl benchmarks -am compile exec:exec "-Dbenchmark=--part remote --output ../docs/performance.md"
  * </pre>
  *
  * <p>Each figure comes from several JVMs (forks), and the peers take turns: fork 1 of every peer, then fork 2 of every peer.

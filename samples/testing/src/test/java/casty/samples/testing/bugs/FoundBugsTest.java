@@ -40,7 +40,7 @@ class FoundBugsTest {
 
     /** Holds a story to the one in the guide; {@code -Dcasty.rewrite=true} makes it so. */
     private static void isInTheGuide(String story, String name) throws IOException {
-        var file = Path.of("src/test/resources", name);
+        var file = Path.of("testing/src/test/resources", name);
         if (Boolean.getBoolean("casty.rewrite")) {
             Files.writeString(file, story);
         }

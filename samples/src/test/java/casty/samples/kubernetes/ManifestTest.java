@@ -17,7 +17,7 @@ class ManifestTest {
 
     private static long number(String name) throws IOException {
         var found = Pattern.compile(name + ": \\{?(?:seconds: )?(\\d+)")
-                .matcher(Files.readString(Path.of("..", "kubernetes", "shop.yaml")));
+                .matcher(Files.readString(Path.of("kubernetes", "shop.yaml")));
         assertThat(found.find()).as(name).isTrue();
         return Long.parseLong(found.group(1));
     }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** The alerts and the dashboard read what there is: the meters of the guide, as Prometheus names them. */
 class RulesTest {
-    private static final Path GUIDE = Path.of("../../docs/guide/see-what-runs.md");
+    private static final Path GUIDE = Path.of("../docs/guide/see-what-runs.md");
     private static final Pattern NAME = Pattern.compile("\\bcasty_[a-z_]+");
     /** A line of a table: name, type and unit. */
     private static final Pattern METER = Pattern.compile("(?m)^\\| `(casty\\.[a-z.]+)` \\| (\\w+) \\| (\\w*) \\|");
@@ -44,11 +44,11 @@ class RulesTest {
 
     @Test
     void alertsReadMetersThatThereAre() throws IOException {
-        assertThat(known()).containsAll(namesIn(Files.readString(Path.of("../monitoring/prometheus/alerts.yml"))));
+        assertThat(known()).containsAll(namesIn(Files.readString(Path.of("monitoring/prometheus/alerts.yml"))));
     }
 
     @Test
     void theDashboardReadsMetersThatThereAre() throws IOException {
-        assertThat(known()).containsAll(namesIn(Files.readString(Path.of("../monitoring/grafana/casty.json"))));
+        assertThat(known()).containsAll(namesIn(Files.readString(Path.of("monitoring/grafana/casty.json"))));
     }
 }

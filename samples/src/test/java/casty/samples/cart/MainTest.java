@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class MainTest {
-    private static final Path ORDERS = Path.of("../shopping-cart/src/main/resources/casty/samples/cart/orders.csv");
+    private static final Path ORDERS = Path.of("shopping-cart/src/main/resources/casty/samples/cart/orders.csv");
     private static final String HEADER = "order,customer,action,article,quantity,price";
 
     @TempDir

@@ -1,0 +1,73 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.casty</groupId>
+    <artifactId>casty-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>casty-sample-parent</artifactId>
+  <packaging>pom</packaging>
+
+  <name>Casty Sample Parent</name>
+  <description>The build setup that all sample modules share.</description>
+
+  <properties>
+    <!-- Not published. -->
+    <maven.install.skip>true</maven.install.skip>
+    <maven.deploy.skip>true</maven.deploy.skip>
+    <sample.parent>${project.basedir}/../parent</sample.parent>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.casty</groupId>
+      <artifactId>casty-runtime</artifactId>
+    </dependency>
+    <!-- On the processor path below; named here too, or Maven does not build it first. -->
+    <dependency>
+      <groupId>dev.casty</groupId>
+      <artifactId>casty-processor</artifactId>
+      <scope>provided</scope>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-classic</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <!-- One logback.xml for all chapters. -->
+      <resource>
+        <directory>${sample.parent}</directory>
+        <includes>
+          <include>logback.xml</include>
+        </includes>
+      </resource>
+    </resources>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <annotationProcessorPaths combine.children="append">
+            <path>
+              <groupId>dev.casty</groupId>
+              <artifactId>casty-processor</artifactId>
+              <version>${project.version}</version>
+            </path>
+          </annotationProcessorPaths>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+</project>
