@@ -10,11 +10,12 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
-/** Checks or applies the house format: {@code java Format.java (check|check-changed|apply) root}. */
+/** Checks or applies the house format: {@code java Format.java (check|apply)[-changed] root}. */
 final class Format {
     private static final Set<String> NOT_OURS = Set.of("target", ".git");
     private static final Path COMPILED_BY_TESTS = Path.of("src", "test", "resources");
@@ -23,10 +24,10 @@ final class Format {
             JavaFormatterOptions.builder().style(Style.PALANTIR).build());
 
     public static void main(String[] arguments) throws IOException {
-        var apply = arguments[0].equals("apply");
+        var apply = arguments[0].startsWith("apply");
         var root = Path.of(arguments[1]).toRealPath();
         var format = new Format();
-        var sources = arguments[0].equals("check-changed") ? changedSources(root) : sources(root);
+        var sources = arguments[0].endsWith("-changed") ? changedSources(root) : sources(root);
         var unformatted = sources.parallelStream()
                 .filter(source -> !format.isFormatted(source, apply))
                 .toList();
@@ -35,7 +36,8 @@ final class Format {
         }
         System.err.println("Not formatted:");
         unformatted.forEach(source -> System.err.println("  " + root.relativize(source)));
-        System.err.println(apply ? "The formatter cannot read them." : "Run .ci/format and commit what it changes.");
+        System.err.println(
+                apply ? "The formatter cannot read them." : "Run .ci/format --all and commit what it changes.");
         System.exit(1);
     }
 
@@ -58,35 +60,38 @@ final class Format {
         }
     }
 
-    /** Those that Git knows to differ from the upstream branch; all where it does not know. */
+    /** The sources that differ from the upstream branch, or from main if there is none; all sources without Git. */
     private static List<Path> changedSources(Path root) throws IOException {
-        var changed = new HashSet<Path>();
-        for (var command : List.of(
-                List.of(
-                        "git",
-                        "-c",
-                        "core.quotePath=false",
-                        "diff",
-                        "--name-only",
-                        "--relative",
-                        "--merge-base",
-                        "@{upstream}"),
-                List.of("git", "ls-files", "--others", "--exclude-standard"))) {
-            try {
-                var git = new ProcessBuilder(command)
-                        .directory(root.toFile())
-                        .redirectError(ProcessBuilder.Redirect.DISCARD)
-                        .start();
-                var names = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-                if (git.waitFor() != 0) {
-                    return sources(root);
-                }
-                names.lines().map(root::resolve).forEach(changed::add);
-            } catch (IOException | InterruptedException noGit) {
-                return sources(root);
-            }
+        var changed = differingFrom(root, "@{upstream}").or(() -> differingFrom(root, "main"));
+        var untracked = git(root, "ls-files", "--others", "--exclude-standard");
+        if (changed.isEmpty() || untracked.isEmpty()) {
+            return sources(root);
         }
-        return sources(root).stream().filter(changed::contains).toList();
+        return sources(root).stream()
+                .filter(each -> changed.get().contains(each) || untracked.get().contains(each))
+                .toList();
+    }
+
+    private static Optional<Set<Path>> differingFrom(Path root, String branch) {
+        return git(root, "diff", "--name-only", "--relative", "--merge-base", branch);
+    }
+
+    /** Returns the files that a Git command lists, or nothing if it fails. */
+    private static Optional<Set<Path>> git(Path root, String... arguments) {
+        var command = new ArrayList<>(List.of("git", "-c", "core.quotePath=false"));
+        command.addAll(List.of(arguments));
+        try {
+            var git = new ProcessBuilder(command)
+                    .directory(root.toFile())
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+            var names = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            return git.waitFor() == 0
+                    ? Optional.of(names.lines().map(root::resolve).collect(Collectors.toSet()))
+                    : Optional.empty();
+        } catch (IOException | InterruptedException noGit) {
+            return Optional.empty();
+        }
     }
 
     private static List<Path> sources(Path root) throws IOException {
