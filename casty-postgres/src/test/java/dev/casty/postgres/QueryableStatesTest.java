@@ -9,6 +9,7 @@ import dev.casty.AskException;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.JournalException;
 import java.io.IOException;
@@ -131,35 +132,37 @@ class QueryableStatesTest {
 
     @Test
     void anyTextAndAnyNumberCanBeWritten() {
-        var random = new Random(Long.getLong("casty.seed", 1));
-        try (var system = ActorSystem.builder().journal(journal).build()) {
-            for (int round = 0; round < Depth.scaled(500); round++) {
-                // Two keys may differ in nothing but what is replaced.
-                var key = round + strangeText(random);
-                var note = strangeText(random);
-                var name = "p" + round % 10;
-                parcel(system, name).ask(new Parcel.Write(note, key));
-                assertThat(ask("SELECT state->'notes'->>? FROM $ WHERE key = ?", kept(key), "/" + name))
-                        .containsExactly(kept(note));
+        Seeds.once(seed -> {
+            var random = new Random(seed);
+            try (var system = ActorSystem.builder().journal(journal).build()) {
+                for (int round = 0; round < Depth.scaled(500); round++) {
+                    // Two keys may differ in nothing but what is replaced.
+                    var key = round + strangeText(random);
+                    var note = strangeText(random);
+                    var name = "p" + round % 10;
+                    parcel(system, name).ask(new Parcel.Write(note, key));
+                    assertThat(ask("SELECT state->'notes'->>? FROM $ WHERE key = ?", kept(key), "/" + name))
+                            .containsExactly(kept(note));
+                }
+                for (double grams : new double[] {
+                    Double.NaN, Double.NEGATIVE_INFINITY, -0.0, Double.MIN_VALUE, -Double.MAX_VALUE, 1e21, 0.1
+                }) {
+                    parcel(system, "n").ask(new Parcel.Weigh(grams));
+                    assertThat(ask("SELECT (state->>'grams')::float8 FROM $ WHERE key = '/n'"))
+                            .singleElement()
+                            .satisfies(each -> assertThat(Double.valueOf(Double.parseDouble(each) + 0.0))
+                                    .isEqualTo(Double.valueOf(grams + 0.0)));
+                }
+                for (var price : List.of("1E+19000", "-1E-16383", "1E-16384", "12.50", "9".repeat(19_000))) {
+                    parcel(system, "n").ask(new Parcel.Price(new BigDecimal(price)));
+                    assertThat(ask("SELECT state->>'price' FROM $ WHERE key = '/n'"))
+                            .singleElement()
+                            .satisfies(each -> assertThat(new BigDecimal(each)).isEqualByComparingTo(price));
+                }
             }
-            for (double grams : new double[] {
-                Double.NaN, Double.NEGATIVE_INFINITY, -0.0, Double.MIN_VALUE, -Double.MAX_VALUE, 1e21, 0.1
-            }) {
-                parcel(system, "n").ask(new Parcel.Weigh(grams));
-                assertThat(ask("SELECT (state->>'grams')::float8 FROM $ WHERE key = '/n'"))
-                        .singleElement()
-                        .satisfies(each -> assertThat(Double.valueOf(Double.parseDouble(each) + 0.0))
-                                .isEqualTo(Double.valueOf(grams + 0.0)));
-            }
-            for (var price : List.of("1E+19000", "-1E-16383", "1E-16384", "12.50", "9".repeat(19_000))) {
-                parcel(system, "n").ask(new Parcel.Price(new BigDecimal(price)));
-                assertThat(ask("SELECT state->>'price' FROM $ WHERE key = '/n'"))
-                        .singleElement()
-                        .satisfies(each -> assertThat(new BigDecimal(each)).isEqualByComparingTo(price));
-            }
-        }
-        assertThat(ask("SELECT key FROM $ WHERE state IS NULL")).isEmpty();
-        requireRight();
+            assertThat(ask("SELECT key FROM $ WHERE state IS NULL")).isEmpty();
+            requireRight();
+        });
     }
 
     private static String strangeText(Random random) {

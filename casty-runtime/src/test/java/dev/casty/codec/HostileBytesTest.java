@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.fail;
 
 import com.sun.management.ThreadMXBean;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.List;
@@ -103,7 +104,7 @@ class HostileBytesTest {
 
     @Test
     void randomAndMutatedBytesEndInAValueOrACodecException() {
-        long firstSeed = Long.getLong("casty.seed", System.nanoTime());
+        long firstSeed = Seeds.first();
         var written = samples().stream().map(Sample::written).toList();
         int values = 0;
         for (int i = 0; i < INPUTS; i++) {

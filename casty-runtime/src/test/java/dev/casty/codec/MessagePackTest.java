@@ -9,6 +9,7 @@ import static org.quicktheories.generators.SourceDSL.lists;
 import static org.quicktheories.generators.SourceDSL.longs;
 import static org.quicktheories.generators.SourceDSL.strings;
 
+import dev.casty.depth.Seeds;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
@@ -106,25 +107,27 @@ class MessagePackTest {
     void longsHaveTheReferencesBytes() {
         boundaries().forEach(MessagePackTest::agreeOnLong);
         LongStream.rangeClosed(-70_000, 70_000).forEach(MessagePackTest::agreeOnLong);
-        qt().forAll(longs().all()).check(MessagePackTest::agreeOnLong);
+        qt().withFixedSeed(Seeds.first()).forAll(longs().all()).check(MessagePackTest::agreeOnLong);
     }
 
     @Test
     void intsHaveTheReferencesBytes() {
         boundaries().filter(value -> value == (int) value).forEach(value -> agreeOnInt((int) value));
-        qt().forAll(integers().all()).check(MessagePackTest::agreeOnInt);
+        qt().withFixedSeed(Seeds.first()).forAll(integers().all()).check(MessagePackTest::agreeOnInt);
     }
 
     @Test
     void anIntAndTheSameLongHaveTheSameBytes() {
-        qt().forAll(integers().all())
+        qt().withFixedSeed(Seeds.first())
+                .forAll(integers().all())
                 .check(value -> Bytes.hex(Bytes.written(out -> out.packInt(value)))
                         .equals(Bytes.hex(Bytes.written(out -> out.packLong(value)))));
     }
 
     @Test
     void floatsHaveTheReferencesBytes() {
-        qt().forAll(floats().any())
+        qt().withFixedSeed(Seeds.first())
+                .forAll(floats().any())
                 .check(value -> agree(
                         value,
                         out -> out.packFloat(value),
@@ -135,7 +138,8 @@ class MessagePackTest {
 
     @Test
     void doublesHaveTheReferencesBytes() {
-        qt().forAll(doubles().any())
+        qt().withFixedSeed(Seeds.first())
+                .forAll(doubles().any())
                 .check(value -> agree(
                         value,
                         out -> out.packDouble(value),
@@ -166,8 +170,11 @@ class MessagePackTest {
             agreeOnString("\u20ac".repeat(length / 3) + "a".repeat(length % 3));
             agreeOnString("\ud83d\ude00".repeat(length / 4) + "\u00e9");
         }
-        qt().forAll(strings().ascii().ofLengthBetween(0, 100)).check(MessagePackTest::agreeOnString);
-        qt().forAll(lists().of(codePoints()).ofSizeBetween(0, 100))
+        qt().withFixedSeed(Seeds.first())
+                .forAll(strings().ascii().ofLengthBetween(0, 100))
+                .check(MessagePackTest::agreeOnString);
+        qt().withFixedSeed(Seeds.first())
+                .forAll(lists().of(codePoints()).ofSizeBetween(0, 100))
                 .check(points ->
                         agreeOnString(points.stream().map(Character::toString).collect(Collectors.joining())));
     }

@@ -24,6 +24,16 @@ public final class Depth {
         };
     }
 
+    /** The size for this build of something too expensive for {@link #scaled}, with a size for each depth. */
+    public static int of(int quick, int deep, int night) {
+        return switch (CHOSEN) {
+            case "quick", "wide" -> quick;
+            case "deep" -> deep;
+            case "night" -> night;
+            default -> number();
+        };
+    }
+
     /** The step of a loop over all cases there are: a quick build takes some of them. It is a prime, so that no pattern in the cases hides any. */
     public static int stride() {
         return CHOSEN.equals("quick") || CHOSEN.equals("wide") ? 19 : 1;
@@ -36,6 +46,10 @@ public final class Depth {
 
     public static boolean isNight() {
         return CHOSEN.equals("night");
+    }
+
+    static String chosen() {
+        return CHOSEN;
     }
 
     private static int number() {

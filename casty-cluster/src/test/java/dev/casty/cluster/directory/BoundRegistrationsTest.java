@@ -10,6 +10,7 @@ import dev.casty.cluster.simulated.Agenda;
 import dev.casty.cluster.simulated.CrashJournal;
 import dev.casty.cluster.simulated.SimulatedLoop;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.journal.OpenJournal;
 import java.util.HashMap;
 import java.util.SplittableRandom;
@@ -33,7 +34,7 @@ class BoundRegistrationsTest {
 
     @Test
     void whatTheJournalRefusesIsWrittenLater() {
-        for (long seed = 0; seed < Depth.scaled(100); seed++) {
+        Seeds.forEach(Depth.scaled(100), seed -> {
             var random = new SplittableRandom(seed);
             var journal = new CrashJournal(agenda, random.split());
             var bindings = open(journal, SELF);
@@ -52,7 +53,7 @@ class BoundRegistrationsTest {
             assertThat(open(journal, SELF).all())
                     .as("seed %s", seed)
                     .containsExactlyInAnyOrderElementsOf(expected.values());
-        }
+        });
     }
 
     @Test

@@ -12,6 +12,7 @@ import dev.casty.codec.Packer;
 import dev.casty.codec.Surroundings;
 import dev.casty.codec.Unpacker;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.runtime.host.TypeIndex;
 import dev.casty.spi.ExceptionType;
 import io.netty.buffer.Unpooled;
@@ -179,8 +180,8 @@ class AskFailuresTest {
         FAILURES.write(whole, new ActorFailedException("/cart failed", OF_SEVERAL_PARTS.get(3)));
         var plain = Unpooled.buffer();
         FailureCodec.write(plain, new ActorFailedException("/cart failed", OF_SEVERAL_PARTS.get(3)));
-        var random = new SplittableRandom(3);
-        for (int i = 0; i < RANDOM_INPUTS; i++) {
+        Seeds.forEach(RANDOM_INPUTS, seed -> {
+            var random = new SplittableRandom(seed);
             var bytes = whole.copy();
             int at = random.nextInt(plain.readableBytes(), bytes.readableBytes());
             bytes.setByte(at, random.nextInt(256));
@@ -189,6 +190,6 @@ class AskFailuresTest {
                     .hasMessage("/cart failed")
                     .cause()
                     .isNotNull();
-        }
+        });
     }
 }

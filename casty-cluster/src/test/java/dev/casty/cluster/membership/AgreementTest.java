@@ -4,6 +4,7 @@ import static dev.casty.cluster.membership.SimulatedCluster.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
@@ -14,7 +15,6 @@ import org.junit.jupiter.api.Test;
  */
 class AgreementTest {
     private static final int SEEDS = Depth.scaled(4_000);
-    private static final long FIRST = Long.getLong("casty.seed", 1);
 
     /** As long as the longest suspicion: whoever is suspected when they begin to agree has had its verdict. */
     private static final int QUIET = 50;
@@ -22,15 +22,15 @@ class AgreementTest {
     @Test
     void whoeverRunsWhenTheTroubleIsOverIsAMemberForAll() {
         var periods = new int[SEEDS];
-        for (int i = 0; i < SEEDS; i++) {
-            periods[i] = play(FIRST + i);
-        }
+        Seeds.forEach(SEEDS, seed -> periods[(int) (seed - Seeds.first())] = play(seed));
         Arrays.sort(periods);
         System.out.printf(
                 "%,d seeds: agreed after %d periods (median), %d (99 %%), %d (99.9 %%), %d (most)%n",
                 SEEDS, part(periods, 0.5), part(periods, 0.99), part(periods, 0.999), periods[SEEDS - 1]);
-        assertThat(part(periods, 0.5)).isLessThanOrEqualTo(10);
-        assertThat(part(periods, 0.98)).isLessThanOrEqualTo(50);
+        Seeds.checkSample(SEEDS, () -> {
+            assertThat(part(periods, 0.5)).isLessThanOrEqualTo(10);
+            assertThat(part(periods, 0.98)).isLessThanOrEqualTo(50);
+        });
     }
 
     private static int part(int[] sorted, double part) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.membership.Change.Kind;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -15,7 +16,7 @@ class JoinTest {
 
     @Test
     void anyMemberWillDoAsASeed() {
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        Seeds.forEach(SEEDS, seed -> {
             var cluster = SimulatedCluster.seeded(seed);
             for (int number = 0; number < 10; number++) {
                 cluster.start(number, Math.max(0, number - 1));
@@ -23,7 +24,7 @@ class JoinTest {
             }
             cluster.run(10);
             assertThat(cluster.agrees()).as("seed " + seed).isTrue();
-        }
+        });
     }
 
     @Test
@@ -40,24 +41,24 @@ class JoinTest {
 
     @Test
     void aNodeJoinsAlthoughHalfOfWhatIsSaidGetsLost() {
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        Seeds.forEach(SEEDS, seed -> {
             var cluster = SimulatedCluster.seeded(seed).startAll(5);
             cluster.wire().loss = 0.5;
             var newcomer = cluster.start(5, 0, 1);
             cluster.run(20);
             assertThat(newcomer.swim().members()).as("seed " + seed).hasSizeGreaterThan(4);
-        }
+        });
     }
 
     /** Before they do, what it says to them means nothing, and it waits for their answers. */
     @Test
     void allKnowAtOnceWhoHasJoined() {
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        Seeds.forEach(SEEDS, seed -> {
             var cluster = SimulatedCluster.seeded(seed).startAll(30);
             cluster.start(30, 0);
             cluster.run(0.5);
             assertThat(cluster.agrees()).as("seed " + seed).isTrue();
-        }
+        });
     }
 
     @Test
@@ -74,7 +75,7 @@ class JoinTest {
     /** Each of two halves has met somebody, so nobody is alone; that they miss each other shows in the list of seeds alone. */
     @Test
     void twoHalvesThatBeganApartMeetAtASeed() {
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        Seeds.forEach(SEEDS, seed -> {
             var cluster = SimulatedCluster.seeded(seed);
             cluster.partition(List.of(0, 1), List.of(2, 3));
             IntStream.range(0, 4).forEach(each -> cluster.start(each, 0, 1, 2, 3));
@@ -83,12 +84,12 @@ class JoinTest {
             cluster.wire().heal();
             cluster.run(30);
             assertThat(cluster.agrees()).as("seed " + seed).isTrue();
-        }
+        });
     }
 
     @Test
     void aSeedThatIsStartedAnewAndKnowsNobodyIsFound() {
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        Seeds.forEach(SEEDS, seed -> {
             var cluster = SimulatedCluster.seeded(seed).startAll(4);
             cluster.node(0).leave();
             cluster.run(10);
@@ -96,13 +97,13 @@ class JoinTest {
             cluster.start(0, 0);
             cluster.run(30);
             assertThat(cluster.agrees()).as("seed " + seed).isTrue();
-        }
+        });
     }
 
     @Test
     void halvesThatHaveForgottenEachOtherMeetAgain() {
         var settings = new SwimSettings(SECOND, SECOND / 2, 3, 5, 60 * SECOND);
-        for (long seed = 1; seed <= Depth.scaled(20); seed++) {
+        Seeds.forEach(Depth.scaled(20), seed -> {
             var cluster = new SimulatedCluster(seed, settings).startAll(6);
             cluster.partition(List.of(0, 1, 2), List.of(3, 4, 5));
             cluster.run(300);
@@ -110,6 +111,6 @@ class JoinTest {
             cluster.run(60);
             assertThat(cluster.agrees()).as("seed " + seed).isTrue();
             assertThat(cluster.count(Kind.RECOVERED)).as("seed " + seed).isZero();
-        }
+        });
     }
 }

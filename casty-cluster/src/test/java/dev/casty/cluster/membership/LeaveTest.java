@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.membership.Change.Kind;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import org.junit.jupiter.api.Test;
 
 /** A node that says good-bye. */
@@ -14,7 +15,7 @@ class LeaveTest {
 
     @Test
     void aNodeThatLeavesIsNotReportedAsFailedAlthoughGoodByesAreLost() {
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        Seeds.forEach(SEEDS, seed -> {
             int nodes = 2 + (int) (seed % 20);
             var cluster = SimulatedCluster.seeded(seed).startAll(nodes);
             cluster.wire().loss = 0.05;
@@ -25,7 +26,7 @@ class LeaveTest {
             cluster.run(30);
             assertThat(cluster.count(Kind.FAILED)).as("seed " + seed).isZero();
             assertThat(cluster.count(Kind.LEFT)).as("seed " + seed).isEqualTo(nodes - 1);
-        }
+        });
     }
 
     @Test

@@ -4,25 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.membership.Change.Kind;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
+import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.Test;
 
 /** Where a network loses, repeats and delays some messages, and does no more harm than that, nobody who lives is declared dead. */
 class LossTest {
     private static final long SEEDS = Depth.scaled(200);
-    private static final long FIRST = Long.getLong("casty.seed", 1);
     private static final int SECONDS = Depth.scaled(1_000);
 
     @Test
     void nobodyIsDeclaredDeadWhereOneMessageInTwentyIsLost() {
-        long periods = 0;
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
-            periods += play(seed, 3 + (int) (seed % 48), SECONDS);
-        }
+        var periods = new LongAdder();
+        Seeds.forEach(SEEDS, seed -> periods.add(play(seed, 3 + (int) (seed % 48), SECONDS)));
         // Few nodes are the worst: there is nobody else to ask.
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
-            periods += play(seed, 2 + (int) (seed % 4), 4 * SECONDS);
-        }
-        System.out.printf("%,d periods of nodes with 5 %% of messages lost%n", periods);
+        Seeds.forEach(SEEDS, seed -> periods.add(play(seed, 2 + (int) (seed % 4), 4 * SECONDS)));
+        System.out.printf("%,d periods of nodes with 5 %% of messages lost%n", periods.sum());
     }
 
     private static long play(long seed, int nodes, int seconds) {

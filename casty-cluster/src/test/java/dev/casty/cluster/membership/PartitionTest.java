@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.membership.Change.Kind;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -123,12 +124,12 @@ class PartitionTest {
     /** A firewall that rejects looks like a process that is gone, to those before it. */
     @Test
     void aNodeThatRefusesSomeAndAnswersOthersIsNotFailed() {
-        for (long seed = 1; seed <= Depth.scaled(20); seed++) {
+        Seeds.forEach(Depth.scaled(20), seed -> {
             var cluster = SimulatedCluster.seeded(seed).startAll(5);
             cluster.wire().reject(SimulatedCluster.address(1), SimulatedCluster.address(2));
             cluster.run(SECONDS);
             assertThat(cluster.count(Kind.FAILED)).as("seed " + seed).isZero();
-        }
+        });
     }
 
     private static SimulatedCluster cluster(int nodes) {

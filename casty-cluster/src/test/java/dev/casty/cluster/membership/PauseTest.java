@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.membership.Change.Kind;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import org.junit.jupiter.api.Test;
 
 /** A process that is stopped for a while (SIGSTOP), and goes on. */
@@ -15,17 +16,17 @@ class PauseTest {
 
     @Test
     void aNodeThatIsPausedForLessThanTheTimeOfASuspectIsNotFailed() {
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        Seeds.forEach(SEEDS, seed -> {
             var cluster = cluster(seed);
             pause(cluster, cluster.random().nextLong(SUSPICION));
             cluster.run(60);
             assertThat(cluster.count(Kind.FAILED)).as("seed " + seed).isZero();
-        }
+        });
     }
 
     @Test
     void aNodeThatIsPausedForLongIsFailedAndComesBackByItself() {
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        Seeds.forEach(SEEDS, seed -> {
             var cluster = cluster(seed);
             int others = cluster.nodes().size() - 1;
             pause(cluster, 90 * SECOND);
@@ -33,24 +34,24 @@ class PauseTest {
             cluster.run(15);
             assertThat(cluster.count(Kind.RECOVERED)).as("seed " + seed).isEqualTo(others);
             assertThat(cluster.agrees()).as("seed " + seed).isTrue();
-        }
+        });
     }
 
     @Test
     void aNodeThatWakesUpBlamesNobody() {
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        Seeds.forEach(SEEDS, seed -> {
             var cluster = cluster(seed);
             pause(cluster, cluster.random().nextLong(120 * SECOND));
             cluster.run(60);
             assertThat(cluster.node(1).story().count(Kind.FAILED))
                     .as("seed " + seed)
                     .isZero();
-        }
+        });
     }
 
     @Test
     void ifAllArePausedAtOnceNobodyFails() {
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        Seeds.forEach(SEEDS, seed -> {
             var cluster = cluster(seed);
             boolean keepsMail = cluster.random().nextBoolean();
             cluster.nodes().forEach(each -> each.pause(keepsMail));
@@ -58,7 +59,7 @@ class PauseTest {
             cluster.nodes().forEach(SimulatedNode::resume);
             cluster.run(60);
             assertThat(cluster.count(Kind.FAILED)).as("seed " + seed).isZero();
-        }
+        });
     }
 
     private static SimulatedCluster cluster(long seed) {

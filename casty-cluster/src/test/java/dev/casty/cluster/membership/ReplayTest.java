@@ -3,6 +3,7 @@ package dev.casty.cluster.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -11,11 +12,11 @@ import org.junit.jupiter.api.Test;
 class ReplayTest {
     @Test
     void theSameSeedGivesTheSameRunAndAnotherSeedAnother() {
-        for (long seed = 1; seed <= Depth.scaled(20); seed++) {
+        Seeds.forEach(Depth.scaled(20), seed -> {
             var first = trace(seed);
             assertThat(trace(seed)).as("seed " + seed).isEqualTo(first);
             assertThat(trace(seed + 1)).isNotEqualTo(first);
-        }
+        });
     }
 
     private static List<String> trace(long seed) {

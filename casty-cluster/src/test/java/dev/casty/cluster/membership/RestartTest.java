@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.membership.Change.Kind;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
+import java.util.concurrent.atomic.DoubleAdder;
 import org.junit.jupiter.api.Test;
 
 /** Processes that are killed, for good or to be started anew. */
@@ -19,8 +21,8 @@ class RestartTest {
 
     @Test
     void aKilledProcessWhoseMachineRefusesIsFailedByAllWithinSeconds() {
-        double total = 0;
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        var total = new DoubleAdder();
+        Seeds.forEach(SEEDS, seed -> {
             var cluster = cluster(seed);
             var others = cluster.nodes().size() - 1;
             cluster.kill(1);
@@ -29,15 +31,15 @@ class RestartTest {
                 cluster.run(0.25);
                 assertThat(++quarters).as("seed " + seed).isLessThan(4 * 12);
             }
-            total += quarters / 4.0;
-        }
+            total.add(quarters / 4.0);
+        });
         // A suspect alone would have five.
-        assertThat(total / SEEDS).isLessThan(4.5);
+        Seeds.checkSample(SEEDS, () -> assertThat(total.sum() / SEEDS).isLessThan(4.5));
     }
 
     @Test
     void aProcessThatTakesTheAddressOfAnotherIsAnotherMember() {
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        Seeds.forEach(SEEDS, seed -> {
             var cluster = cluster(seed);
             cluster.wire().refuses = seed % 2 == 0;
             int others = cluster.nodes().size() - 1;
@@ -49,12 +51,12 @@ class RestartTest {
             assertThat(cluster.agrees()).as("seed " + seed).isTrue();
             assertThat(cluster.count(Kind.FAILED)).as("seed " + seed).isEqualTo(others);
             assertThat(cluster.node(0).swim().members()).contains(after).doesNotContain(before);
-        }
+        });
     }
 
     @Test
     void whoIsStartedAnewAgainAndAgainIsOneMemberInTheEnd() {
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        Seeds.forEach(SEEDS, seed -> {
             var cluster = cluster(seed);
             for (int times = 0; times < 10; times++) {
                 cluster.kill(1);
@@ -63,6 +65,6 @@ class RestartTest {
             }
             cluster.run(40);
             assertThat(cluster.agrees()).as("seed " + seed).isTrue();
-        }
+        });
     }
 }

@@ -9,6 +9,7 @@ import dev.casty.cluster.ownership.LeaseMonitor.Verdict;
 import dev.casty.cluster.simulated.Agenda;
 import dev.casty.cluster.simulated.SimulatedLoop;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -154,13 +155,13 @@ class OwnLeaseTest {
     /** What was owned in a tenure that others take for over would have two owners. */
     @Test
     void whateverTheAuthorityLosesNobodyEndsWhatIsHeld() {
-        for (long seed = 0; seed < Depth.scaled(300); seed++) {
+        Seeds.forEach(Depth.scaled(300), seed -> {
             var world = new OwnLeaseTest();
             world.authority.random = new SplittableRandom(seed);
             world.authority.delay = 200_000_000;
             world.authority.lost = 0.2;
             world.run(seed);
-        }
+        });
     }
 
     private void run(long seed) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.casty.cluster.Consistency;
 import dev.casty.cluster.wire.MalformedException;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.journal.Entry;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -50,8 +51,8 @@ class MessageCodecTest {
 
     @Test
     void whatIsCutOrChangedIsReadOrRefusedByName() {
-        var random = new SplittableRandom(1);
-        for (int i = 0; i < RANDOM_INPUTS; i++) {
+        Seeds.forEach(RANDOM_INPUTS, seed -> {
+            var random = new SplittableRandom(seed);
             var input = bytes(MESSAGES.get(random.nextInt(MESSAGES.size())));
             for (int changes = random.nextInt(4); changes >= 0; changes--) {
                 input[random.nextInt(input.length)] = (byte) random.nextInt();
@@ -63,7 +64,7 @@ class MessageCodecTest {
             } catch (MalformedException expected) {
                 assertThat(expected.getMessage()).isNotBlank();
             }
-        }
+        });
     }
 
     @Test

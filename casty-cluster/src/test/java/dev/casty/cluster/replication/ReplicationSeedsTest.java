@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.Consistency;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.Test;
 
 /** Whatever happens to nodes, disks and the network: what was acknowledged is there, and there is one history of each key. */
 class ReplicationSeedsTest {
     private static final int SEEDS = Depth.scaled(100);
-    private static final long FIRST = Long.getLong("casty.seed", 1);
 
     @Test
     void nothingAcknowledgedIsLostOnThreeNodes() {
@@ -33,37 +34,34 @@ class ReplicationSeedsTest {
     }
 
     private static void run(int nodes, Consistency consistency) {
-        long acknowledged = 0;
-        long openings = 0;
-        long deleted = 0;
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+        var acknowledged = new LongAdder();
+        var openings = new LongAdder();
+        var deleted = new LongAdder();
+        Seeds.forEach(SEEDS, seed -> {
             var world = new World(seed, nodes, consistency);
-            try {
-                world.grantToSomebody();
-                world.run(TimeUnit.SECONDS.toNanos(3), true);
-                world.end();
-                world.run(TimeUnit.SECONDS.toNanos(1), false);
-                world.grantToSomebody();
-                world.run(TimeUnit.SECONDS.toNanos(2), false);
-                assertThat(world.isOpen())
-                        .as("the last owner takes changes: %s", world)
-                        .isTrue();
-                assertThat(world.remembering())
-                        .as("who remembers what was deleted: %s", world)
-                        .isEmpty();
-            } catch (AssertionError | RuntimeException e) {
-                throw new AssertionError(
-                        "seed " + seed + " with " + nodes + " nodes (-Dcasty.seed=" + seed + "): " + e.getMessage(), e);
-            }
-            acknowledged += world.checker.acknowledgements();
-            openings += world.checker.openings();
-            deleted += world.checker.deleted();
-        }
+            world.grantToSomebody();
+            world.run(TimeUnit.SECONDS.toNanos(3), true);
+            world.end();
+            world.run(TimeUnit.SECONDS.toNanos(1), false);
+            world.grantToSomebody();
+            world.run(TimeUnit.SECONDS.toNanos(2), false);
+            assertThat(world.isOpen())
+                    .as("the last owner takes changes: %s", world)
+                    .isTrue();
+            assertThat(world.remembering())
+                    .as("who remembers what was deleted: %s", world)
+                    .isEmpty();
+            acknowledged.add(world.checker.acknowledgements());
+            openings.add(world.checker.openings());
+            deleted.add(world.checker.deleted());
+        });
         // Else it has shown nothing.
-        assertThat(acknowledged).isGreaterThan(SEEDS * 50L);
-        assertThat(openings).isGreaterThan(SEEDS * 3L);
-        assertThat(deleted).isGreaterThan(SEEDS * 3L);
-        System.out.println(nodes + " nodes, " + SEEDS + " seeds: " + acknowledged + " acknowledged, " + deleted
-                + " deleted, " + openings + " keys read by new owners");
+        Seeds.checkSample(SEEDS, () -> {
+            assertThat(acknowledged.sum()).isGreaterThan(SEEDS * 50L);
+            assertThat(openings.sum()).isGreaterThan(SEEDS * 3L);
+            assertThat(deleted.sum()).isGreaterThan(SEEDS * 3L);
+        });
+        System.out.println(nodes + " nodes, " + SEEDS + " seeds: " + acknowledged.sum() + " acknowledged, "
+                + deleted.sum() + " deleted, " + openings.sum() + " keys read by new owners");
     }
 }

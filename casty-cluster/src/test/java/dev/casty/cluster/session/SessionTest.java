@@ -3,6 +3,7 @@ package dev.casty.cluster.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,7 @@ class SessionTest {
 
     @Test
     void everythingArrivesOnceAndInOrderOverANetworkThatLosesRepeatsAndReorders() {
-        for (long seed = 0; seed < SEEDS; seed++) {
+        Seeds.forEach(SEEDS, seed -> {
             var pair = new LossyPair(seed);
             var random = new SplittableRandom(seed);
             long said = 0;
@@ -42,12 +43,12 @@ class SessionTest {
             assertThat(pair.end(0).received).as("seed %s", seed).isEqualTo(numbers(0, said));
             assertThat(pair.end(0).acknowledged).as("seed %s", seed).isEqualTo(said * Long.BYTES);
             assertThat(pair.end(0).forgotten + pair.end(1).forgotten).isZero();
-        }
+        });
     }
 
     @Test
     void whoIsForgottenIsToldAndBeginsAnew() {
-        for (long seed = 0; seed < SEEDS / 10; seed++) {
+        Seeds.forEach(SEEDS / 10, seed -> {
             var pair = new LossyPair(seed);
             var random = new SplittableRandom(seed);
             long said = 0;
@@ -70,12 +71,12 @@ class SessionTest {
             var received = pair.end(1).received;
             assertThat(received).as("seed %s", seed).isSorted().doesNotHaveDuplicates();
             assertThat(received).as("seed %s", seed).hasSize((int) said + 1 - 3).contains(said);
-        }
+        });
     }
 
     @Test
     void whatIsGivenUpIsToldAndNeverComesAfterWhatIsSaidLater() {
-        for (long seed = 0; seed < SEEDS; seed++) {
+        Seeds.forEach(SEEDS, seed -> {
             var pair = new LossyPair(seed);
             var random = new SplittableRandom(seed);
             long said = 0;
@@ -96,7 +97,7 @@ class SessionTest {
             missing.removeAll(received);
             assertThat(pair.end(0).lost).as("seed %s", seed).containsAll(missing);
             assertThat(pair.end(0).forgotten + pair.end(1).forgotten).isZero();
-        }
+        });
     }
 
     @Test

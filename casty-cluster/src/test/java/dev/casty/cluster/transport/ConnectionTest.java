@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Random;
+import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.Test;
 
 /** Which of several connections is used, in a model of two nodes and what is on its way between them. */
@@ -142,8 +144,8 @@ class ConnectionTest {
     /** Whoever dials, loses a connection and hears of it when: in the end both use the same one, or none. */
     @Test
     void bothEndsUseTheSameConnectionInTheEnd() {
-        int connected = 0;
-        for (int seed = 0; seed < SEEDS; seed++) {
+        var connected = new LongAdder();
+        Seeds.forEach(SEEDS, seed -> {
             var random = new Random(seed);
             var nodes = pair();
             for (int step = 0; step < STEPS; step++) {
@@ -158,14 +160,14 @@ class ConnectionTest {
             var one = nodes.get(0).used;
             var other = nodes.get(1).used;
             assertThat(one == null ? null : one.otherEnd).as("seed %s", seed).isSameAs(other);
-            connected += one == null ? 0 : 1;
-        }
-        assertThat(connected).isGreaterThan(SEEDS / 4);
+            connected.add(one == null ? 0 : 1);
+        });
+        Seeds.checkSample(SEEDS, () -> assertThat(connected.sum()).isGreaterThan(SEEDS / 4));
     }
 
     @Test
     void ofTwoDialedAtOnceTheSmallerNodesIsUsed() {
-        for (int seed = 0; seed < Depth.scaled(1_000); seed++) {
+        Seeds.forEach(Depth.scaled(1_000), seed -> {
             var nodes = pair();
             nodes.get(0).dial(0);
             nodes.get(1).dial(1);
@@ -175,7 +177,7 @@ class ConnectionTest {
                     .as("seed %s", seed)
                     .isSameAs(nodes.get(0).wires.get(0));
             assertThat(nodes.get(1).used.dialedHere).isFalse();
-        }
+        });
     }
 
     @Test

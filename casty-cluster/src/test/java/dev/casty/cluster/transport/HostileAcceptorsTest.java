@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.membership.Peer;
+import dev.casty.depth.Seeds;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -63,11 +64,11 @@ class HostileAcceptorsTest {
 
     @Test
     void noiseIsNoAnswer() throws IOException {
-        for (int seed = 0; seed < 30; seed++) {
+        Seeds.forEach(30, seed -> {
             var noise = new byte[500];
             new Random(seed).nextBytes(noise);
             answer(noise);
-        }
+        });
 
         await().atMost(Duration.ofMinutes(1))
                 .until(() -> node.transport.counters().refused(Refusal.MALFORMED) == 30);

@@ -9,6 +9,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.membership.Peer;
+import dev.casty.depth.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -203,14 +204,14 @@ class HostilePeersTest {
 
     @Test
     void noiseInsteadOfAHandshakeIsRefused() {
-        for (int seed = 0; seed < FUZZED; seed++) {
+        Seeds.forEach(FUZZED, seed -> {
             var random = new Random(seed);
             var hello = Stranger.hello(node, 1);
             var stranger = stranger();
             stranger.send(random.nextBoolean() ? noise(random, 2_000) : damaged(random, hello));
             stranger.send(noise(random, 2_000));
             stranger.awaitEnd();
-        }
+        });
 
         assertThat(node.received).containsOnly("hello");
     }
@@ -232,9 +233,9 @@ class HostilePeersTest {
 
     @Test
     void noiseAfterTheHandshakeEndsTheConnection() {
-        for (int seed = 0; seed < FUZZED; seed++) {
+        Seeds.forEach(FUZZED, seed -> {
             var random = new Random(seed);
-            var stranger = Stranger.welcomedBy(node, 1 + seed);
+            var stranger = Stranger.welcomedBy(node, (int) (1 + seed - Seeds.first()));
             strangers.add(stranger);
             var good = Stranger.frame(100, random.nextInt(4), 100);
             stranger.send(good);
@@ -242,7 +243,7 @@ class HostilePeersTest {
             // Whatever was understood up to here, this is no frame, or the end of one and then none.
             stranger.send(bytesOf(0xff, 2 * Transport.MAX_FRAME));
             stranger.awaitEnd();
-        }
+        });
 
         awaitCount(TransportCounters::malformed, FUZZED);
     }

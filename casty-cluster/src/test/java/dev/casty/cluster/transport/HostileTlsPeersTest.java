@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.depth.Slow;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -85,14 +86,14 @@ class HostileTlsPeersTest {
     @Test
     void noiseIsRefused() {
         int strangers = Depth.scaled(200);
-        for (int seed = 0; seed < strangers; seed++) {
+        Seeds.forEach(strangers, seed -> {
             var noise = new byte[2_000];
             new Random(seed).nextBytes(noise);
             noise[0] = seed % 2 == 0 ? 22 : noise[0];
             var stranger = stranger();
             stranger.send(noise);
             stranger.awaitEnd();
-        }
+        });
 
         await().atMost(Duration.ofMinutes(1))
                 .until(() -> node.transport.counters().refused().values().stream()

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -121,10 +122,10 @@ class PrivateKeyPemTest {
 
     @Test
     void aDamagedKeyIsRefusedByName() throws GeneralSecurityException {
-        var chance = new SplittableRandom(1);
         var whole = fromHex(hex(
                 0x30, "020101" + hex(0x04, "%064x".formatted(BigInteger.TEN)) + "a00a06082a8648ce3d030107"));
-        for (int i = 0; i < Depth.scaled(10_000); i++) {
+        Seeds.forEach(Depth.scaled(10_000), seed -> {
+            var chance = new SplittableRandom(seed);
             var damaged = Arrays.copyOf(whole, chance.nextInt(whole.length + 1));
             if (damaged.length > 0) {
                 damaged[chance.nextInt(damaged.length)] = (byte) chance.nextInt();
@@ -134,6 +135,6 @@ class PrivateKeyPemTest {
             } catch (IOException expected) {
                 assertThat(expected).hasMessageContaining("does not name its curve");
             }
-        }
+        });
     }
 }

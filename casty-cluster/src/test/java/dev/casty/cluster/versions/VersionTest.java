@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.cluster.versions.Version.Relation;
 import dev.casty.cluster.wire.MalformedException;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.journal.Entry;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -49,8 +50,8 @@ class VersionTest {
 
     @Test
     void inAnyHistoryVersionsAreRelatedAsWhatTheyHaveSeen() {
-        var random = new SplittableRandom(1);
-        for (int run = 0; run < Depth.scaled(500); run++) {
+        Seeds.forEach(Depth.scaled(500), seed -> {
+            var random = new SplittableRandom(seed);
             var versions = new ArrayList<Version>(List.of(Version.NONE));
             for (int step = 0; step < 20; step++) {
                 var one = versions.get(random.nextInt(versions.size()));
@@ -69,7 +70,7 @@ class VersionTest {
                     assertThat(a.isLaterThan(b) && b.isLaterThan(a)).isFalse();
                 }
             }
-        }
+        });
     }
 
     private static Version newestOf(List<Version> versions, int back) {
@@ -87,8 +88,8 @@ class VersionTest {
         assertThat(read.version()).isEqualTo(version);
         assertThat(read.sequence()).isEqualTo(7);
         assertThat(read.entries().getFirst().payload()).containsExactly(1, 2);
-        var random = new SplittableRandom(1);
-        for (int i = 0; i < Depth.scaled(100_000); i++) {
+        Seeds.forEach(Depth.scaled(100_000), seed -> {
+            var random = new SplittableRandom(seed);
             var noise = written.clone();
             noise[random.nextInt(noise.length)] = (byte) random.nextInt();
             try {
@@ -96,6 +97,6 @@ class VersionTest {
             } catch (MalformedException expected) {
                 assertThat(expected.getMessage()).isNotBlank();
             }
-        }
+        });
     }
 }

@@ -21,6 +21,7 @@ import dev.casty.cluster.membership.Rumor;
 import dev.casty.cluster.membership.Status;
 import dev.casty.cluster.membership.SwimMessage;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.Arrays;
@@ -122,8 +123,8 @@ class CodecsTest {
 
     @Test
     void whateverTheBytesAreTheyAreReadOrRefusedByName() {
-        var random = new SplittableRandom(5);
-        for (int i = 0; i < RANDOM_INPUTS; i++) {
+        Seeds.forEach(RANDOM_INPUTS, seed -> {
+            var random = new SplittableRandom(seed);
             var bytes = new byte[random.nextInt(60)];
             random.nextBytes(bytes);
             if (bytes.length > 0) {
@@ -131,7 +132,7 @@ class CodecsTest {
             }
             readOrRefuse(bytes, in -> SwimCodec.read(in, ONE));
             readOrRefuse(bytes, in -> FailureCodec.read(in));
-        }
+        });
     }
 
     @Test

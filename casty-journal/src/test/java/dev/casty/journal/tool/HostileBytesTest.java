@@ -7,6 +7,7 @@ import dev.casty.codec.CodecException;
 import dev.casty.codec.Codecs;
 import dev.casty.codec.Packer;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.JournalException;
 import dev.casty.runtime.recording.Recording;
@@ -97,7 +98,7 @@ class HostileBytesTest {
 
     @Test
     void mutatedEntriesAreShownOrRefusedByName() throws IOException {
-        long firstSeed = Long.getLong("casty.seed", System.nanoTime());
+        long firstSeed = Seeds.first();
         var entries = entries();
         int shown = 0;
         for (int i = 0; i < INPUTS; i++) {
@@ -151,7 +152,7 @@ class HostileBytesTest {
                 Shop.append(journal, "/till", i, i == 6 ? Kind.SNAPSHOT : Kind.CHANGE, new byte[300]);
             }
         }
-        long seed = Long.getLong("casty.seed", System.nanoTime());
+        long seed = Seeds.first();
         var random = new Random(seed);
         var files = List.of("0000000000000000001.segment", "0000000000000000002.segment", "safe.mark");
         for (int i = 0; i < FLIPS; i++) {

@@ -2,6 +2,7 @@ package dev.casty.runtime.cell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.depth.Seeds;
 import java.util.ArrayDeque;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,7 @@ class StashTest {
 
     @Test
     void messagesComeBackInTheOrderOfThreePlainQueues() {
-        for (int seed = 0; seed < SEEDS; seed++) {
+        Seeds.forEach(SEEDS, seed -> {
             var random = new Random(seed);
             var one = new StashTest();
             for (int step = 0; step < STEPS; step++) {
@@ -28,7 +29,7 @@ class StashTest {
                         .isEqualTo(!one.back.isEmpty());
                 assertThat(one.stash.size()).isEqualTo(one.aside.size() + one.again.size() + one.back.size());
             }
-        }
+        });
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.casty.runtime.dispatch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(600)
 class WorkerPoolStressTest {
     private static final Duration TIME = Duration.ofMillis(Depth.scaled(4_000));
-    private static final long SEED = Long.getLong("casty.seed", System.nanoTime());
+    private static final long SEED = Seeds.first();
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     @Test

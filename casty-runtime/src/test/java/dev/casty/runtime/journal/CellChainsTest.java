@@ -3,6 +3,7 @@ package dev.casty.runtime.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -39,18 +40,20 @@ class CellChainsTest {
 
     @Test
     void eachChainHasWhatWasWrittenLast() {
-        for (int i = 0; i < CHAINS; i++) {
-            chains.add();
-        }
-        var random = new SplittableRandom(1);
-        for (int step = 0; step < Depth.scaled(20_000); step++) {
-            change(random);
-            int chain = random.nextInt(CHAINS);
-            assertThat(read(chain)).as("step " + step).isEqualTo(expected[chain]);
-        }
-        for (int i = 0; i < CHAINS; i++) {
-            assertThat(read(i)).isEqualTo(expected[i]);
-        }
+        Seeds.once(seed -> {
+            for (int i = 0; i < CHAINS; i++) {
+                chains.add();
+            }
+            var random = new SplittableRandom(seed);
+            for (int step = 0; step < Depth.scaled(20_000); step++) {
+                change(random);
+                int chain = random.nextInt(CHAINS);
+                assertThat(read(chain)).as("step " + step).isEqualTo(expected[chain]);
+            }
+            for (int i = 0; i < CHAINS; i++) {
+                assertThat(read(i)).isEqualTo(expected[i]);
+            }
+        });
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.fail;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalFullException;
@@ -45,11 +46,11 @@ class CrashTest {
         int last = stepsOf(Integer.MAX_VALUE);
         int seeds = Depth.scaled(4);
         assertThat(last).isGreaterThan(100);
-        for (int step = 2; step <= last; step += Depth.stride()) {
-            for (int seed = 0; seed < seeds; seed++) {
+        Seeds.forEach(seeds, seed -> {
+            for (int step = 2; step <= last; step += Depth.stride()) {
                 crashAt(step, seed);
             }
-        }
+        });
     }
 
     private static int stepsOf(int stop) {
@@ -60,7 +61,7 @@ class CrashTest {
         return storage.steps();
     }
 
-    private static void crashAt(int step, int seed) {
+    private static void crashAt(int step, long seed) {
         var workload = new Workload();
         var storage = new CrashingStorage().stopAt(step);
         try (var journal = FileLog.open(storage, SEGMENT)) {
@@ -76,14 +77,14 @@ class CrashTest {
     @Test
     void whatANewProcessHasReadAfterAKillSurvivesThatTheMachineStops() {
         int last = stepsOf(Integer.MAX_VALUE);
-        for (int step = 2; step <= last; step += Depth.stride()) {
-            for (int seed = 0; seed < 4; seed++) {
+        Seeds.forEach(4, seed -> {
+            for (int step = 2; step <= last; step += Depth.stride()) {
                 killAt(step, seed);
             }
-        }
+        });
     }
 
-    private static void killAt(int step, int seed) {
+    private static void killAt(int step, long seed) {
         var what = "killed at step " + step + ", seed " + seed;
         var workload = new Workload();
         var storage = new CrashingStorage().stopAt(step);
@@ -107,7 +108,7 @@ class CrashTest {
     @Test
     void aSecondCrashWhileItRecoversLosesNothingEither() {
         int last = stepsOf(Integer.MAX_VALUE);
-        for (int seed = 0; seed < Depth.scaled(200); seed++) {
+        Seeds.forEach(Depth.scaled(200), seed -> {
             var random = new SplittableRandom(seed);
             var workload = new Workload();
             var storage = new CrashingStorage().stopAt(random.nextInt(2, last));
@@ -120,7 +121,7 @@ class CrashTest {
                 storage = storage.afterCrash(random).stopAt(random.nextInt(2, 12));
             }
             check(workload, storage.afterCrash(random), "seed " + seed);
-        }
+        });
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.casty.runtime.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.journal.Entry;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.JournalException;
@@ -100,7 +101,7 @@ class DeletedKeysTest {
 
     @Test
     void whatWasDeletedStaysSoWhereverTheMachineStops() {
-        for (int seed = 0; seed < Depth.scaled(400); seed++) {
+        Seeds.forEach(Depth.scaled(400), seed -> {
             var test = new DeletedKeysTest();
             var random = new SplittableRandom(seed);
             var storage = new CrashingStorage();
@@ -118,7 +119,7 @@ class DeletedKeysTest {
             try (var journal = FileLog.open(storage, SEGMENT, new KeyIndex(kept, kept))) {
                 test.check(journal, "seed " + seed);
             }
-        }
+        });
     }
 
     @Test

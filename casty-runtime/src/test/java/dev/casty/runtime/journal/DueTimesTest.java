@@ -3,6 +3,7 @@ package dev.casty.runtime.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.journal.WakeTime;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,7 +16,7 @@ class DueTimesTest {
 
     @Test
     void theFirstIsAlwaysTheEarliest() {
-        for (int seed = 0; seed < Depth.scaled(2_000); seed++) {
+        Seeds.forEach(Depth.scaled(2_000), seed -> {
             var random = new SplittableRandom(seed);
             var times = random.nextBoolean() ? DueTimes.<Item>empty() : DueTimes.<Item>unordered();
             var expected = new HashMap<Item, Long>();
@@ -36,7 +37,7 @@ class DueTimesTest {
                 times.set(first, WakeTime.NEVER);
             }
             assertThat(times.next()).isEqualTo(WakeTime.NEVER);
-        }
+        });
     }
 
     private static void change(

@@ -3,6 +3,7 @@ package dev.casty.runtime.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.journal.WakeTime;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class EarliestTimesTest {
     @Test
     void theFirstPlaceIsOneWithTheEarliestTime() {
-        for (int seed = 0; seed < Depth.scaled(1_000); seed++) {
+        Seeds.forEach(Depth.scaled(1_000), seed -> {
             var random = new SplittableRandom(seed);
             var times = new EarliestTimes();
             var expected = new TreeMap<Integer, Long>();
@@ -28,7 +29,7 @@ class EarliestTimesTest {
                     assertThat(expected).as("seed " + seed).containsEntry(times.first(), earliest);
                 }
             }
-        }
+        });
     }
 
     @Test

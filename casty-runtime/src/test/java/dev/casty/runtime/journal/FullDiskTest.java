@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.FileJournal;
 import dev.casty.journal.JournalException;
@@ -152,10 +153,10 @@ class FullDiskTest {
 
     @Test
     void onAFullDiskWritingGoesOnWhileAThirdCouldBeFreed() throws IOException {
-        for (int seed = 0; seed < Depth.scaled(200); seed++) {
+        Seeds.forEach(Depth.scaled(200), seed -> {
             var test = new FullDiskTest();
             test.fillAtRandom(new SplittableRandom(seed), "seed " + seed);
-        }
+        });
     }
 
     @Test

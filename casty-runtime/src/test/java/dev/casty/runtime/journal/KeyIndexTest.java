@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.WakeTime;
 import java.lang.ref.WeakReference;
@@ -77,15 +78,15 @@ class KeyIndexTest {
 
     @Test
     void whatIsNeededOfASegmentIsFound() {
-        for (int seed = 0; seed < SEEDS; seed++) {
+        Seeds.forEach(SEEDS, seed -> {
             var test = new KeyIndexTest();
-            test.index = new KeyIndex(KeyIndex.KEPT_DELETIONS, seed % (KEYS + 1));
+            test.index = new KeyIndex(KeyIndex.KEPT_DELETIONS, Math.floorMod(seed, KEYS + 1));
             var random = new SplittableRandom(seed);
             for (long segment = 1; segment <= SEGMENTS; segment++) {
                 test.fill(random, segment);
                 test.checkAllIsFound("seed " + seed);
             }
-        }
+        });
     }
 
     /** What can be asked when a journal was read. */
@@ -124,7 +125,7 @@ class KeyIndexTest {
 
     @Test
     void aJournalIsReadTheSameWhetherItsKeysRestOrNot() {
-        for (int seed = 0; seed < SEEDS; seed++) {
+        Seeds.forEach(SEEDS, seed -> {
             var random = new SplittableRandom(seed);
             var ready = new KeyIndexTest();
             var resting = new KeyIndexTest();
@@ -143,7 +144,7 @@ class KeyIndexTest {
                 resting.read("/" + number, position, wakeMillis, true);
             }
             assertThat(resting.describe()).as("seed " + seed).isEqualTo(ready.describe());
-        }
+        });
     }
 
     /** Whoever deletes a thousand carts a second must not find them in memory a day later. */

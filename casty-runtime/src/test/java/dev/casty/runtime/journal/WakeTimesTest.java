@@ -3,6 +3,7 @@ package dev.casty.runtime.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.journal.Due;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.JournalException;
@@ -98,7 +99,7 @@ class WakeTimesTest {
 
     @Test
     void aJournalTellsWhoIsDueWhereverTheMachineStops() {
-        for (int seed = 0; seed < Depth.scaled(400); seed++) {
+        Seeds.forEach(Depth.scaled(400), seed -> {
             var random = new SplittableRandom(seed);
             var storage = new CrashingStorage();
             for (int life = 0; life < 4; life++) {
@@ -116,12 +117,12 @@ class WakeTimesTest {
                 }
                 storage = storage.afterCrash(random);
             }
-        }
+        });
     }
 
     @Test
     void soDoesAJournalInMemory() {
-        for (int seed = 0; seed < Depth.scaled(400); seed++) {
+        Seeds.forEach(Depth.scaled(400), seed -> {
             var random = new SplittableRandom(seed);
             var memory = new MemoryJournal();
             for (int life = 0; life < 4; life++) {
@@ -130,7 +131,7 @@ class WakeTimesTest {
                     run(journal, random, 100);
                 }
             }
-        }
+        });
     }
 
     private static List<Integer> formats(CrashingStorage storage) {

@@ -8,6 +8,7 @@ import dev.casty.codec.CodecException;
 import dev.casty.codec.Codecs;
 import dev.casty.codec.Mutation;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -24,7 +25,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whatever bytes are replayed, they are edits or a {@link CodecException}. {@code -Dcasty.seed} begins again at a seed. */
 class HostileEditsTest {
-    private static final long FIRST_SEED = Long.getLong("casty.seed", System.nanoTime());
     private static final int SEEDS = Depth.scaled(1_000);
     private static final int STEPS = 8;
     /** For some hundred bytes, and for classes that are loaded by the way. */
@@ -39,7 +39,7 @@ class HostileEditsTest {
     @ParameterizedTest
     @MethodSource("kinds")
     <T> void mutatedEditsEndInACollectionOrACodecException(Kind<T> kind) {
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+        Seeds.forEach(SEEDS, seed -> {
             var random = new Random(seed);
             var recorded = kind.record().apply(kind.make().apply(List.of()));
             for (int step = 0; step < STEPS; step++) {
@@ -48,7 +48,7 @@ class HostileEditsTest {
             if (!((Recording) recorded).isRewritten()) {
                 replay(kind, Mutation.of(Edited.written(recorded), random), seed);
             }
-        }
+        });
     }
 
     private static <T> void replay(Kind<T> kind, byte[] bytes, long seed) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.casty.codec.Unpacker;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import io.netty.buffer.Unpooled;
 import java.util.AbstractMap.SimpleEntry;
 import java.util.ArrayList;
@@ -21,7 +22,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code -Dcasty.seed} begins there again.
  */
 class RecordingModelTest {
-    private static final long FIRST_SEED = Long.getLong("casty.seed", System.nanoTime());
     private static final int SEEDS = Depth.scaled(1_000);
     private static final int STEPS = 30;
 
@@ -32,9 +32,7 @@ class RecordingModelTest {
     @ParameterizedTest
     @MethodSource("kinds")
     <T> void whatIsRecordedBehavesAsWhatIsNotAndIsDoneAgainByAnother(Kind<T> kind) {
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
-            new Run<>(kind, seed).play();
-        }
+        Seeds.forEach(SEEDS, seed -> new Run<>(kind, seed).play());
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.codec.CodecException;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -103,8 +104,8 @@ class SignaturesTest {
 
     @Test
     void anyTextIsASignatureOrRefused() {
-        var random = new Random(Long.getLong("casty.seed", 1));
-        for (int i = Depth.scaled(200_000); i > 0; i--) {
+        Seeds.forEach(Depth.scaled(200_000), seed -> {
+            var random = new Random(seed);
             var text = new StringBuilder();
             for (int left = random.nextInt(12); left > 0; left--) {
                 text.append(LETTERS.charAt(random.nextInt(LETTERS.length())));
@@ -116,6 +117,6 @@ class SignaturesTest {
             } catch (CodecException refused) {
                 assertThat(refused).hasMessageContaining("expected the signature of a type");
             }
-        }
+        });
     }
 }

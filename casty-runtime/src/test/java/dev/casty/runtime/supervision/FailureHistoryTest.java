@@ -8,6 +8,7 @@ import static org.quicktheories.generators.SourceDSL.lists;
 import static org.quicktheories.generators.SourceDSL.longs;
 
 import dev.casty.Supervision;
+import dev.casty.depth.Seeds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -167,7 +168,8 @@ class FailureHistoryTest {
 
     @Test
     void noMoreRestartsThanTheLimitFallIntoAnyWindow() {
-        qt().forAll(
+        qt().withFixedSeed(Seeds.first())
+                .forAll(
                         integers().between(0, 5),
                         longs().between(1, 50),
                         lists().of(longs().between(0, 20)).ofSizeBetween(0, 40),
@@ -195,7 +197,8 @@ class FailureHistoryTest {
 
     @Test
     void theJitterStaysWithinItsShareAndBelowTheLongestWait() {
-        qt().forAll(
+        qt().withFixedSeed(Seeds.first())
+                .forAll(
                         longs().between(0, 10_000 * SECOND),
                         longs().between(0, 10_000 * SECOND),
                         doubles().between(0, 1),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.testkit.history.Outcome.Refused;
 import dev.casty.testkit.history.Outcome.Returned;
 import dev.casty.testkit.history.Outcome.Unknown;
@@ -12,11 +13,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.Test;
 
 class LinearizabilityTest {
     private static final int SEEDS = Depth.scaled(20_000);
-    private static final long FIRST = Long.getLong("casty.seed", 0);
 
     /** A number that can be set, with the former for an answer, and read. */
     private sealed interface Input {
@@ -161,16 +162,16 @@ class LinearizabilityTest {
 
     @Test
     void itSaysTheSameAsTryingAllOrders() {
-        int explained = 0;
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+        var explained = new LongAdder();
+        Seeds.forEach(SEEDS, seed -> {
             var operations = anyOperations(new SplittableRandom(seed));
             boolean isExplained = anyOrderExplains(operations, new ArrayList<>());
             assertThat(Linearizability.check(operations, REGISTER).isExplained())
                     .as("seed %d: %s", seed, operations)
                     .isEqualTo(isExplained);
-            explained += isExplained ? 1 : 0;
-        }
-        assertThat(explained).isBetween(SEEDS / 10, SEEDS * 9 / 10);
+            explained.add(isExplained ? 1 : 0);
+        });
+        Seeds.checkSample(SEEDS, () -> assertThat(explained.sum()).isBetween(SEEDS / 10L, SEEDS * 9L / 10));
     }
 
     /** Few values, so that a good part of them can be explained. */
@@ -238,7 +239,7 @@ class LinearizabilityTest {
 
     @Test
     void theOrderInWhichTheyAreToldDoesNotMatter() {
-        for (long seed = FIRST; seed < FIRST + 500; seed++) {
+        Seeds.forEach(500, seed -> {
             var random = new SplittableRandom(seed);
             var operations = anyOperations(random);
             boolean first = Linearizability.check(operations, REGISTER).isExplained();
@@ -246,6 +247,6 @@ class LinearizabilityTest {
             assertThat(Linearizability.check(operations, REGISTER).isExplained())
                     .as("seed %d", seed)
                     .isEqualTo(first);
-        }
+        });
     }
 }

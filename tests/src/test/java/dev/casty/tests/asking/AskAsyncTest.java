@@ -16,7 +16,7 @@ import dev.casty.tests.puppet.Puppet;
 import dev.casty.tests.puppet.PuppetRef;
 import dev.casty.tests.puppet.Recorder;
 import dev.casty.tests.puppet.Script;
-import dev.casty.tests.puppet.Seeds;
+import dev.casty.tests.puppet.Simulations;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 class AskAsyncTest {
     @Test
     void theFutureHoldsTheReply() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var puppet = sim.system().actor("puppet", PuppetRef.spec(new Script()));
             var reply = puppet.askAsync(new Puppet.Compute(ctx -> 1));
             var acknowledged = puppet.askAsync(new Puppet.Note("n"));
@@ -41,7 +41,7 @@ class AskAsyncTest {
 
     @Test
     void theFutureHoldsTheSameFailuresAsABlockingAsk() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var puppet = sim.system().actor("puppet", PuppetRef.spec(new Script()));
             var cause = new IllegalStateException("boom");
             var failed = puppet.askAsync(new Puppet.Act(ctx -> {
@@ -94,7 +94,7 @@ class AskAsyncTest {
 
     @Test
     void cancellingOnlyStopsTheWait() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var events = new Recorder(sim.system());
             var script = new Script();
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
@@ -114,7 +114,7 @@ class AskAsyncTest {
 
     @Test
     void aReplyToAFutureThatTheUserCompletedIsADeadLetter() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var events = new Recorder(sim.system());
             var puppet = sim.system().actor("puppet", PuppetRef.spec(new Script()));
             var reply = puppet.askAsync(new Puppet.Compute(ctx -> "the actor's"));
@@ -127,7 +127,7 @@ class AskAsyncTest {
 
     @Test
     void aTimeOutIsLongerThanZero() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var puppet = sim.system().actor("puppet", PuppetRef.spec(new Script()));
             for (var bad : new Duration[] {Duration.ZERO, Duration.ofNanos(-1), Duration.ofSeconds(Long.MIN_VALUE)}) {
                 assertThatThrownBy(() -> puppet.ask(new Puppet.Note("n"), bad))
@@ -170,7 +170,7 @@ class AskAsyncTest {
 
     @Test
     void anInterruptInAHandlerDoesNotReachTheNextMessage() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
             puppet.send(new Puppet.Act(ctx -> Thread.currentThread().interrupt()));
@@ -195,7 +195,7 @@ class AskAsyncTest {
 
     @Test
     void aChainOfFuturesIsAnOrdinaryOne() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var puppet = sim.system().actor("puppet", PuppetRef.spec(new Script()));
             CompletableFuture<String> chained =
                     puppet.askAsync(new Puppet.Compute(ctx -> 20)).thenApply(n -> "n=" + n);

@@ -8,13 +8,14 @@ import dev.casty.ActorFailedException;
 import dev.casty.ActorSystem;
 import dev.casty.AskCycleException;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.testkit.Simulation;
 import dev.casty.tests.patience.PatientSystem;
 import dev.casty.tests.puppet.Puppet;
 import dev.casty.tests.puppet.PuppetRef;
 import dev.casty.tests.puppet.Recorder;
 import dev.casty.tests.puppet.Script;
-import dev.casty.tests.puppet.Seeds;
+import dev.casty.tests.puppet.Simulations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.SplittableRandom;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class AskCycleTest {
     @Test
     void anActorThatAsksItselfIsTold() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var a = puppet(sim.system(), "a");
             var begin = sim.now();
             var cycle = rootOf(() -> a.ask(new Puppet.Act(ctx -> ctx.self().ask(new Puppet.Note("me")))));
@@ -37,7 +38,7 @@ class AskCycleTest {
 
     @Test
     void twoActorsThatAskEachOtherAreTold() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var a = puppet(sim.system(), "a");
             var b = puppet(sim.system(), "b");
             var begin = sim.now();
@@ -51,7 +52,7 @@ class AskCycleTest {
 
     @Test
     void threeActorsInACircleAreToldOfAllThree() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var a = puppet(sim.system(), "a");
             var b = puppet(sim.system(), "b");
             var c = puppet(sim.system(), "c");
@@ -64,7 +65,7 @@ class AskCycleTest {
 
     @Test
     void theAskThatWouldCloseTheCircleIsNotDelivered() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var a = sim.system().actor("a", PuppetRef.spec(script));
             var b = puppet(sim.system(), "b");
@@ -86,7 +87,7 @@ class AskCycleTest {
 
     @Test
     void whoAnswersLaterMayBeAskedMeanwhile() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var a = puppet(sim.system(), "a");
             var b = puppet(sim.system(), "b");
             // b waits for a only until it has asked it: the one who asked b is answered by b's ReplyTo afterwards.
@@ -99,7 +100,7 @@ class AskCycleTest {
 
     @Test
     void aCircleThatSomebodyElseCanBreakIsNone() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var a = puppet(sim.system(), "a");
             var b = puppet(sim.system(), "b");
             var c = puppet(sim.system(), "c");
@@ -116,7 +117,7 @@ class AskCycleTest {
 
     @Test
     void asksThatGoOneWayAreNeverTakenForACircle() {
-        for (long seed = 1; seed <= Depth.scaled(300); seed++) {
+        Seeds.forEach(Depth.scaled(300), seed -> {
             Simulation.run(seed, sim -> {
                 var random = new SplittableRandom(sim.seed());
                 var events = new Recorder(sim.system());
@@ -133,7 +134,7 @@ class AskCycleTest {
                 assertThat(events.all()).isEmpty();
                 assertThat(answered.get()).isEqualTo(20);
             });
-        }
+        });
     }
 
     /** Asks ever higher numbers, so that no circle can come about. */

@@ -15,7 +15,7 @@ import dev.casty.tests.puppet.Puppet;
 import dev.casty.tests.puppet.PuppetRef;
 import dev.casty.tests.puppet.Recorder;
 import dev.casty.tests.puppet.Script;
-import dev.casty.tests.puppet.Seeds;
+import dev.casty.tests.puppet.Simulations;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -29,7 +29,7 @@ class AskFailureTest {
 
     @Test
     void aTimeOutNamesTheActorTheMessageAndTheTime() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var puppet = puppet(sim);
             var begin = sim.now();
             var timeout =
@@ -42,7 +42,7 @@ class AskFailureTest {
 
     @Test
     void withoutATimeOutAnAskWaitsForTheDefaultOfFiveSeconds() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var puppet = puppet(sim);
             var begin = sim.now();
             assertThat(catchThrowableOfType(AskTimeoutException.class, () -> puppet.ask(NEVER)))
@@ -53,7 +53,7 @@ class AskFailureTest {
 
     @Test
     void aTimeOutOfMoreThanTheClocksRangeIsNoError() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var puppet = puppet(sim);
             Object reply = puppet.ask(new Puppet.Compute(ctx -> 7), Duration.ofSeconds(Long.MAX_VALUE));
             assertThat(reply).isEqualTo(7);
@@ -65,7 +65,7 @@ class AskFailureTest {
 
     @Test
     void anAsyncAskTimesOutToo() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var puppet = puppet(sim);
             var future = puppet.askAsync(NEVER, Duration.ofMillis(40));
             sim.advance(Duration.ofMillis(39));
@@ -83,7 +83,7 @@ class AskFailureTest {
 
     @Test
     void aMessageWhoseAskHasTimedOutIsStillHandled() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
             var other = sim.system().actor("other", PuppetRef.spec(new Script()));
@@ -102,7 +102,7 @@ class AskFailureTest {
 
     @Test
     void aFailureReachesTheAskerAtOnceWithItsCause() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var puppet = puppet(sim);
             var begin = sim.now();
             var cause = new IOException("disk on fire");
@@ -129,7 +129,7 @@ class AskFailureTest {
 
     @Test
     void aStoppedActorFailsTheAskAtOnce() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var puppet = puppet(sim);
             sim.system().stop(puppet);
             sim.runUntilIdle();
@@ -143,7 +143,7 @@ class AskFailureTest {
 
     @Test
     void anActorThatGaveUpFailsTheAskWithItsLastFailure() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var cause = new IllegalStateException("broken for good");
             var puppet =
                     sim.system().actor("puppet", PuppetRef.spec(new Script()).supervision(Supervision.stop()));
@@ -157,7 +157,7 @@ class AskFailureTest {
 
     @Test
     void anActorThatHadRecoveredWasNotStoppedByItsOldFailure() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var puppet = puppet(sim);
             puppet.send(failing(new IllegalStateException("long ago")));
             puppet.ask(new Puppet.Note("well again"));
@@ -171,7 +171,7 @@ class AskFailureTest {
 
     @Test
     void anAskThatWaitedWhenTheActorStoppedFailsAtOnce() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var puppet = puppet(sim);
             puppet.send(new Puppet.Act(ctx -> ctx.stop()));
             var begin = sim.now();
@@ -183,7 +183,7 @@ class AskFailureTest {
 
     @Test
     void whatTheBehaviourDoesNotHandleFailsAtOnce() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var events = new Recorder(sim.system());
             var script = new Script();
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
@@ -205,7 +205,7 @@ class AskFailureTest {
 
     @Test
     void aVoidFallbackThatForgetsTheReplyIsNamed() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var puppet = puppet(sim);
             var begin = sim.now();
             var noReply = catchThrowableOfType(NoReplyException.class, () -> puppet.ask(new Puppet.Mute()));
@@ -220,7 +220,7 @@ class AskFailureTest {
 
     @Test
     void aForgottenReplyReachesWhoeverChainsToItAlsoWhenTheActorStopsRightAfterwards() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var puppet = puppet(sim);
             var failure = puppet.askAsync(new Puppet.Mute()).handle((reply, thrown) -> thrown);
             sim.system().stop(puppet);
@@ -233,7 +233,7 @@ class AskFailureTest {
 
     @Test
     void anExceptionThatCanNotEvenBeShownStillReachesTheAsker() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var puppet = puppet(sim);
             var cause = new Unspeakable();
             var begin = sim.now();
@@ -247,7 +247,7 @@ class AskFailureTest {
 
     @Test
     void aReplyToThatFailsWithSuchAnExceptionDoesTheSame() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var puppet = puppet(sim);
             var cause = new Unspeakable();
             var failure = catchThrowableOfType(

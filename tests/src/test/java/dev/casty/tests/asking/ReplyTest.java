@@ -16,7 +16,7 @@ import dev.casty.tests.puppet.Puppet;
 import dev.casty.tests.puppet.PuppetRef;
 import dev.casty.tests.puppet.Recorder;
 import dev.casty.tests.puppet.Script;
-import dev.casty.tests.puppet.Seeds;
+import dev.casty.tests.puppet.Simulations;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
@@ -26,19 +26,19 @@ import org.junit.jupiter.api.Test;
 class ReplyTest {
     @Test
     void ctxReplyAnswersInAVoidFallback() {
-        Seeds.each(sim -> assertThat(puppet(sim).ask(new Puppet.Ask(ctx -> ctx.reply("yes"))))
+        Simulations.forEachSeed(sim -> assertThat(puppet(sim).ask(new Puppet.Ask(ctx -> ctx.reply("yes"))))
                 .isEqualTo("yes"));
     }
 
     @Test
     void ctxReplyOfNullIsAReply() {
-        Seeds.each(sim -> assertThat(puppet(sim).ask(new Puppet.Ask(ctx -> ctx.reply(null))))
+        Simulations.forEachSeed(sim -> assertThat(puppet(sim).ask(new Puppet.Ask(ctx -> ctx.reply(null))))
                 .isNull());
     }
 
     @Test
     void ctxReplyOfAnotherTypeIsRefused() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var failure = catchThrowableOfType(
                     ActorFailedException.class, () -> puppet(sim).ask(new Puppet.Ask(ctx -> ctx.reply(5))));
             assertThat(failure.getCause())
@@ -51,7 +51,7 @@ class ReplyTest {
 
     @Test
     void ctxReplyToWhatIsOnlyAcknowledgedIsRefused() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var failure = catchThrowableOfType(
                     ActorFailedException.class, () -> puppet(sim).ask(new Puppet.Act(ctx -> ctx.reply("hm"))));
             assertThat(failure.getCause())
@@ -62,7 +62,7 @@ class ReplyTest {
 
     @Test
     void ctxReplyTwiceIsRefusedAndTheFirstReplyStands() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var second = new AtomicReference<Throwable>();
             var reply = puppet(sim).ask(new Puppet.Ask(ctx -> {
                 ctx.reply("first");
@@ -78,7 +78,7 @@ class ReplyTest {
 
     @Test
     void ctxRefuseFailsTheAskAndNotTheActor() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var events = new Recorder(sim.system());
             var puppet = puppet(sim);
             var failure = catchThrowableOfType(
@@ -94,7 +94,7 @@ class ReplyTest {
 
     @Test
     void ctxRefuseOfWhatWasSentDoesNothing() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var puppet = puppet(sim);
             puppet.send(new Puppet.Act(ctx -> ctx.refuse(new IllegalStateException("closed"))));
             assertThat(puppet.ask(new Puppet.Ask(ctx -> ctx.reply("open")))).isEqualTo("open");
@@ -103,7 +103,7 @@ class ReplyTest {
 
     @Test
     void ctxReplyInAHookIsRefused() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var thrown = new AtomicReference<Throwable>();
             var script = new Script();
             script.onStart = ctx -> thrown.set(catchThrowable(() -> ctx.reply("to whom?")));
@@ -117,7 +117,7 @@ class ReplyTest {
 
     @Test
     void ctxReplyToWhatWasSentIsDropped() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
             puppet.send(new Puppet.Ask(ctx -> ctx.reply("nobody asked")));
@@ -128,7 +128,7 @@ class ReplyTest {
 
     @Test
     void aStageRepliesWhenItIsDoneAndHoldsNobodyUpMeanwhile() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
             var stage = new CompletableFuture<String>();
@@ -143,7 +143,7 @@ class ReplyTest {
 
     @Test
     void aFailedStageFailsTheAskAndNotTheActor() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var events = new Recorder(sim.system());
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
@@ -161,7 +161,7 @@ class ReplyTest {
 
     @Test
     void aFailedStageThatNobodyAskedForIsReported() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var events = new Recorder(sim.system());
             var cause = new IllegalStateException("no answer");
             puppet(sim).send(new Puppet.Stage(ctx -> CompletableFuture.failedFuture(cause)));
@@ -174,7 +174,7 @@ class ReplyTest {
 
     @Test
     void aNullStageIsAFailureOfTheHandler() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
             var failure =
@@ -190,7 +190,7 @@ class ReplyTest {
 
     @Test
     void aReplyToAnswersLater() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var kept = new AtomicReference<ReplyTo<String>>();
             var puppet = puppet(sim);
             var reply = puppet.askAsync(new Puppet.Defer((ctx, replyTo) -> kept.set(replyTo)));
@@ -204,7 +204,7 @@ class ReplyTest {
 
     @Test
     void aReplyToAnswersFromAnotherActor() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var other = sim.system().actor("other", PuppetRef.spec(new Script()));
             var reply = puppet(sim)
                     .ask(new Puppet.Defer(
@@ -224,7 +224,7 @@ class ReplyTest {
 
     @Test
     void aReplyToOutlivesTheInstanceAndTheActor() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var kept = new AtomicReference<ReplyTo<String>>();
             var puppet = puppet(sim);
             var reply = puppet.askAsync(new Puppet.Defer((ctx, replyTo) -> kept.set(replyTo)));
@@ -240,7 +240,7 @@ class ReplyTest {
 
     @Test
     void aReplyToCanFailTheAskWithoutFailingTheActor() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
             var cause = new IllegalArgumentException("not in stock");
@@ -254,7 +254,7 @@ class ReplyTest {
 
     @Test
     void aReplyToThatFailsWithNothingSaysSo() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var thrown = new AtomicReference<Throwable>();
             puppet(sim).ask(new Puppet.Defer((ctx, replyTo) -> {
                 thrown.set(catchThrowable(() -> replyTo.fail(null)));
@@ -266,7 +266,7 @@ class ReplyTest {
 
     @Test
     void theSecondReplyBecomesADeadLetter() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var events = new Recorder(sim.system());
             var reply = puppet(sim).ask(new Puppet.Defer((ctx, replyTo) -> {
                 replyTo.send("first");
@@ -286,7 +286,7 @@ class ReplyTest {
 
     @Test
     void repliesToWhatWasSentBecomeDeadLetters() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var events = new Recorder(sim.system());
             var puppet = puppet(sim);
             puppet.send(new Puppet.Defer((ctx, replyTo) -> replyTo.send("nobody asked")));
@@ -298,7 +298,7 @@ class ReplyTest {
 
     @Test
     void aReplyAfterTheTimeOutBecomesADeadLetter() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var events = new Recorder(sim.system());
             var kept = new AtomicReference<ReplyTo<String>>();
             var puppet = puppet(sim);
@@ -315,7 +315,7 @@ class ReplyTest {
 
     @Test
     void whatAHandlerReturnsAfterTheTimeOutBecomesADeadLetter() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var events = new Recorder(sim.system());
             var puppet = puppet(sim);
             var other = sim.system().actor("other", PuppetRef.spec(new Script()));
@@ -333,7 +333,7 @@ class ReplyTest {
 
     @Test
     void aStageOfAStashedMessageDoesNotAnswerIt() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var puppet = puppet(sim);
             var calls = new AtomicReference<>(0);
             var reply = puppet.askAsync(new Puppet.Stage(ctx -> {

@@ -12,6 +12,7 @@ import dev.casty.SystemEvent;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.DevelopmentCluster;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.tests.puppet.Acquaintance;
 import dev.casty.tests.puppet.AcquaintanceRef;
@@ -82,7 +83,7 @@ class BackpressureTest {
 
     @Test
     void sendersOnOtherNodesWaitAndNothingIsLostOrChangesPlaces() {
-        for (long seed = 0; seed < SEEDS; seed++) {
+        Seeds.forEach(SEEDS, seed -> {
             ClusterSimulation.run(seed, 3, cluster -> {
                 begin(cluster);
                 var sent = send(cluster, 0, 1, 2, 0, 1, 2);
@@ -100,7 +101,7 @@ class BackpressureTest {
                         .allSatisfy((from, notes) -> assertThat(notes).isEqualTo(all));
                 assertThat(deadLetters).isEmpty();
             });
-        }
+        });
     }
 
     /** Breaks connections, for less time than it takes to be taken for gone. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.depth.Slow;
 import dev.casty.testkit.ClusterSimulation;
 import java.time.Duration;
@@ -17,9 +18,7 @@ class BeganApartTest {
 
     @Test
     void theyBecomeOneClusterInWhichEachNameHasOneActor() {
-        for (long seed = 0; seed < SEEDS; seed++) {
-            ClusterSimulation.runFromNothing(seed, 2, BeganApartTest::play);
-        }
+        Seeds.forEach(SEEDS, seed -> ClusterSimulation.runFromNothing(seed, 2, BeganApartTest::play));
     }
 
     private static void play(ClusterSimulation cluster) {

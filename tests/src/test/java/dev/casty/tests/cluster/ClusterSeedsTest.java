@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.AskException;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.testkit.ClusterSimulation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ class ClusterSeedsTest {
 
     @Test
     void overALossyNetworkEverythingArrivesOnceAndInOrder() {
-        for (long seed = 0; seed < SEEDS; seed++) {
+        Seeds.forEach(SEEDS, seed -> {
             ClusterSimulation.run(seed, NODES, cluster -> {
                 var random = new SplittableRandom(cluster.seed());
                 cluster.loss(0.05);
@@ -52,14 +53,12 @@ class ClusterSeedsTest {
                     }
                 }
             });
-        }
+        });
     }
 
     @Test
     void whateverFaultsThereWereTheNodesAgreeWhenTheyEndAndNothingComesTwice() {
-        for (long seed = 0; seed < SEEDS; seed++) {
-            ClusterSimulation.run(seed, NODES, ClusterSeedsTest::disturb);
-        }
+        Seeds.forEach(SEEDS, seed -> ClusterSimulation.run(seed, NODES, ClusterSeedsTest::disturb));
     }
 
     private static void disturb(ClusterSimulation cluster) {

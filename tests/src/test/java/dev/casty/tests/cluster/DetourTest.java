@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.ClusterScope;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.testkit.ClusterSimulation;
 import java.time.Duration;
 import java.util.SplittableRandom;
@@ -33,7 +34,7 @@ class DetourTest {
 
     @Test
     void messagesGoByWayOfTheThirdNodeInOrderAndOnce() {
-        for (long seed = 0; seed < SEEDS; seed++) {
+        Seeds.forEach(SEEDS, seed -> {
             ClusterSimulation.run(seed, NODES, cluster -> {
                 var random = new SplittableRandom(cluster.seed());
                 cluster.delay(Duration.ofMillis(1), Duration.ofMillis(1 + random.nextInt(30)));
@@ -58,6 +59,6 @@ class DetourTest {
                 assertThat(ledger.ask(new Ledger.Notes("zero"), Duration.ofSeconds(10)))
                         .isEqualTo(LongStream.range(0, rounds).boxed().toList());
             });
-        }
+        });
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.node.StartedNode;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.testkit.ClusterSimulation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -124,8 +125,6 @@ class HomesTest {
 
     @Test
     void whoeverComesAndGoesActorsOnOtherNodesAreFoundAndNoneIsMadeTwice() {
-        for (long seed = 0; seed < Depth.scaled(10); seed++) {
-            ClusterSimulation.run(seed, NODES, cluster -> new Run(cluster).go());
-        }
+        Seeds.forEach(Depth.scaled(10), seed -> ClusterSimulation.run(seed, NODES, cluster -> new Run(cluster).go()));
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.testkit.ClusterSimulation;
 import java.time.Duration;
 import java.util.SplittableRandom;
@@ -18,21 +19,19 @@ class MovesTest {
 
     @Test
     void aPartitionThatHealsMovesAnActorAtMostOnce() {
-        for (long seed = 0; seed < SEEDS; seed++) {
+        Seeds.forEach(SEEDS, seed -> {
             Settler.BEGUN.clear();
             ClusterSimulation.run(seed, NODES, MovesTest::partAndMeetAgain);
             assertThat(Settler.BEGUN.values())
                     .as("seed " + seed)
                     .hasSize(ACTORS)
                     .allMatch(begun -> begun <= 2);
-        }
+        });
     }
 
     @Test
     void ofTwoThatWereMadeOnBothSidesOfAPartitionNothingIsLeftOfTheOther() {
-        for (long seed = 0; seed < SEEDS; seed++) {
-            ClusterSimulation.run(seed, 2, MovesTest::makeTwo);
-        }
+        Seeds.forEach(SEEDS, seed -> ClusterSimulation.run(seed, 2, MovesTest::makeTwo));
     }
 
     private static void makeTwo(ClusterSimulation cluster) {

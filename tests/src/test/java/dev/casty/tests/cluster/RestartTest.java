@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.ActorStoppedException;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.tests.replicas.Recovery;
 import java.time.Duration;
@@ -19,7 +20,7 @@ class RestartTest {
 
     @Test
     void aNodeThatHasNotHeardOfAnActorYetDoesNotSayThatItHasStopped() {
-        for (long seed = 0; seed < SEEDS; seed++) {
+        Seeds.forEach(SEEDS, seed -> {
             ClusterSimulation.run(seed, NODES, cluster -> {
                 cluster.delay(Duration.ofMillis(20), Duration.ofMillis(80));
                 var pollster = poll(cluster);
@@ -32,13 +33,13 @@ class RestartTest {
                         .isNotEmpty()
                         .doesNotContain(ActorStoppedException.class.getSimpleName());
             });
-        }
+        });
     }
 
     /** Others take it for gone meanwhile, and its predecessor at the same address for alive. It doesn't learn of that, and does not say again which journal it has. */
     @Test
     void aNodeThatIsPausedAsSoonAsItIsThereHasItsPartAfterwards() {
-        for (long seed = 0; seed < SEEDS; seed++) {
+        Seeds.forEach(SEEDS, seed -> {
             ClusterSimulation.run(seed, NODES + 1, cluster -> {
                 cluster.kill(NODES);
                 cluster.restart(NODES);
@@ -47,7 +48,7 @@ class RestartTest {
                 cluster.pause(NODES, false);
                 Recovery.await(cluster, NODES + 1);
             });
-        }
+        });
     }
 
     private static PollsterRef poll(ClusterSimulation cluster) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.ClusterScope;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.testkit.ClusterSimulation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,15 +15,12 @@ import org.junit.jupiter.api.Test;
 /** Who watches an actor of another node is told of its end, whatever the nodes think of each other meanwhile; each seed is another run. */
 class WatchSeedsTest {
     private static final int SEEDS = Depth.scaled(40);
-    private static final long FIRST = Long.getLong("casty.seed", 0);
     private static final int NODES = 3;
     private static final int ROUNDS = 40;
 
     @Test
     void whoWatchesIsToldInTheEnd() {
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
-            ClusterSimulation.run(seed, NODES, WatchSeedsTest::watch);
-        }
+        Seeds.forEach(SEEDS, seed -> ClusterSimulation.run(seed, NODES, WatchSeedsTest::watch));
     }
 
     private static void watch(ClusterSimulation cluster) {

@@ -8,6 +8,7 @@ import dev.casty.codec.CodecException;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.spi.MessageCodecs;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
@@ -18,7 +19,7 @@ import org.msgpack.core.MessagePack;
 
 /** Messages and replies are written as MessagePack, and read back, whatever bytes come. */
 class GeneratedCodecsTest {
-    private static final long SEED = Long.getLong("casty.seed", System.nanoTime());
+    private static final long SEED = Seeds.first();
     private static final int RUNS = 500;
     private static final int MUTATIONS = Depth.scaled(15_000);
 
@@ -123,20 +124,22 @@ class GeneratedCodecsTest {
 
     @Test
     void anyBytesAreAMessageOrACodecException() {
-        var random = new Random(SEED);
-        var messages = new Parcels(SEED).all();
-        for (int run = 0; run < MUTATIONS; run++) {
-            var message = messages.get(random.nextInt(messages.size()));
-            var codec = codecs.message(numberOf(message));
-            var bytes = write(codec, message);
-            for (int change = random.nextInt(4); change >= 0 && bytes.length > 0; change--) {
-                bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
+        Seeds.once(seed -> {
+            var random = new Random(seed);
+            var messages = new Parcels(seed).all();
+            for (int run = 0; run < MUTATIONS; run++) {
+                var message = messages.get(random.nextInt(messages.size()));
+                var codec = codecs.message(numberOf(message));
+                var bytes = write(codec, message);
+                for (int change = random.nextInt(4); change >= 0 && bytes.length > 0; change--) {
+                    bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
+                }
+                try {
+                    new Unpacker(Unpooled.wrappedBuffer(bytes)).unpack(codec);
+                } catch (CodecException refused) {
+                    assertThat(refused).as("run %d", run).hasMessageContaining(" ");
+                }
             }
-            try {
-                new Unpacker(Unpooled.wrappedBuffer(bytes)).unpack(codec);
-            } catch (CodecException refused) {
-                assertThat(refused).as("seed %d, run %d", SEED, run).hasMessageContaining(" ");
-            }
-        }
+        });
     }
 }

@@ -6,7 +6,7 @@ import dev.casty.tests.puppet.Puppet;
 import dev.casty.tests.puppet.PuppetContext;
 import dev.casty.tests.puppet.PuppetRef;
 import dev.casty.tests.puppet.Script;
-import dev.casty.tests.puppet.Seeds;
+import dev.casty.tests.puppet.Simulations;
 import org.junit.jupiter.api.Test;
 
 /** The stack of behaviours. */
@@ -104,7 +104,7 @@ class BehaviorsTest {
 
     @Test
     void theStartHookMayChooseTheBehaviour() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             script.onStart = ctx -> ((PuppetContext) ctx).become(named(script, "first"));
             sim.system().actor("puppet", PuppetRef.spec(script)).ask(new Puppet.Note("1"));
@@ -134,7 +134,7 @@ class BehaviorsTest {
     }
 
     private static void with(Body body) {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             body.run(sim.system().actor("puppet", PuppetRef.spec(script)), script);
         });

@@ -7,7 +7,7 @@ import dev.casty.tests.puppet.Puppet;
 import dev.casty.tests.puppet.PuppetContext;
 import dev.casty.tests.puppet.PuppetRef;
 import dev.casty.tests.puppet.Script;
-import dev.casty.tests.puppet.Seeds;
+import dev.casty.tests.puppet.Simulations;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class ChildrenTest {
     @Test
     void childrenAreListedInTheOrderInWhichTheyWereSpawned() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var parent = sim.system().actor("parent", PuppetRef.spec(new Script()));
             parent.ask(new Puppet.Act(ctx -> {
                 for (var name : List.of("b", "c", "a", "b")) {
@@ -31,7 +31,7 @@ class ChildrenTest {
 
     @Test
     void whoHasStoppedIsNoChildAnyMore() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var parent = sim.system().actor("parent", PuppetRef.spec(new Script()));
             parent.ask(new Puppet.Act(ctx -> {
                 ctx.actor("a", PuppetRef.spec(new Script()));
@@ -44,7 +44,7 @@ class ChildrenTest {
 
     @Test
     void theListIsACopy() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var parent = sim.system().actor("parent", PuppetRef.spec(new Script()));
             parent.ask(new Puppet.Act(ctx -> ctx.actor("a", PuppetRef.spec(new Script()))));
             var before = children(parent);
@@ -55,7 +55,7 @@ class ChildrenTest {
 
     @Test
     void aRestartedActorHasNoneUntilItSpawnsSome() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var its = new Script();
             var parent = sim.system().actor("parent", PuppetRef.spec(new Script()));
             parent.ask(new Puppet.Act(ctx -> ctx.actor("a", PuppetRef.spec(its))));

@@ -8,7 +8,7 @@ import dev.casty.tests.puppet.Puppet;
 import dev.casty.tests.puppet.PuppetRef;
 import dev.casty.tests.puppet.Recorder;
 import dev.casty.tests.puppet.Script;
-import dev.casty.tests.puppet.Seeds;
+import dev.casty.tests.puppet.Simulations;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class PipeToSelfTest {
     @Test
     void theResultComesBackLikeAMessage() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var stage = new CompletableFuture<String>();
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
@@ -33,7 +33,7 @@ class PipeToSelfTest {
 
     @Test
     void aResultOfNullIsAResult() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
             puppet.ask(piping(CompletableFuture.completedFuture(null), script));
@@ -44,7 +44,7 @@ class PipeToSelfTest {
 
     @Test
     void aFailureComesUnwrapped() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
             var failed = CompletableFuture.<String>failedFuture(new IllegalStateException("why"));
@@ -75,7 +75,7 @@ class PipeToSelfTest {
 
     @Test
     void whatItThrowsIsAFailureOfTheActor() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var events = new Recorder(sim.system());
             var script = new Script();
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
@@ -94,7 +94,7 @@ class PipeToSelfTest {
 
     @Test
     void aResultForAStoppedActorIsADeadLetter() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var events = new Recorder(sim.system());
             var script = new Script();
             var stage = new CompletableFuture<String>();
@@ -110,7 +110,7 @@ class PipeToSelfTest {
 
     @Test
     void anAskOfAnotherCanBePiped() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var other = sim.system().actor("other", PuppetRef.spec(new Script()));
             sim.system()

@@ -12,7 +12,7 @@ import dev.casty.tests.puppet.PuppetContext;
 import dev.casty.tests.puppet.PuppetRef;
 import dev.casty.tests.puppet.Recorder;
 import dev.casty.tests.puppet.Script;
-import dev.casty.tests.puppet.Seeds;
+import dev.casty.tests.puppet.Simulations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class StashTest {
     @Test
     void stashedMessagesComeBackInTheirOrderBeforeAllOthers() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
             var open = new AtomicBoolean();
@@ -46,7 +46,7 @@ class StashTest {
 
     @Test
     void whatIsStashedAgainStaysInOrder() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
             var open = new AtomicBoolean();
@@ -66,7 +66,7 @@ class StashTest {
 
     @Test
     void unstashBringsBackTheOneThatWasStashedFirst() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
             var open = new AtomicBoolean();
@@ -91,7 +91,7 @@ class StashTest {
 
     @Test
     void whatUnstashBringsBackAndIsStashedAgainComesBackFirst() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
             var open = new AtomicBoolean();
@@ -117,7 +117,7 @@ class StashTest {
 
     @Test
     void aStashedAskIsAnsweredWhenItIsHandled() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var puppet = sim.system().actor("puppet", PuppetRef.spec(new Script()));
             var open = new AtomicBoolean();
             var replies = new ArrayList<CompletableFuture<Object>>();
@@ -144,7 +144,7 @@ class StashTest {
 
     @Test
     void aMessageIsStashedOnlyOnce() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
             var thrown = new AtomicReference<Throwable>();
@@ -171,7 +171,7 @@ class StashTest {
 
     @Test
     void aFullStashFailsTheHandlerAndNamesItsCapacity() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script).stashCapacity(2));
             var open = new AtomicBoolean();
@@ -201,7 +201,7 @@ class StashTest {
 
     @Test
     void thereIsNothingToStashInAHook() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var thrown = new AtomicReference<Throwable>();
             var script = new Script();
             script.onStart = ctx -> thrown.set(catchThrowable(ctx::stash));
@@ -215,7 +215,7 @@ class StashTest {
 
     @Test
     void unstashingNothingDoesNothing() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var puppet = sim.system().actor("puppet", PuppetRef.spec(new Script()));
             puppet.ask(act(PuppetContext::unstashAll));
         });
@@ -223,7 +223,7 @@ class StashTest {
 
     @Test
     void whatIsStashedBecomesDeadLettersWhenTheActorStops() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var events = new Recorder(sim.system());
             var script = new Script();
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
@@ -244,7 +244,7 @@ class StashTest {
 
     @Test
     void whatIsStashedIsKeptThroughARestart() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
             var open = new AtomicBoolean();
@@ -261,7 +261,7 @@ class StashTest {
 
     @Test
     void aMessageThatIsStashedAndThenFailsIsNotHandledAgain() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
             puppet.send(act(ctx -> {

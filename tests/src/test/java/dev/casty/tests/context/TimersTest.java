@@ -10,7 +10,7 @@ import dev.casty.tests.puppet.Puppet;
 import dev.casty.tests.puppet.PuppetRef;
 import dev.casty.tests.puppet.Recorder;
 import dev.casty.tests.puppet.Script;
-import dev.casty.tests.puppet.Seeds;
+import dev.casty.tests.puppet.Simulations;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
@@ -175,7 +175,7 @@ class TimersTest {
 
     @Test
     void timersThatAreDueWhileTheActorBacksOffAreGone() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             script = new Script();
             var puppet = sim.system()
                     .actor(
@@ -296,7 +296,7 @@ class TimersTest {
     }
 
     private void each(Body body) {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             script = new Script();
             open = false;
             body.run(sim, sim.system().actor("puppet", PuppetRef.spec(script)));

@@ -12,7 +12,7 @@ import dev.casty.tests.puppet.Puppet;
 import dev.casty.tests.puppet.PuppetRef;
 import dev.casty.tests.puppet.Recorder;
 import dev.casty.tests.puppet.Script;
-import dev.casty.tests.puppet.Seeds;
+import dev.casty.tests.puppet.Simulations;
 import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -35,7 +35,7 @@ class WatchTest {
 
     @Test
     void theOtherHasRunItsStopHookByThen() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var watcher = sim.system().actor("watcher", PuppetRef.spec(script));
             var its = new Script();
@@ -74,7 +74,7 @@ class WatchTest {
 
     @Test
     void givingUpIsAnEnd() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var watcher = sim.system().actor("watcher", PuppetRef.spec(script));
             var other = sim.system().actor("other", PuppetRef.spec(new Script()).supervision(Supervision.stop()));
@@ -204,7 +204,7 @@ class WatchTest {
     }
 
     private static void each(Body body) {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var watcher = sim.system().actor("watcher", PuppetRef.spec(script));
             body.run(sim, watcher, sim.system().actor("other", PuppetRef.spec(new Script())), script);

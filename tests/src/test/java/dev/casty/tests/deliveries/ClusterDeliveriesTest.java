@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.AskException;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.testkit.ClusterSimulation;
 import java.time.Duration;
 import java.util.SplittableRandom;
@@ -16,7 +17,6 @@ class ClusterDeliveriesTest {
     private static final int BUYERS = 3;
     private static final int ORDERS = 12;
     private static final long SEEDS = Math.max(2, Depth.scaled(20));
-    private static final long FIRST = Long.getLong("casty.seed", 1);
     private static final ClusterScope SCOPE = ClusterScope.replicas(3);
     private static final Duration PATIENT = Duration.ofMinutes(1);
 
@@ -62,13 +62,13 @@ class ClusterDeliveriesTest {
 
     @Test
     void eachDeliveryTakesEffectOnceWhileNodesDie() {
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+        Seeds.forEach(SEEDS, seed -> {
             var random = new SplittableRandom(seed);
             boolean withDeaths = seed % 4 != 0;
             ClusterSimulation.run(seed, NODES, cluster -> {
                 order(cluster, random, withDeaths);
                 check(cluster);
             });
-        }
+        });
     }
 }

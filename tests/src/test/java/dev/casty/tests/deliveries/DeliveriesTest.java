@@ -8,6 +8,7 @@ import dev.casty.ActorSystem;
 import dev.casty.SystemEvent;
 import dev.casty.codec.Unpacker;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.journal.FileJournal;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.insight.StoredState;
@@ -29,7 +30,6 @@ class DeliveriesTest {
     private static final int BUYERS = 3;
     private static final int ORDERS = 6;
     private static final long SEEDS = Depth.scaled(200);
-    private static final long FIRST = Long.getLong("casty.seed", 1);
     private static final Duration LONG = Duration.ofMinutes(10);
 
     private static BuyerRef buyer(ActorSystem system, int number) {
@@ -78,7 +78,7 @@ class DeliveriesTest {
 
     @Test
     void eachDeliveryTakesEffectOnceHoweverOftenTheMachineStops() {
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+        Seeds.forEach(SEEDS, seed -> {
             var journal = new StoppingJournal();
             var random = new SplittableRandom(seed);
             for (int life = 0; life < 4; life++) {
@@ -88,7 +88,7 @@ class DeliveriesTest {
             journal.stopAfter(Integer.MAX_VALUE);
             var what = "seed " + seed;
             Simulation.run(seed, journal, simulation -> checkBooks(simulation, what));
-        }
+        });
     }
 
     /** Each of them answers the other, so both are receivers; one has left its channel to the next run. */

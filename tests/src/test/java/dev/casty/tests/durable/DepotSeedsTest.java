@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.Supervision;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.testkit.Simulation;
 import dev.casty.tests.durable.Depot.Contents;
 import dev.casty.tests.durable.Depot.Store;
@@ -21,14 +22,13 @@ import org.junit.jupiter.api.Test;
  */
 class DepotSeedsTest {
     private static final long SEEDS = Depth.scaled(300);
-    private static final long FIRST = Long.getLong("casty.seed", 1);
     private static final int STEPS = 200;
     private static final Duration LONG = Duration.ofDays(1);
     private static final Supervision TOLERANT = Supervision.restart().maxRestarts(1_000_000);
 
     @Test
     void whatIsChangedTogetherComesBackTogether() {
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+        Seeds.forEach(SEEDS, seed -> {
             var journal = new SlowJournal().hold();
             if (seed % 2 == 1) {
                 journal.letJoin();
@@ -49,7 +49,7 @@ class DepotSeedsTest {
                 assertThat(found.change()).isGreaterThanOrEqualTo(last);
                 assertThat(found).matches(history::has);
             });
-        }
+        });
     }
 
     private static DepotRef depot(Simulation simulation, Depot.History history) {

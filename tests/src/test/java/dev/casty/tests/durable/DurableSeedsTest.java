@@ -3,6 +3,7 @@ package dev.casty.tests.durable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.testkit.Simulation;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -14,13 +15,12 @@ import org.junit.jupiter.api.Test;
  */
 class DurableSeedsTest {
     private static final long SEEDS = Depth.scaled(2_000);
-    private static final long FIRST = Long.getLong("casty.seed", 1);
 
     private final TreeMap<String, Integer> outcomes = new TreeMap<>();
 
     @Test
     void nothingGetsOutBeforeItIsSafeAndNobodyWaitsForEver() {
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+        Seeds.forEach(SEEDS, seed -> {
             boolean joint = seed % 2 == 1;
             var journal = new SlowJournal().hold();
             if (joint) {
@@ -31,9 +31,11 @@ class DurableSeedsTest {
             playIn(seed, journal, chronicle);
             journal.writeAll();
             recover(seed, journal, chronicle);
-        }
+        });
         System.out.printf("%,d seeds: %s%n", SEEDS, outcomes);
-        assertThat(outcomes).containsKeys("answered", "ActorFailedException", "ActorStoppedException");
+        Seeds.checkSample(
+                SEEDS,
+                () -> assertThat(outcomes).containsKeys("answered", "ActorFailedException", "ActorStoppedException"));
     }
 
     private void playIn(long seed, SlowJournal journal, Chronicle chronicle) {

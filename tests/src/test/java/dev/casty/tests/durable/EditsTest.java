@@ -8,6 +8,7 @@ import dev.casty.ActorSystem;
 import dev.casty.Supervision;
 import dev.casty.codec.Unpacker;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.journal.Entry;
 import dev.casty.testkit.Simulation;
 import dev.casty.tests.durable.Shelf.AddToBoth;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -33,7 +35,6 @@ class EditsTest {
     private static final int SEEDS = Depth.scaled(200);
     private static final int SMALL = 64 << 10;
     private static final Supervision TOLERANT = Supervision.restart().maxRestarts(1_000_000);
-    private static final long SEED = Long.getLong("casty.seed", System.nanoTime());
 
     private final SlowJournal journal = new SlowJournal();
     private ActorSystem system = open();
@@ -185,10 +186,10 @@ class EditsTest {
 
     @Test
     void afterAnyEditsWhatIsReadBackIsWhatWasThere() {
-        for (int run = 0; run < SEEDS; run++) {
-            var random = new Random(SEED + run);
+        Seeds.forEach(SEEDS, seed -> {
+            var random = new Random(seed);
             var model = new Shelf();
-            var name = "shelf-" + run;
+            var name = "shelf-" + seed;
             for (int step = 0; step < 20; step++) {
                 var order = new Shuffle(random.nextLong(), random.nextInt(30), random.nextInt(5) == 0);
                 var shelf = system.actor(name, ShelfRef.spec().supervision(TOLERANT));
@@ -204,25 +205,25 @@ class EditsTest {
             }
             reopen();
             var found = system.actor(name, ShelfRef.spec()).ask(new Look());
-            assertThat(contents(found)).as("seed %d", SEED + run).isEqualTo(contents(model.look(new Look())));
-        }
+            assertThat(contents(found)).isEqualTo(contents(model.look(new Look())));
+        });
     }
 
     @Test
     void editsThatWaitTogetherAreDoneAgainInTheirOrder() {
-        int handlers = 0;
-        int entries = 0;
-        for (long seed = SEED; seed < SEED + SEEDS; seed++) {
+        var handlers = new LongAdder();
+        var entries = new LongAdder();
+        Seeds.forEach(SEEDS, seed -> {
             var simulated = new SlowJournal().hold().letJoin();
             var model = new Shelf();
-            handlers += shuffleTogether(seed, simulated, model);
-            entries += simulated.appends();
+            handlers.add(shuffleTogether(seed, simulated, model));
+            entries.add(simulated.appends());
             Simulation.run(seed, simulated, simulation -> {
                 var found = simulation.system().actor("shelf", ShelfRef.spec()).ask(new Look());
                 assertThat(contents(found)).isEqualTo(contents(model.look(new Look())));
             });
-        }
-        assertThat(entries).isLessThan(handlers / 2);
+        });
+        Seeds.checkSample(SEEDS, () -> assertThat(entries.sum()).isLessThan(handlers.sum() / 2));
     }
 
     /** How many handlers have changed something, often while the changes of others were waiting. */
@@ -250,8 +251,8 @@ class EditsTest {
     /** A large state is encoded by another worker, and the simulation decides when. */
     @Test
     void whatChangesWhileASnapshotIsEncodedStandsBehindIt() {
-        int withChanges = 0;
-        for (long seed = SEED; seed < SEED + SEEDS / 10; seed++) {
+        var withChanges = new LongAdder();
+        Seeds.forEach(SEEDS / 10, seed -> {
             var snapshots = new ArrayList<byte[]>();
             var simulated = new SlowJournal().hold().letJoin().tell((key, entry) -> {
                 if (entry.kind() == Entry.Kind.SNAPSHOT) {
@@ -260,14 +261,14 @@ class EditsTest {
             });
             var model = new Shelf();
             putLongTitles(seed, simulated, model);
-            withChanges +=
-                    (int) snapshots.stream().filter(EditsTest::hasChangesBehind).count();
+            withChanges.add(
+                    (int) snapshots.stream().filter(EditsTest::hasChangesBehind).count());
             Simulation.run(seed, simulated, simulation -> {
                 var found = simulation.system().actor("shelf", ShelfRef.spec()).ask(new Look());
                 assertThat(contents(found)).isEqualTo(contents(model.look(new Look())));
             });
-        }
-        assertThat(withChanges).isPositive();
+        });
+        Seeds.checkSample(SEEDS / 10, () -> assertThat(withChanges.sum()).isPositive());
     }
 
     private static void putLongTitles(long seed, SlowJournal journal, Shelf model) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Processes that are killed at random moments, one after the other with the same journal. */
 class KillTest {
     private static final int KILLS = Depth.scaled(20);
-    private static final long SEED = Long.getLong("casty.seed", System.nanoTime());
+    private static final long SEED = Seeds.first();
 
     @TempDir
     Path directory;

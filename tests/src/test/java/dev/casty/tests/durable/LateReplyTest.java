@@ -12,6 +12,7 @@ import dev.casty.ReplyTo;
 import dev.casty.SystemEvent;
 import dev.casty.UnhandledMessageException;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.tests.durable.Desk.Block;
 import dev.casty.tests.durable.Desk.Change;
 import dev.casty.tests.durable.Desk.Later;
@@ -289,38 +290,40 @@ class LateReplyTest extends DurableFixture {
 
     @Test
     void aReplyAtTheMomentOfTheRestartIsGivenOrRefusedOnce() throws Exception {
-        var random = new SplittableRandom(1);
-        for (int round = 0; round < Depth.scaled(500); round++) {
-            var desk = desk();
-            desk.ask(new Value());
-            // Answerable in any case: its own change is safe.
-            var replyTo = new CompletableFuture<ReplyTo<String>>();
-            var reply = desk.askAsync(new Later(0, replyTo, open()));
-            desk.ask(new Value());
-            journal.hold();
-            // Not answerable, because its change will be refused.
-            var doomedReplyTo = new CompletableFuture<ReplyTo<String>>();
-            var doomed = desk.askAsync(new Later(1, doomedReplyTo, open()));
-            awaitWaiting(1);
-            int spins = random.nextInt(20_000);
-            var replier = Thread.ofPlatform().start(() -> {
-                for (int i = 0; i < spins; i++) {
-                    Thread.onSpinWait();
-                }
-                doomedReplyTo.join().send("never");
-                replyTo.join().send("perhaps");
-            });
-            journal.refuse("no space left");
-            journal.writeAll();
+        Seeds.once(seed -> {
+            var random = new SplittableRandom(seed);
+            for (int round = 0; round < Depth.scaled(500); round++) {
+                var desk = desk();
+                desk.ask(new Value());
+                // Answerable in any case: its own change is safe.
+                var replyTo = new CompletableFuture<ReplyTo<String>>();
+                var reply = desk.askAsync(new Later(0, replyTo, open()));
+                desk.ask(new Value());
+                journal.hold();
+                // Not answerable, because its change will be refused.
+                var doomedReplyTo = new CompletableFuture<ReplyTo<String>>();
+                var doomed = desk.askAsync(new Later(1, doomedReplyTo, open()));
+                awaitWaiting(1);
+                int spins = random.nextInt(20_000);
+                var replier = Thread.ofPlatform().start(() -> {
+                    for (int i = 0; i < spins; i++) {
+                        Thread.onSpinWait();
+                    }
+                    doomedReplyTo.join().send("never");
+                    replyTo.join().send("perhaps");
+                });
+                journal.refuse("no space left");
+                journal.writeAll();
 
-            assertThatThrownBy(() -> doomed.get(1, TimeUnit.MINUTES)).hasMessageContaining("no space left");
-            // Given to the one who knew the refused change, or to the next: but given.
-            assertThat(reply.handle((text, failure) -> text == null ? failure.getMessage() : text)
-                            .get(1, TimeUnit.MINUTES))
-                    .containsAnyOf("perhaps", "no space left");
-            replier.join();
-            system.stop(desk);
-        }
+                assertThatThrownBy(() -> doomed.get(1, TimeUnit.MINUTES)).hasMessageContaining("no space left");
+                // Given to the one who knew the refused change, or to the next: but given.
+                assertThat(reply.handle((text, failure) -> text == null ? failure.getMessage() : text)
+                                .get(1, TimeUnit.MINUTES))
+                        .containsAnyOf("perhaps", "no space left");
+                replier.join();
+                system.stop(desk);
+            }
+        });
     }
 
     @Test

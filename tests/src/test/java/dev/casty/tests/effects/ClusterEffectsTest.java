@@ -3,6 +3,7 @@ package dev.casty.tests.effects;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.Consistency;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.tests.replicas.Recovery;
 import java.time.Duration;
@@ -16,7 +17,6 @@ class ClusterEffectsTest {
     private static final int NODES = 4;
     private static final int FAULTS = 3;
     private static final long SEEDS = Math.max(2, Depth.scaled(12));
-    private static final long FIRST = Long.getLong("casty.seed", 1);
     private static final Duration QUIET = Duration.ofSeconds(10);
 
     /** Something bad happens to a node, some tasks later it is over. Node 0 is that of the clients. */
@@ -87,15 +87,13 @@ class ClusterEffectsTest {
     @ParameterizedTest
     @EnumSource(names = {"QUORUM", "ALL"})
     void whatIsDueComesOnceAndWhatIsDeliveredTakesEffectOnce(Consistency consistency) {
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
-            run(seed, consistency);
-        }
+        Seeds.forEach(SEEDS, seed -> run(seed, consistency));
     }
 
     /** With {@code ONE} the changes of a node may be lost with it, or count beside those of another one. What is begun later is not disturbed by that. */
     @Test
     void whatIsBegunAfterTheFaultsTakesEffectOnceWhateverWasLostInThem() {
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+        Seeds.forEach(SEEDS, seed -> {
             var random = new SplittableRandom(seed);
             var office = new Office(random, ClusterScope.replicas(3).consistency(Consistency.ONE));
             ClusterSimulation.run(seed, NODES, cluster -> {
@@ -107,6 +105,6 @@ class ClusterEffectsTest {
                 cluster.advance(Duration.ofSeconds(90));
                 office.checkNewWork(cluster);
             });
-        }
+        });
     }
 }

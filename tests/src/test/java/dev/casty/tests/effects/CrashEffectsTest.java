@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.SystemEvent;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.Simulation;
 import dev.casty.tests.reminders.CrashingJournal;
@@ -16,7 +17,6 @@ import org.junit.jupiter.api.Test;
 class CrashEffectsTest {
     private static final int TASKS = 6;
     private static final long SEEDS = Depth.scaled(200);
-    private static final long FIRST = Long.getLong("casty.seed", 1);
     /** Later than any clock has been. */
     private static final Duration LONG = Duration.ofMinutes(70);
 
@@ -44,29 +44,29 @@ class CrashEffectsTest {
 
     @Test
     void eachStepMayBeTheLast() {
-        int crashes = 0;
-        for (boolean isLastWritten : new boolean[] {false, true}) {
-            boolean hasCrashed = true;
-            for (int entry = 1; hasCrashed; entry += Depth.stride()) {
-                var disk = new MemoryJournal();
-                var random = new SplittableRandom(FIRST);
-                var office = new Office(random, null);
-                Simulation.run(FIRST, disk, simulation -> office.open(simulation.system()));
-                var journal = new CrashingJournal(disk, entry, isLastWritten);
-                Simulation.run(FIRST + 1, journal, simulation -> live(simulation, office, random));
-                hasCrashed = journal.hasCrashed();
-                crashes += hasCrashed ? 1 : 0;
-                end(FIRST + 2, disk, office);
+        Seeds.once(seed -> {
+            int crashes = 0;
+            for (boolean isLastWritten : new boolean[] {false, true}) {
+                boolean hasCrashed = true;
+                for (int entry = 1; hasCrashed; entry += Depth.stride()) {
+                    var disk = new MemoryJournal();
+                    var random = new SplittableRandom(seed);
+                    var office = new Office(random, null);
+                    Simulation.run(seed, disk, simulation -> office.open(simulation.system()));
+                    var journal = new CrashingJournal(disk, entry, isLastWritten);
+                    Simulation.run(seed + 1, journal, simulation -> live(simulation, office, random));
+                    hasCrashed = journal.hasCrashed();
+                    crashes += hasCrashed ? 1 : 0;
+                    end(seed + 2, disk, office);
+                }
             }
-        }
-        assertThat(crashes).isPositive();
+            assertThat(crashes).isPositive();
+        });
     }
 
     @Test
     void anyNumberOfLivesMayEndAtAnyStep() {
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
-            run(seed);
-        }
+        Seeds.forEach(SEEDS, seed -> run(seed));
     }
 
     /** Throws an {@link AssertionError} if anything is wrong. */

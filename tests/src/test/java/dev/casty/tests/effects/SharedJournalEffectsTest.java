@@ -2,6 +2,7 @@ package dev.casty.tests.effects;
 
 import dev.casty.cluster.ClusterScope;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.testkit.ClusterSimulation;
 import java.time.Duration;
 import java.util.SplittableRandom;
@@ -13,7 +14,6 @@ class SharedJournalEffectsTest {
     private static final int NODES = 4;
     private static final int FAULTS = 3;
     private static final long SEEDS = Math.max(2, Depth.scaled(12));
-    private static final long FIRST = Long.getLong("casty.seed", 1);
     private static final Duration QUIET = Duration.ofSeconds(10);
 
     /** Something bad that begins with {@code true} and ends with {@code false}. Node 0 is that of the clients. */
@@ -60,8 +60,6 @@ class SharedJournalEffectsTest {
 
     @Test
     void whatIsDueComesOnceAndWhatIsDeliveredTakesEffectOnce() {
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
-            run(seed);
-        }
+        Seeds.forEach(SEEDS, seed -> run(seed));
     }
 }

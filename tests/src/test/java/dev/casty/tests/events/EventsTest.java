@@ -10,7 +10,7 @@ import dev.casty.tests.puppet.Puppet;
 import dev.casty.tests.puppet.PuppetRef;
 import dev.casty.tests.puppet.Recorder;
 import dev.casty.tests.puppet.Script;
-import dev.casty.tests.puppet.Seeds;
+import dev.casty.tests.puppet.Simulations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class EventsTest {
     @Test
     void aFailureAndARestartFollowEachOther() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var events = new Recorder(sim.system());
             var cause = new IllegalStateException("x");
             var failing = failing(cause);
@@ -41,7 +41,7 @@ class EventsTest {
 
     @Test
     void aFailureAndTheEndFollowEachOther() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var events = new Recorder(sim.system());
             var cause = new IllegalStateException("x");
             var failing = failing(cause);
@@ -61,7 +61,7 @@ class EventsTest {
 
     @Test
     void whatIsNotHandledIsToldOf() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var events = new Recorder(sim.system());
             var puppet = sim.system().actor("puppet", PuppetRef.spec(new Script()));
             puppet.send(new Puppet.Act(ctx -> ctx.become(new Puppet.Loud(new Script()))));
@@ -74,7 +74,7 @@ class EventsTest {
 
     @Test
     void aSubscriberSeesItsKindAlone() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var failures = new ArrayList<SystemEvent.ActorFailed>();
             sim.system().events().subscribe(SystemEvent.ActorFailed.class, failures::add);
             sim.system().actor("puppet", PuppetRef.spec(new Script())).send(failing(new IllegalStateException("x")));
@@ -85,7 +85,7 @@ class EventsTest {
 
     @Test
     void aCancelledSubscriberSeesNothingMore() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var seen = new ArrayList<SystemEvent>();
             var subscription = sim.system().events().subscribe(SystemEvent.class, seen::add);
             subscription.cancel();
@@ -123,7 +123,7 @@ class EventsTest {
     @Test
     void aSubscriberThatThrowsSeesTheNextEventAllTheSame() {
         for (var thrown : new Throwable[] {new IllegalStateException("on purpose"), new AssertionError("on purpose")}) {
-            Seeds.each(sim -> {
+            Simulations.forEachSeed(sim -> {
                 var seen = new ArrayList<SystemEvent>();
                 var others = new Recorder(sim.system());
                 sim.system().events().subscribe(SystemEvent.DeadLetter.class, letter -> {

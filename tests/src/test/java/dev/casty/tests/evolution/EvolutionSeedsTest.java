@@ -3,6 +3,7 @@ package dev.casty.tests.evolution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.journal.MemoryJournal;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -19,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class EvolutionSeedsTest {
     private static final long SEEDS = Depth.scaled(10);
-    private static final long FIRST = Long.getLong("casty.seed", 1);
     private static final int VERSIONS = 5;
     private static final int ACTS = 3;
     /** So many actors are compiled together. */
@@ -30,17 +30,19 @@ class EvolutionSeedsTest {
 
     @Test
     void aLaterVersionHasWhatAnEarlierOneHasWritten() {
-        for (long first = FIRST; first < FIRST + SEEDS; first += BATCH) {
-            var lives = LongStream.range(first, Math.min(first + BATCH, FIRST + SEEDS))
-                    .mapToObj(Life::new)
-                    .toList();
-            for (int version = 0; version < VERSIONS; version++) {
-                var sources = new LinkedHashMap<String, String>();
-                lives.forEach(each -> sources.put(each.name(), each.nextSource()));
-                var versions = Version.all(folder, sources);
-                lives.forEach(each -> each.goOn(versions.get(each.name())));
+        Seeds.once(seed -> {
+            for (long first = seed; first < seed + SEEDS; first += BATCH) {
+                var lives = LongStream.range(first, Math.min(first + BATCH, seed + SEEDS))
+                        .mapToObj(Life::new)
+                        .toList();
+                for (int version = 0; version < VERSIONS; version++) {
+                    var sources = new LinkedHashMap<String, String>();
+                    lives.forEach(each -> sources.put(each.name(), each.nextSource()));
+                    var versions = Version.all(folder, sources);
+                    lives.forEach(each -> each.goOn(versions.get(each.name())));
+                }
             }
-        }
+        });
     }
 
     /** An actor from its first version to its last. */

@@ -3,6 +3,7 @@ package dev.casty.tests.evolution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.journal.MemoryJournal;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,8 +22,6 @@ class TypePairsTest {
     private static final long PAIRS = Depth.scaled(500);
     /** With the same around them: the classes are compiled once for so many. */
     private static final int PAIRS_OF_A_KIND = 500;
-
-    private static final long SEED = Long.getLong("casty.seed", 1);
 
     /** Java expressions: with what an actor fills its field, by the field's type. */
     private static final Map<String, String> VALUES = new LinkedHashMap<>();
@@ -107,18 +106,20 @@ class TypePairsTest {
 
     @Test
     void whatWasWrittenAsOneTypeIsReadAsItIsMeantOrRefused() {
-        var types = new ArrayList<>(VALUES.keySet());
-        var random = new Random(SEED);
-        for (long left = PAIRS; left > 0; left -= PAIRS_OF_A_KIND) {
-            // Most are as they are: what is around them is the same for all.
-            var wrapping = WRAPPINGS.get(left == PAIRS ? 0 : random.nextInt(WRAPPINGS.size()));
-            var versions = versions(types, wrapping);
-            for (int pair = 0; pair < PAIRS_OF_A_KIND; pair++) {
-                var written = types.get(random.nextInt(types.size()));
-                var read = types.get(random.nextInt(types.size()));
-                requireRightOrRefused(versions, wrapping.getFirst(), written, read);
+        Seeds.once(seed -> {
+            var types = new ArrayList<>(VALUES.keySet());
+            var random = new Random(seed);
+            for (long left = PAIRS; left > 0; left -= PAIRS_OF_A_KIND) {
+                // Most are as they are: what is around them is the same for all.
+                var wrapping = WRAPPINGS.get(left == PAIRS ? 0 : random.nextInt(WRAPPINGS.size()));
+                var versions = versions(types, wrapping);
+                for (int pair = 0; pair < PAIRS_OF_A_KIND; pair++) {
+                    var written = types.get(random.nextInt(types.size()));
+                    var read = types.get(random.nextInt(types.size()));
+                    requireRightOrRefused(versions, wrapping.getFirst(), written, read);
+                }
             }
-        }
+        });
     }
 
     private Map<String, Version> versions(List<String> types, List<String> wrapping) {

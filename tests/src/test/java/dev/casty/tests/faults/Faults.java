@@ -1,6 +1,7 @@
 package dev.casty.tests.faults;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.tests.faults.lab.Kind;
 import dev.casty.tests.faults.lab.Lab;
 import dev.casty.tests.faults.lab.Schedule;
@@ -49,7 +50,7 @@ public record Faults(long seed, int nodes, Pace pace, Set<Kind> kinds, Duration 
                 .map(Kind::valueOf)
                 .forEach(kinds::add);
         return new Faults(
-                Long.getLong("casty.seed", System.nanoTime()),
+                Seeds.first(),
                 Integer.getInteger("casty.faults.nodes", 3),
                 Pace.valueOf(System.getProperty("casty.faults.pace", usual.name())),
                 kinds.isEmpty() ? Set.of(Kind.values()) : kinds,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.Consistency;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.testkit.ClusterSimulation;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -14,46 +15,45 @@ import org.junit.jupiter.api.Test;
 /** Nodes leave whole clusters, in virtual time, while customers order; each seed is another run. */
 class LeavingSeedsTest {
     private static final int SEEDS = Depth.scaled(20);
-    private static final long FIRST = Long.getLong("casty.seed", 0);
 
     @Test
     void whenNodesLeaveTogetherNoCustomerNotices() {
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+        Seeds.forEach(SEEDS, seed -> {
             Shop.run(seed, 3, 3, shop -> {
                 assertThat(shop.leave(3, 4, 5)).isLessThan(Duration.ofSeconds(3));
                 assertThat(shop.failures()).isEmpty();
             });
-        }
+        });
     }
 
     @Test
     void whenNodesLeaveTogetherThatShareAJournalNoCustomerNotices() {
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+        Seeds.forEach(SEEDS, seed -> {
             Shop.runWithSharedJournal(seed, 2, 3, shop -> {
                 shop.payAll(Duration.ofSeconds(8));
                 assertThat(shop.leave(2, 3)).isLessThan(Duration.ofSeconds(12));
                 shop.leave(4);
                 assertThat(shop.failures()).isEmpty();
             });
-        }
+        });
     }
 
     @Test
     void whenFiveNodesBecomeTwoNoCustomerNotices() {
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+        Seeds.forEach(SEEDS, seed -> {
             Shop.run(seed, 2, 3, shop -> {
                 shop.leave(4);
                 shop.leave(3);
                 shop.leave(2);
                 assertThat(shop.failures()).isEmpty();
             });
-        }
+        });
     }
 
     @Test
     void whenNodesLeaveTogetherStatesStayOnWhoseOwnerNobodyAgrees() {
         var scope = ClusterScope.replicas(2).consistency(Consistency.ONE);
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+        Seeds.forEach(SEEDS, seed -> {
             ClusterSimulation.run(seed, 3, cluster -> {
                 IntStream.range(0, 3).forEach(each -> cluster.join());
                 cluster.advance(Duration.ofSeconds(5));
@@ -73,31 +73,31 @@ class LeavingSeedsTest {
                     assertThat(ref.ask(new Till.Taken())).containsExactly((long) till);
                 }
             });
-        }
+        });
     }
 
     /** Nobody can have been told that the second one would die. */
     @Test
     void whenOneLeavesWhileAnotherDiesNothingIsLost() {
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+        Seeds.forEach(SEEDS, seed -> {
             Shop.run(seed, 3, 3, shop -> {
                 var killed = shop.killSoon(4);
                 shop.leave(3);
                 shop.trade(Duration.ofSeconds(5));
                 assertThat(killed).isCompleted();
             });
-        }
+        });
     }
 
     @Test
     void workInProgressIsFinishedBeforeItsNodeLeaves() {
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+        Seeds.forEach(SEEDS, seed -> {
             Shop.run(seed, 3, 3, shop -> {
                 shop.payAll(Duration.ofSeconds(8));
                 shop.leave(3, 4);
                 assertThat(shop.failures()).isEmpty();
                 assertThat(shop.waiting()).isZero();
             });
-        }
+        });
     }
 }

@@ -18,7 +18,7 @@ import dev.casty.tests.puppet.PuppetContext;
 import dev.casty.tests.puppet.PuppetRef;
 import dev.casty.tests.puppet.Recorder;
 import dev.casty.tests.puppet.Script;
-import dev.casty.tests.puppet.Seeds;
+import dev.casty.tests.puppet.Simulations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,7 +114,7 @@ class BoundedMailboxTest {
 
     @Test
     void whoBlocksWaitsForRoomAndLosesNothing() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var puppet = sim.system().actor("puppet", bounded(script, 2, WhenFull.BLOCK));
             var expected = new ArrayList<String>();
@@ -130,7 +130,7 @@ class BoundedMailboxTest {
 
     @Test
     void actorsThatBlockWaitForRoomAndKeepTheirOrder() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var puppet = sim.system().actor("puppet", bounded(script, 1, WhenFull.BLOCK));
             for (var name : List.of("a", "b", "c")) {
@@ -234,7 +234,7 @@ class BoundedMailboxTest {
 
     @Test
     void anActorThatBlocksOnItsOwnFullMailboxIsRefused() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var thrown = new AtomicReference<Throwable>();
             var puppet = sim.system().actor("puppet", bounded(new Script(), 2, WhenFull.BLOCK));
             puppet.ask(new Puppet.Act(ctx -> thrown.set(catchThrowable(() -> {

@@ -10,7 +10,7 @@ import dev.casty.tests.puppet.GuardianRef;
 import dev.casty.tests.puppet.Puppet;
 import dev.casty.tests.puppet.PuppetRef;
 import dev.casty.tests.puppet.Script;
-import dev.casty.tests.puppet.Seeds;
+import dev.casty.tests.puppet.Simulations;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -26,7 +26,7 @@ class NamesTest {
 
     @Test
     void theSameNameIsTheSameActor() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var first = sim.system().actor("puppet", PuppetRef.spec(script));
             var second = sim.system().actor("puppet", PuppetRef.spec(new Script()));
@@ -63,7 +63,7 @@ class NamesTest {
 
     @Test
     void anotherClassUnderTheNameIsRefused() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             sim.system().actor("puppet", PuppetRef.spec(new Script()));
             assertThatThrownBy(() -> sim.system().actor("puppet", GuardianRef.spec(new Script())))
                     .isInstanceOf(IllegalArgumentException.class)
@@ -81,7 +81,7 @@ class NamesTest {
 
     @Test
     void namesThatWouldNotStandInAPathAreRefused() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             for (var bad : List.of("", "/", "a/b", "$1", "$", "x".repeat(256))) {
                 assertThatThrownBy(() -> sim.system().actor(bad, PuppetRef.spec(new Script())))
                         .as(bad)
@@ -99,7 +99,7 @@ class NamesTest {
 
     @Test
     void aNameWithHalfACharacterIsRefused() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var smile = "\uD83D\uDE00";
             for (var half : List.of(smile.substring(0, 1), "ada " + smile.substring(1))) {
                 assertThatThrownBy(() -> sim.system().actor(half, PuppetRef.spec(new Script())))
@@ -113,7 +113,7 @@ class NamesTest {
 
     @Test
     void theRuntimeChoosesNamesThatNobodyElseHas() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var paths = new HashSet<String>();
             for (int i = 0; i < 100; i++) {
                 paths.add(sim.system().actor(PuppetRef.spec(new Script())).path());
@@ -129,7 +129,7 @@ class NamesTest {
 
     @Test
     void aPathNamesTheParentsToo() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             Object path = sim.system()
                     .actor("cart", PuppetRef.spec(new Script()))
                     .ask(new Puppet.Compute(ctx ->
@@ -140,7 +140,7 @@ class NamesTest {
 
     @Test
     void aChildsNameIsItsParentsOwnAffair() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var top = sim.system().actor("child", PuppetRef.spec(new Script()));
             Object child = sim.system()
                     .actor("parent", PuppetRef.spec(new Script()))
@@ -151,7 +151,7 @@ class NamesTest {
 
     @Test
     void aNameIsFreeAsSoonAsItsActorIsToldToStop() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var first = sim.system().actor("puppet", PuppetRef.spec(script));
             first.ask(new Puppet.Note("first"));
@@ -166,7 +166,7 @@ class NamesTest {
 
     @Test
     void theSameHoldsForAChild() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             sim.system().actor("parent", PuppetRef.spec(new Script())).ask(new Puppet.Act(ctx -> {
                 var first = ctx.actor("child", PuppetRef.spec(script));
@@ -182,7 +182,7 @@ class NamesTest {
 
     @Test
     void aSuccessorOfAnotherClassMayHaveTheName() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var first = sim.system().actor("puppet", PuppetRef.spec(new Script()));
             sim.system().stop(first);
             var script = new Script();
@@ -195,7 +195,7 @@ class NamesTest {
 
     @Test
     void aSuccessorWaitsForTheEndOfItsPredecessor() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var third = sim.system().actor("third", PuppetRef.spec(new Script()));
             script.onStop = ctx -> {
@@ -220,7 +220,7 @@ class NamesTest {
 
     @Test
     void aChainOfSuccessorsKeepsItsOrder() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             PuppetRef last = null;
             for (int i = 0; i < 5; i++) {

@@ -3,6 +3,7 @@ package dev.casty.tests.order;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.testkit.Simulation;
 import dev.casty.tests.patience.PatientSystem;
 import dev.casty.tests.puppet.Puppet;
@@ -105,7 +106,7 @@ class OrderTest {
 
     @Test
     void everyOrderOfTurnsKeepsTheOrderOfEachSender() {
-        for (long seed = 1; seed <= Depth.scaled(200); seed++) {
+        Seeds.forEach(Depth.scaled(200), seed -> {
             Simulation.run(seed, sim -> {
                 var state = new Unprotected();
                 var puppet = sim.system().actor("puppet", PuppetRef.spec(new Script()));
@@ -127,7 +128,7 @@ class OrderTest {
                 assertThat(state.wrong).isEmpty();
                 assertThat(state.total).isEqualTo(SENDERS * 15);
             });
-        }
+        });
     }
 
     @Test

@@ -12,6 +12,7 @@ import dev.casty.AskCycleException;
 import dev.casty.Mailbox;
 import dev.casty.SystemEvent;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.Simulation;
 import dev.casty.tests.patience.PatientSystem;
@@ -264,7 +265,7 @@ class RefsInStateTest {
 
     @Test
     void whatSomebodySendsAChildComesInItsOrderWhileItsParentBeginsAgainAndAgain() {
-        for (long seed = 1; seed <= Depth.scaled(50); seed++) {
+        Seeds.forEach(Depth.scaled(50), seed -> {
             Simulation.run(seed, new MemoryJournal(), sim -> {
                 var script = new Script();
                 var other = sim.system().actor(PuppetRef.spec(new Script()));
@@ -293,7 +294,7 @@ class RefsInStateTest {
                         .isNotEmpty()
                         .isSorted();
             });
-        }
+        });
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.AskException;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.Simulation;
 import dev.casty.tests.reminders.Diary.Cancel;
@@ -95,7 +96,7 @@ class ReminderSeedsTest {
 
     @Test
     void eachReminderTakesEffectOnceWhereverTheProcessDies() {
-        for (int seed = 0; seed < Depth.scaled(1_000); seed++) {
+        Seeds.forEach(Depth.scaled(1_000), seed -> {
             var test = new Lives(seed);
             for (int life = 0; life < LIVES; life++) {
                 int number = life;
@@ -109,6 +110,6 @@ class ReminderSeedsTest {
                 var ada = simulation.system().actor("ada", DiaryRef.spec("Ada"));
                 test.check(ada.ask(new Read()));
             });
-        }
+        });
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.history.History;
 import dev.casty.testkit.history.Linearizability;
@@ -21,7 +22,6 @@ import org.junit.jupiter.api.Test;
  */
 class BeginningSeedsTest {
     private static final int SEEDS = Depth.scaled(40);
-    private static final long FIRST = Long.getLong("casty.seed", 0);
     private static final Duration PATIENT = Duration.ofSeconds(20);
     private static final Duration RECOVERY = Duration.ofMinutes(3);
 
@@ -31,25 +31,27 @@ class BeginningSeedsTest {
 
     @Test
     void oneStartsAloneAndTheOthersJoinIt() {
-        ClusterSimulation.runFromNothing(FIRST, 3, cluster -> {
-            for (int number = 0; number < 3; number++) {
-                var start = cluster.start(number);
-                assertThat(cluster.await(PATIENT, start::isDone))
-                        .as("node %d has started", number)
-                        .isTrue();
-                assertThat(cluster.node(number).members()).hasSize(number + 1);
-            }
+        Seeds.once(seed -> {
+            ClusterSimulation.runFromNothing(seed, 3, cluster -> {
+                for (int number = 0; number < 3; number++) {
+                    var start = cluster.start(number);
+                    assertThat(cluster.await(PATIENT, start::isDone))
+                            .as("node %d has started", number)
+                            .isTrue();
+                    assertThat(cluster.node(number).members()).hasSize(number + 1);
+                }
+            });
         });
     }
 
     @Test
     void thoseThatBeganApartBecomeOneAndNothingIsLost() {
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+        Seeds.forEach(SEEDS, seed -> {
             var test = new BeginningSeedsTest();
             ClusterSimulation.runFromNothing(seed, 2 + (int) (seed % 4), test::play);
             var report = Linearizability.check(test.history.operations(), new TallyModel());
             assertThat(report.isExplained()).as("seed %d: %s", seed, report).isTrue();
-        }
+        });
     }
 
     private void play(ClusterSimulation cluster) {

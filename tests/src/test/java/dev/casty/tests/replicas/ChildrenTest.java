@@ -9,6 +9,7 @@ import dev.casty.ActorStoppedException;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.Consistency;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.testkit.ClusterSimulation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -130,9 +131,7 @@ class ChildrenTest {
 
     @Test
     void noAskOfThemFailsWhileTheirParentMovesToANodeThatHasJustJoined() {
-        for (int seed = 1; seed <= Depth.scaled(30); seed++) {
-            ClusterSimulation.run(seed, 2, ChildrenTest::askWhileTheyMove);
-        }
+        Seeds.forEach(Depth.scaled(30), seed -> ClusterSimulation.run(seed, 2, ChildrenTest::askWhileTheyMove));
     }
 
     private static void askWhileTheyMove(ClusterSimulation cluster) {

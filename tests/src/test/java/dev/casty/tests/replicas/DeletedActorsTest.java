@@ -8,6 +8,7 @@ import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.Consistency;
 import dev.casty.cluster.node.StartedNode;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.testkit.ClusterSimulation;
 import java.time.Duration;
 import java.util.stream.IntStream;
@@ -39,7 +40,7 @@ class DeletedActorsTest {
 
     @Test
     void aNodeThatKnewOneBeginsTheNextOfItsNameRightAfterTheDeletion() {
-        for (long seed = 1; seed <= Depth.scaled(40); seed++) {
+        Seeds.forEach(Depth.scaled(40), seed -> {
             for (var level : Consistency.values()) {
                 ClusterSimulation.run(
                         seed,
@@ -48,7 +49,7 @@ class DeletedActorsTest {
                                 deleteAndSpawn(cluster, ClusterScope.replicas(3).consistency(level)));
             }
             ClusterSimulation.runWithSharedJournal(seed, 3, cluster -> deleteAndSpawn(cluster, ClusterScope.cluster()));
-        }
+        });
     }
 
     /** Each node in turn, so that the actor is on the same node once, and twice on another one. */

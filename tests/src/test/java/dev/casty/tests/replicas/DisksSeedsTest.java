@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.AskException;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.history.History;
 import dev.casty.testkit.history.Linearizability;
@@ -20,7 +21,6 @@ import org.junit.jupiter.api.Test;
  */
 class DisksSeedsTest {
     private static final int SEEDS = Depth.scaled(100);
-    private static final long FIRST = Long.getLong("casty.seed", 1);
     private static final int FOUNDERS = 3;
     private static final int ACTORS = 4;
     private static final int LOSSES = 4;
@@ -29,9 +29,7 @@ class DisksSeedsTest {
 
     @Test
     void nothingAcknowledgedIsLostWhateverDiskANodeComesBackWith() {
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
-            run(seed);
-        }
+        Seeds.forEach(SEEDS, seed -> run(seed));
     }
 
     private static void run(long seed) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.AskException;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.testkit.ClusterSimulation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,7 +19,6 @@ import org.junit.jupiter.api.Test;
 /** How long nobody is answered when the node of an actor is lost, in virtual time and with the default settings. */
 class FailoverSeedsTest {
     private static final int SEEDS = Depth.scaled(66);
-    private static final long FIRST = Long.getLong("casty.seed", 0);
     private static final int NODES = 3;
     /** Until then the first node gives others their share, and an actor may not be any more where it was. */
     private static final Duration SETTLING = Duration.ofSeconds(10);
@@ -68,9 +68,7 @@ class FailoverSeedsTest {
             ObjIntConsumer<ClusterSimulation> loss,
             BiConsumer<Long, Consumer<ClusterSimulation>> simulation) {
         var times = new ArrayList<Duration>();
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
-            simulation.accept(seed, cluster -> times.add(lose(cluster, loss)));
-        }
+        Seeds.forEach(SEEDS, seed -> simulation.accept(seed, cluster -> times.add(lose(cluster, loss))));
         times.sort(null);
         System.out.printf("%s: %s half of the times, %s at most%n", name, times.get(times.size() / 2), times.getLast());
         return times.getLast();

@@ -6,6 +6,7 @@ import dev.casty.AskException;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.node.Node;
 import dev.casty.cluster.node.StartedNode;
+import dev.casty.depth.Seeds;
 import dev.casty.testkit.ClusterSimulation;
 import java.time.Duration;
 import java.util.List;
@@ -59,7 +60,7 @@ class FoundersChangeTest {
     /** As when the disks of a cluster are replaced: nobody waits longer than until the new node says that it is ready. */
     @Test
     void foundersThatGetNewDisksOneRightAfterTheOtherAreFoundersAtOnce() {
-        for (long seed = 1; seed <= 20; seed++) {
+        Seeds.forEach(20, seed -> {
             ClusterSimulation.run(seed, 3, cluster -> {
                 assertThat(add(cluster, 0, 0)).containsExactly(0L);
                 for (int node : List.of(1, 2, 0)) {
@@ -70,13 +71,13 @@ class FoundersChangeTest {
                 }
                 assertThat(add(cluster, 0, 4)).containsExactly(0L, 2L, 3L, 1L, 4L);
             });
-        }
+        });
     }
 
     /** Else whoever goes on then, as a rollout does, could take the majority away for good. */
     @Test
     void aNodeWithANewDiskIsReadyWhenTheNextFounderMayDie() {
-        for (long seed = 1; seed <= 5; seed++) {
+        Seeds.forEach(5, seed -> {
             ClusterSimulation.run(seed, 3, cluster -> {
                 assertThat(add(cluster, 0, 0)).containsExactly(0L);
                 cluster.leave(1);
@@ -87,7 +88,7 @@ class FoundersChangeTest {
                 cluster.kill(2);
                 assertThat(add(cluster, 1, 1)).containsExactly(0L, 1L);
             });
-        }
+        });
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.ActorSpec;
 import dev.casty.AskException;
 import dev.casty.cluster.ClusterScope;
+import dev.casty.depth.Seeds;
 import dev.casty.spi.Arguments;
 import dev.casty.testkit.ClusterSimulation;
 import java.time.Duration;
@@ -56,7 +57,7 @@ class NewArgumentsTest {
 
     @Test
     void whoSpawnsItIsNotRefusedBecauseOfWhoOnlyAsksIt() {
-        for (int seed = 1; seed <= SEEDS; seed++) {
+        Seeds.forEach(SEEDS, seed -> {
             ClusterSimulation.run(seed, 3, cluster -> {
                 var name = formerJar(cluster);
                 var known = cluster.node(2).actor(name, FORMER);
@@ -65,6 +66,6 @@ class NewArgumentsTest {
                 assertThat(jar.ask(new Jar.Put(1), PATIENCE)).isGreaterThan(5);
                 assertThat(unaware).isNotCancelled();
             });
-        }
+        });
     }
 }

@@ -4,38 +4,39 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.ClusterScope;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.testkit.ClusterSimulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** Messages of one sender keep their order, also while their actor moves from node to node. */
 class OrderSeedsTest {
     private static final int SEEDS = Depth.scaled(33);
-    private static final long FIRST = Long.getLong("casty.seed", 0);
 
     @Test
     void nothingIsLostOrOvertakenWhileNodesComeAndGo() {
-        long came = 0;
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+        var came = new LongAdder();
+        Seeds.forEach(SEEDS, seed -> {
             for (var each : Senders.run(seed, Senders::comeOrGo)) {
                 for (int at = 0; at < each.size(); at++) {
                     assertThat(each.get(at))
                             .as("seed %d: number %d of %s", seed, at, each)
                             .isEqualTo(at);
                 }
-                came += each.size();
+                came.add(each.size());
             }
-        }
-        System.out.println(SEEDS + " seeds: " + came + " messages came in order");
+        });
+        System.out.println(SEEDS + " seeds: " + came.sum() + " messages came in order");
     }
 
     @Test
     void nothingIsOvertakenWhateverHappens() {
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+        Seeds.forEach(SEEDS, seed -> {
             for (var each : Senders.run(seed, Senders::disturb)) {
                 for (int at = 1; at < each.size(); at++) {
                     assertThat(each.get(at))
@@ -43,7 +44,7 @@ class OrderSeedsTest {
                             .isGreaterThan(each.get(at - 1));
                 }
             }
-        }
+        });
     }
 
     /** Nodes that count what they send to one actor, while something happens now and then. */

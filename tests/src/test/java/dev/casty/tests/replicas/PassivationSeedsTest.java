@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.Consistency;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.history.Linearizability;
 import dev.casty.testkit.history.Outcome;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -21,7 +23,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Actors that leave memory all the time, because whoever sends to them pauses for about as long as they wait; each seed is another run. */
 class PassivationSeedsTest {
     private static final int SEEDS = Depth.scaled(66);
-    private static final long FIRST = Long.getLong("casty.seed", 0);
     private static final int NODES = 3;
     private static final int ROUNDS = 60;
     private static final Duration IDLE = Duration.ofMillis(200);
@@ -39,10 +40,11 @@ class PassivationSeedsTest {
     @ParameterizedTest
     @MethodSource("scopes")
     void whereNothingElseHappensNoAskFailsAndNoMessageIsLostOrOvertaken(ClusterScope scope) {
-        for (long seed = FIRST; seed < FIRST + SEEDS / 3; seed++) {
-            ClusterSimulation.run(seed, NODES, cluster -> sendWithPauses(cluster, scope.passivateAfter(IDLE)));
-        }
-        assertThat(starts).as("begun in all").isGreaterThan(SEEDS / 3 * 10);
+        Seeds.forEach(
+                SEEDS / 3,
+                seed -> ClusterSimulation.run(
+                        seed, NODES, cluster -> sendWithPauses(cluster, scope.passivateAfter(IDLE))));
+        Seeds.checkSample(SEEDS / 3, () -> assertThat(starts).as("begun in all").isGreaterThan(SEEDS / 3 * 10));
     }
 
     private void sendWithPauses(ClusterSimulation cluster, ClusterScope scope) {
@@ -75,16 +77,16 @@ class PassivationSeedsTest {
 
     @Test
     void eachAnswerIsExplainedWhateverHappens() {
-        long answered = 0;
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+        var answered = new LongAdder();
+        Seeds.forEach(SEEDS, seed -> {
             var operations = DisturbedCluster.run(
                     seed, ClusterScope.replicas(3).passivateAfter(Duration.ofSeconds(1 + seed % 4)));
             var report = Linearizability.check(operations, new TallyModel());
             assertThat(report.isExplained()).as("seed %d: %s", seed, report).isTrue();
-            answered += operations.stream()
+            answered.add(operations.stream()
                     .filter(each -> each.outcome() instanceof Outcome.Returned)
-                    .count();
-        }
-        assertThat(answered).isGreaterThan(SEEDS * 20L);
+                    .count());
+        });
+        Seeds.checkSample(SEEDS, () -> assertThat(answered.sum()).isGreaterThan(SEEDS * 20L));
     }
 }

@@ -3,8 +3,10 @@ package dev.casty.tests.replicas;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.testkit.history.Linearizability;
 import dev.casty.testkit.history.Outcome;
+import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -13,27 +15,26 @@ import org.junit.jupiter.api.Test;
  */
 class ReplicasSeedsTest {
     private static final int SEEDS = Depth.scaled(100);
-    private static final long FIRST = Long.getLong("casty.seed", 0);
 
     @Test
     void eachAnswerIsExplained() {
-        long answered = 0;
-        long steps = 0;
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+        var answered = new LongAdder();
+        var steps = new LongAdder();
+        Seeds.forEach(SEEDS, seed -> {
             var operations = DisturbedCluster.run(seed);
             var report = Linearizability.check(operations, new TallyModel());
             assertThat(report.isExplained()).as("seed %d: %s", seed, report).isTrue();
-            answered += operations.stream()
+            answered.add(operations.stream()
                     .filter(each -> each.outcome() instanceof Outcome.Returned)
-                    .count();
-            steps += report.steps();
-        }
-        System.out.println(SEEDS + " seeds: " + answered + " answers explained in " + steps + " steps");
-        assertThat(answered).isGreaterThan(SEEDS * 20L);
+                    .count());
+            steps.add(report.steps());
+        });
+        System.out.println(SEEDS + " seeds: " + answered.sum() + " answers explained in " + steps.sum() + " steps");
+        Seeds.checkSample(SEEDS, () -> assertThat(answered.sum()).isGreaterThan(SEEDS * 20L));
     }
 
     @Test
     void theSameSeedGivesTheSameRun() {
-        assertThat(DisturbedCluster.run(FIRST)).isEqualTo(DisturbedCluster.run(FIRST));
+        Seeds.once(seed -> assertThat(DisturbedCluster.run(seed)).isEqualTo(DisturbedCluster.run(seed)));
     }
 }

@@ -3,6 +3,7 @@ package dev.casty.tests.replicas;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.testkit.history.Linearizability;
 import dev.casty.testkit.history.Operation;
 import java.nio.file.Path;
@@ -22,7 +23,6 @@ class SeededBugsTest {
     private static final int MAX_SEEDS = 200;
 
     private static final int SEEDS = Depth.scaled(40);
-    private static final long FIRST = Long.getLong("casty.seed", 0);
 
     @TempDir
     Path folder;
@@ -119,9 +119,7 @@ class SeededBugsTest {
     @Test
     void epochsAloneLetNoChangeBeLost() throws Exception {
         var judged = withoutLeases().judged(Changes.class, folder);
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
-            assertThat(judged.apply(seed)).as("seed %d", seed).isEmpty();
-        }
+        Seeds.forEach(SEEDS, seed -> assertThat(judged.apply(seed)).isEmpty());
     }
 
     @Test
@@ -146,9 +144,7 @@ class SeededBugsTest {
     @Test
     void fencesOfASharedJournalAloneLetNoChangeBeLost() throws Exception {
         var judged = withoutLeases().judged(SharedChanges.class, folder);
-        for (long seed = FIRST; seed < FIRST + SEEDS / 2; seed++) {
-            assertThat(judged.apply(seed)).as("seed %d", seed).isEmpty();
-        }
+        Seeds.forEach(SEEDS / 2, seed -> assertThat(judged.apply(seed)).isEmpty());
     }
 
     /** As on a machine whose clock stands still. */
@@ -163,7 +159,8 @@ class SeededBugsTest {
     private void find(SeededBug bug, Class<? extends LongFunction<String>> judge) throws Exception {
         var judged = bug.judged(judge, folder);
         var failures = new ArrayList<AssertionError>();
-        for (long seed = FIRST; seed < FIRST + MAX_SEEDS; seed++) {
+        // The same seeds in every build: a bug that is found only now and then must not fail the build by chance.
+        for (long seed = 0; seed < MAX_SEEDS; seed++) {
             String found;
             try {
                 found = judged.apply(seed);

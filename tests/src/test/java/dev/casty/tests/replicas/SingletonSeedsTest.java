@@ -4,17 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.ClusterScope;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.testkit.ClusterSimulation;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.Test;
 
 /** Singletons in clusters to which all happens that may happen, in virtual time; each seed is another run. */
 class SingletonSeedsTest {
     private static final int SEEDS = Depth.scaled(40);
-    private static final long FIRST = Long.getLong("casty.seed", 0);
     private static final int NODES = 3;
     private static final int ROUNDS = 40;
     private static final Duration RECOVERY = Duration.ofSeconds(60);
@@ -25,26 +26,26 @@ class SingletonSeedsTest {
      */
     @Test
     void twoNeverActAtOnceAndInTheEndThereIsOne() {
-        long signs = 0;
-        long owners = 0;
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+        var signs = new LongAdder();
+        var owners = new LongAdder();
+        Seeds.forEach(SEEDS, seed -> {
             var tokens = run(seed);
             assertThat(tokens).as("seed %d", seed).isSorted();
-            signs += tokens.size();
-            owners += new HashSet<>(tokens).size();
-        }
-        System.out.println(SEEDS + " seeds: " + signs + " signs under " + owners + " tokens");
-        assertThat(owners).isGreaterThan(2L * SEEDS);
+            signs.add(tokens.size());
+            owners.add(new HashSet<>(tokens).size());
+        });
+        System.out.println(SEEDS + " seeds: " + signs.sum() + " signs under " + owners.sum() + " tokens");
+        Seeds.checkSample(SEEDS, () -> assertThat(owners.sum()).isGreaterThan(2L * SEEDS));
     }
 
     @Test
     void twoNeverActAtOnceWhereAllNodesShareAJournal() {
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+        Seeds.forEach(SEEDS, seed -> {
             assertThat(runWithSharedJournal(seed))
                     .as("seed %d", seed)
                     .isSorted()
                     .isNotEmpty();
-        }
+        });
     }
 
     /** The tokens under which signs were given in the run of a seed, in the order of the signs. */

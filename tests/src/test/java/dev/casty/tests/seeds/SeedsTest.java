@@ -6,6 +6,7 @@ import dev.casty.Supervision;
 import dev.casty.SystemEvent;
 import dev.casty.annotation.MultiChildStrategy;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.testkit.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,29 +21,28 @@ import org.junit.jupiter.api.Test;
  */
 class SeedsTest {
     private static final long SEEDS = Depth.scaled(2_500);
-    private static final long FIRST = Long.getLong("casty.seed", 1);
 
     @Test
     void noMessageIsLostDuplicatedOrReordered() {
         var sent = new LongAdder();
         var handled = new LongAdder();
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+        Seeds.forEach(SEEDS, seed -> {
             Simulation.run(seed, simulation -> {
                 var ledger = play(simulation);
                 assertThat(ledger.findings()).as("seed " + simulation.seed()).isEmpty();
                 sent.add(ledger.sent());
                 handled.add(ledger.handledCount());
             });
-        }
+        });
         System.out.printf(
                 "%,d seeds: %,d messages sent, %,d handled, the rest told to be lost%n",
                 SEEDS, sent.sum(), handled.sum());
-        assertThat(handled.sum()).isGreaterThan(sent.sum() / 2);
+        Seeds.checkSample(SEEDS, () -> assertThat(handled.sum()).isGreaterThan(sent.sum() / 2));
     }
 
     @Test
     void theSameSeedGivesTheSameRun() {
-        for (long seed = 1; seed <= Depth.scaled(20); seed++) {
+        Seeds.forEach(Depth.scaled(20), seed -> {
             var runs = new ArrayList<Long>();
             for (int i = 0; i < 2; i++) {
                 Simulation.run(seed, simulation -> {
@@ -51,7 +51,7 @@ class SeedsTest {
                 });
             }
             assertThat(runs.get(0)).as("seed " + seed).isEqualTo(runs.get(1));
-        }
+        });
     }
 
     private static Ledger play(Simulation simulation) {

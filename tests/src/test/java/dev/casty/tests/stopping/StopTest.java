@@ -18,7 +18,7 @@ import dev.casty.tests.puppet.PuppetContext;
 import dev.casty.tests.puppet.PuppetRef;
 import dev.casty.tests.puppet.Recorder;
 import dev.casty.tests.puppet.Script;
-import dev.casty.tests.puppet.Seeds;
+import dev.casty.tests.puppet.Simulations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +33,7 @@ class StopTest {
 
     @Test
     void anActorStopsItselfAfterTheMessageThatItIsHandling() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var events = new Recorder(sim.system());
             var script = new Script();
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
@@ -51,7 +51,7 @@ class StopTest {
 
     @Test
     void theSystemStopsAnActorOnce() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
             sim.runUntilIdle();
@@ -66,7 +66,7 @@ class StopTest {
 
     @Test
     void childrenAndTheirChildrenStopFirst() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var order = new ArrayList<String>();
             var top = sim.system().actor("top", PuppetRef.spec(named("top", order, 2)));
             sim.runUntilIdle();
@@ -82,7 +82,7 @@ class StopTest {
 
     @Test
     void aParentStopsAChild() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var its = new Script();
             var parent = sim.system().actor("parent", PuppetRef.spec(new Script()));
             parent.ask(new Puppet.Act(ctx -> ctx.stop(ctx.actor("child", PuppetRef.spec(its)))));
@@ -95,7 +95,7 @@ class StopTest {
 
     @Test
     void onlyAParentStopsAChildByItsContext() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var other = sim.system().actor("other", PuppetRef.spec(new Script()));
             var thrown = new AtomicReference<Throwable>();
             sim.system()
@@ -124,7 +124,7 @@ class StopTest {
 
     @Test
     void queuedMailBecomesDeadLettersAndQueuedAsksFailAtOnce() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var events = new Recorder(sim.system());
             var puppet = sim.system().actor("puppet", PuppetRef.spec(new Script()));
             puppet.send(new Puppet.Act(PuppetContext::stop));
@@ -153,7 +153,7 @@ class StopTest {
 
     @Test
     void aStopHookThatThrowsIsReportedAndStopsNothing() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var events = new Recorder(sim.system());
             var script = new Script();
             script.onStop = ctx -> {
@@ -175,7 +175,7 @@ class StopTest {
 
     @Test
     void aStopHookMayStillSendAndAskButBeginNothing() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var other = sim.system().actor("other", PuppetRef.spec(script));
             var its = new Script();
@@ -205,7 +205,7 @@ class StopTest {
 
     @Test
     void anActorThatBacksOffIsStoppedWithoutANewInstance() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var rules = Supervision.restart().backoff(SECOND, SECOND, 1);
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script).supervision(rules));
@@ -224,7 +224,7 @@ class StopTest {
 
     @Test
     void anActorThatRestartsIsStoppedWhenItsChildrenHaveStopped() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var its = new Script();
             var third = sim.system().actor("third", PuppetRef.spec(new Script()));
@@ -244,7 +244,7 @@ class StopTest {
 
     @Test
     void anActorThatStartsIsStoppedAfterItsStart() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var third = sim.system().actor("third", PuppetRef.spec(new Script()));
             script.onStart = ctx -> quietly(() -> third.ask(new Puppet.Defer((c, r) -> {}), SECOND));
@@ -259,7 +259,7 @@ class StopTest {
 
     @Test
     void anActorThatStopsItselfAndThenThrowsIsStoppedAndTheAskerToldOfTheFailure() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
             var thrown = catchThrowable(() -> puppet.ask(new Puppet.Act(ctx -> {
@@ -276,7 +276,7 @@ class StopTest {
 
     @Test
     void closingStopsChildrenBeforeParentsAndEverybodyOnce() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var order = new ArrayList<String>();
             sim.system().actor("one", PuppetRef.spec(named("one", order, 1)));
             sim.system().actor("two", PuppetRef.spec(named("two", order, 1)));
@@ -291,7 +291,7 @@ class StopTest {
 
     @Test
     void whatWasSentBeforeCloseIsHandledAndWhatComesOfIt() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var events = new Recorder(sim.system());
             var script = new Script();
             var last = sim.system().actor("last", PuppetRef.spec(script));
@@ -309,7 +309,7 @@ class StopTest {
 
     @Test
     void anActorThatNeverComesToRestIsStoppedAllTheSame() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var puppet = sim.system().actor("puppet", PuppetRef.spec(new Script()));
             puppet.send(new Puppet.Act(StopTest::sendAgain));
             sim.system().close();
@@ -324,7 +324,7 @@ class StopTest {
 
     @Test
     void aClosedSystemTakesNoActorsAndItsMessagesAreDeadLetters() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var events = new Recorder(sim.system());
             var puppet = sim.system().actor("puppet", PuppetRef.spec(new Script()));
             sim.system().close();
@@ -347,7 +347,7 @@ class StopTest {
 
     @Test
     void closeInterruptsHandlersThatWaitForMoreThanTenSeconds() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var other = sim.system().actor("other", PuppetRef.spec(new Script()));
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
@@ -389,7 +389,7 @@ class StopTest {
 
     @Test
     void anActorThatClosesTheSystemDoesNotWaitForItself() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
             var begin = sim.now();
@@ -405,7 +405,7 @@ class StopTest {
 
     @Test
     void whoClosesASystemThatIsBeingClosedWaitsForTheEndToo() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var third = sim.system().actor("third", PuppetRef.spec(new Script()));
             script.onStop = ctx -> quietly(() -> third.ask(new Puppet.Defer((c, r) -> {}), SECOND));

@@ -10,6 +10,7 @@ import dev.casty.Supervision;
 import dev.casty.SystemEvent;
 import dev.casty.annotation.MultiChildStrategy;
 import dev.casty.annotation.SupervisionStrategy;
+import dev.casty.depth.Seeds;
 import dev.casty.testkit.Simulation;
 import dev.casty.tests.puppet.GuardianRef;
 import dev.casty.tests.puppet.Puppet;
@@ -111,9 +112,7 @@ class CombinationsTest {
 
     private static DynamicTest test(Case each, Check check) {
         return DynamicTest.dynamicTest(each.toString(), () -> {
-            for (long seed = 1; seed <= SEEDS; seed++) {
-                Simulation.run(seed, sim -> check.run(sim, each));
-            }
+            Seeds.forEach(SEEDS, seed -> Simulation.run(seed, sim -> check.run(sim, each)));
         });
     }
 

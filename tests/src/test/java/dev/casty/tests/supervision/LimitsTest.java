@@ -14,12 +14,13 @@ import dev.casty.annotation.OnStart;
 import dev.casty.annotation.Supervised;
 import dev.casty.annotation.SupervisionStrategy;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.testkit.Simulation;
 import dev.casty.tests.puppet.Puppet;
 import dev.casty.tests.puppet.PuppetRef;
 import dev.casty.tests.puppet.Recorder;
 import dev.casty.tests.puppet.Script;
-import dev.casty.tests.puppet.Seeds;
+import dev.casty.tests.puppet.Simulations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,7 +76,7 @@ class LimitsTest {
 
     @Test
     void theFailureAfterTheLastRestartStopsTheActor() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var events = new Recorder(sim.system());
             var script = new Script();
             var puppet = spawn(sim, script, Supervision.restart());
@@ -100,7 +101,7 @@ class LimitsTest {
 
     @Test
     void theWindowSlides() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var puppet = spawn(sim, script, Supervision.restart());
             for (int i = 0; i < 20; i++) {
@@ -119,7 +120,7 @@ class LimitsTest {
 
     @Test
     void aLimitOfZeroStopsAtTheFirstFailure() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             spawn(sim, script, Supervision.restart().maxRestarts(0)).send(failing());
             sim.runUntilIdle();
@@ -129,7 +130,7 @@ class LimitsTest {
 
     @Test
     void anActorThatCanNotEvenStartGivesUpToo() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var events = new Recorder(sim.system());
             var script = new Script();
             script.onConstruct = () -> {
@@ -148,7 +149,7 @@ class LimitsTest {
 
     @Test
     void theWaitGrowsByItsFactorUpToItsLimit() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var restarts = new ArrayList<Long>();
             var script = new Script();
             script.onPostRestart = ctx -> {
@@ -164,7 +165,7 @@ class LimitsTest {
 
     @Test
     void theWaitBeginsAnewWhenTheWindowHasPassedQuietly() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var times = new ArrayList<Long>();
             var script = new Script();
             script.onPostRestart = ctx -> times.add(sim.now().toMillis());
@@ -188,21 +189,21 @@ class LimitsTest {
         var rules =
                 Supervision.restart().backoff(SECOND, Duration.ofSeconds(5), 2).jitter(0.2);
         int seeds = Depth.scaled(40);
-        for (long seed = 1; seed <= seeds; seed++) {
+        Seeds.forEach(seeds, seed -> {
             Simulation.run(seed, sim -> {
                 var script = new Script();
                 script.onPostRestart = ctx -> waits.add(sim.now().toMillis());
                 spawn(sim, script, rules).send(failing());
                 sim.advance(Duration.ofSeconds(5));
             });
-        }
+        });
         assertThat(waits).hasSize(seeds).allMatch(wait -> wait >= 800 && wait <= 1200);
-        assertThat(waits.stream().distinct()).hasSizeGreaterThan(seeds / 2);
+        Seeds.checkSample(seeds, () -> assertThat(waits.stream().distinct()).hasSizeGreaterThan(seeds / 2));
     }
 
     @Test
     void mailThatComesWhileItBacksOffIsKept() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var puppet = spawn(sim, script, Supervision.restart().backoff(SECOND, SECOND, 1));
             puppet.send(new Puppet.Note("before"));
@@ -264,7 +265,7 @@ class LimitsTest {
 
     @Test
     void hugeRulesAreNoErrors() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var huge = Duration.ofSeconds(Long.MAX_VALUE);
             var script = new Script();
             var rules = Supervision.restart()

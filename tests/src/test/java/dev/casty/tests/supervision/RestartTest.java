@@ -18,7 +18,7 @@ import dev.casty.tests.puppet.PuppetContext;
 import dev.casty.tests.puppet.PuppetRef;
 import dev.casty.tests.puppet.Recorder;
 import dev.casty.tests.puppet.Script;
-import dev.casty.tests.puppet.Seeds;
+import dev.casty.tests.puppet.Simulations;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 class RestartTest {
     @Test
     void childrenStopThenPreRestartThenANewInstanceThenPostRestart() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var child = new Script();
             child.onStop = ctx -> script.note("child stops");
@@ -54,7 +54,7 @@ class RestartTest {
 
     @Test
     void withoutHooksForRestartsStopAndStartRunInstead() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var guardian = sim.system().actor("guardian", GuardianRef.spec(script));
             guardian.send(new Guardian.Act(ctx -> {
@@ -67,7 +67,7 @@ class RestartTest {
 
     @Test
     void theMessageThatFailedIsNotHandledAgainAndTheOthersAreKeptInOrder() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
             puppet.send(new Puppet.Note("1"));
@@ -90,7 +90,7 @@ class RestartTest {
 
     @Test
     void asksThatWaitAreAnsweredByTheNewInstance() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var backoff = Supervision.restart().backoff(Duration.ofSeconds(1), Duration.ofSeconds(1), 1);
             var puppet =
                     sim.system().actor("puppet", PuppetRef.spec(new Script()).supervision(backoff));
@@ -103,7 +103,7 @@ class RestartTest {
 
     @Test
     void theRefStaysTheSame() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var puppet = sim.system().actor("puppet", PuppetRef.spec(new Script()));
             puppet.send(failing("x"));
             Object self = puppet.ask(new Puppet.Compute(PuppetContext::self));
@@ -115,7 +115,7 @@ class RestartTest {
 
     @Test
     void aStartHookThatFailsHasNoMessage() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             script.onStart = ctx -> {
                 throw new IllegalStateException("start");
@@ -127,7 +127,7 @@ class RestartTest {
 
     @Test
     void aConstructorThatFailsLeavesNoInstanceForPreRestart() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             script.onConstruct = () -> {
                 if (script.instances() <= 2) {
@@ -141,7 +141,7 @@ class RestartTest {
 
     @Test
     void aPreRestartHookThatThrowsIsReportedAndStopsNothing() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var events = new Recorder(sim.system());
             var script = new Script();
             script.onPreRestart = ctx -> {
@@ -162,7 +162,7 @@ class RestartTest {
 
     @Test
     void siblingsThatRestartAlongSeeNoMessage() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var one = new Script();
             var two = new Script();
             var parent = parent(sim, one, two);
@@ -176,7 +176,7 @@ class RestartTest {
 
     @Test
     void aSiblingsFailureDoesNotCountAgainstOnesOwnLimit() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var one = new Script();
             var two = new Script();
             var parent = parent(sim, one, two);
@@ -194,7 +194,7 @@ class RestartTest {
 
     @Test
     void theParentsHookGetsTheChildsRefAndTheExceptionItself() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var seen = new AtomicReference<List<Object>>();
             var cause = new IllegalStateException("x");
@@ -215,7 +215,7 @@ class RestartTest {
 
     @Test
     void aParentThatSaysRestartStillKeepsToTheChildsLimit() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var its = new Script();
             var child = new AtomicReference<PuppetRef>();
@@ -233,7 +233,7 @@ class RestartTest {
 
     @Test
     void anEscalatedFailureGoesUpToTheTopAndStopsThatOne() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var events = new Recorder(sim.system());
             var deepest = new Script();
             var child = new AtomicReference<PuppetRef>();
@@ -266,7 +266,7 @@ class RestartTest {
             var uncaught = new AtomicReference<Throwable>();
             withUncaught(
                     uncaught,
-                    () -> Seeds.each(sim -> {
+                    () -> Simulations.forEachSeed(sim -> {
                         var events = new Recorder(sim.system());
                         var script = new Script();
                         var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
@@ -289,7 +289,7 @@ class RestartTest {
     void suchAnErrorInAHookHoldsUpNeitherARestartNorAnEnd() {
         withUncaught(
                 new AtomicReference<>(),
-                () -> Seeds.each(sim -> {
+                () -> Simulations.forEachSeed(sim -> {
                     var script = new Script();
                     script.onStart = ctx -> {
                         throw new StackOverflowError("start");
@@ -342,7 +342,7 @@ class RestartTest {
 
     @Test
     void aParentThatAsksItsFailingChildIsToldBeforeItDecides() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var guardian = sim.system().actor("guardian", GuardianRef.spec(script));
             script.onChildFailure = (child, cause) -> Directive.RESTART;
@@ -358,7 +358,7 @@ class RestartTest {
 
     @Test
     void checkedExceptionsAndErrorsAreFailuresToo() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var puppet = sim.system().actor("puppet", PuppetRef.spec(new Script()));
             for (var thrown : new Throwable[] {
                 new InterruptedException("i"), new AssertionError("a"), new Exception("e"), new Throwable("t")

@@ -7,7 +7,7 @@ import dev.casty.tests.puppet.Puppet;
 import dev.casty.tests.puppet.PuppetContext;
 import dev.casty.tests.puppet.PuppetRef;
 import dev.casty.tests.puppet.Script;
-import dev.casty.tests.puppet.Seeds;
+import dev.casty.tests.puppet.Simulations;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
@@ -19,7 +19,7 @@ class ContextTest {
 
     /** Lets an actor do something while "start" is bound to the sender's thread, and looks what it has noted. */
     private static void each(BiConsumer<Trail, PuppetContext> action, Script script, String... noted) {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             script.forget();
             var trail = new Trail();
             sim.system().listen(trail);
@@ -78,7 +78,7 @@ class ContextTest {
     void withWhatIsPutAside() {
         var script = new Script();
         var open = new AtomicBoolean();
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             open.set(false);
             script.forget();
             var trail = new Trail();

@@ -12,7 +12,7 @@ import dev.casty.testkit.Simulation;
 import dev.casty.tests.puppet.Puppet;
 import dev.casty.tests.puppet.PuppetRef;
 import dev.casty.tests.puppet.Script;
-import dev.casty.tests.puppet.Seeds;
+import dev.casty.tests.puppet.Simulations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,7 +75,7 @@ class ListenerTest {
 
     @Test
     void aFailureIsToldWithItsMessageAndAsAnEvent() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var notes = new Notes();
             sim.system().listen(notes);
             var puppet = sim.system().actor("puppet", PuppetRef.spec(new Script()));
@@ -95,7 +95,7 @@ class ListenerTest {
 
     @Test
     void aTimerAndAnEndAreTold() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var notes = new Notes();
             sim.system().listen(notes);
             var puppet = sim.system().actor("puppet", PuppetRef.spec(new Script()));
@@ -109,7 +109,7 @@ class ListenerTest {
 
     @Test
     void aListenerThatThrowsHarmsNobody() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var script = new Script();
             var notes = new Notes();
             sim.system().listen(new Thrower());
@@ -181,7 +181,7 @@ class ListenerTest {
 
     @Test
     void aListenerThatWasRemovedHearsNoMore() {
-        Seeds.each(sim -> {
+        Simulations.forEachSeed(sim -> {
             var notes = new Notes();
             var listening = sim.system().listen(notes);
             var puppet = sim.system().actor("puppet", PuppetRef.spec(new Script()));

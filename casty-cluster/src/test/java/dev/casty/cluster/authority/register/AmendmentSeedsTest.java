@@ -10,6 +10,7 @@ import dev.casty.cluster.simulated.Agenda;
 import dev.casty.cluster.simulated.CrashJournal;
 import dev.casty.cluster.simulated.SimulatedLoop;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -26,36 +28,34 @@ import org.junit.jupiter.api.Test;
  */
 class AmendmentSeedsTest {
     private static final int SEEDS = Depth.scaled(300);
-    private static final long FIRST = Long.getLong("casty.seed", 1);
     private static final int NODES = 7;
 
     @Test
     void allSeeEachRegisterAlikeWhileFoundersChange() {
-        long amendments = 0;
-        long lost = 0;
-        long numbers = 0;
-        long done = 0;
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
-            try {
-                var world = new World(seed);
-                world.run(TimeUnit.SECONDS.toNanos(15), true);
-                world.heal();
-                world.run(TimeUnit.SECONDS.toNanos(4), false);
-                long before = world.completed;
-                world.run(TimeUnit.SECONDS.toNanos(4), false);
-                assertThat(world.wrong).isEmpty();
-                assertThat(world.completed).as("decisions after the trouble").isGreaterThan(before + 10);
-                amendments += world.settled;
-                numbers += world.proposed.getLast().number();
-                done += world.completed;
-                lost += world.lostDisks;
-            } catch (AssertionError | RuntimeException e) {
-                throw new AssertionError("seed " + seed + " (-Dcasty.seed=" + seed + "): " + e.getMessage(), e);
-            }
-        }
-        System.out.println("amendments " + amendments + " lost " + lost + " numbers " + numbers + " completed " + done);
-        assertThat(amendments).as("changes of founders").isGreaterThan(SEEDS * 5L);
-        assertThat(lost).as("lost disks").isGreaterThan(SEEDS / 2);
+        var amendments = new LongAdder();
+        var lost = new LongAdder();
+        var numbers = new LongAdder();
+        var done = new LongAdder();
+        Seeds.forEach(SEEDS, seed -> {
+            var world = new World(seed);
+            world.run(TimeUnit.SECONDS.toNanos(15), true);
+            world.heal();
+            world.run(TimeUnit.SECONDS.toNanos(4), false);
+            long before = world.completed;
+            world.run(TimeUnit.SECONDS.toNanos(4), false);
+            assertThat(world.wrong).isEmpty();
+            assertThat(world.completed).as("decisions after the trouble").isGreaterThan(before + 10);
+            amendments.add(world.settled);
+            numbers.add(world.proposed.getLast().number());
+            done.add(world.completed);
+            lost.add(world.lostDisks);
+        });
+        System.out.println("amendments " + amendments.sum() + " lost " + lost.sum() + " numbers " + numbers.sum()
+                + " completed " + done.sum());
+        Seeds.checkSample(SEEDS, () -> {
+            assertThat(amendments.sum()).as("changes of founders").isGreaterThan(SEEDS * 5L);
+            assertThat(lost.sum()).as("lost disks").isGreaterThan(SEEDS / 2);
+        });
     }
 
     private static final class World {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.wire.MalformedException;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.util.List;
@@ -39,8 +40,8 @@ class CharterTest {
         charter.write(bytes);
         var whole = ByteBufUtil.getBytes(bytes);
         assertThat(Charter.read(Unpooled.wrappedBuffer(whole))).isEqualTo(charter);
-        var chance = new SplittableRandom(1);
-        for (int i = 0; i < Depth.scaled(100_000); i++) {
+        Seeds.forEach(Depth.scaled(100_000), seed -> {
+            var chance = new SplittableRandom(seed);
             var input = whole.clone();
             input[chance.nextInt(input.length)] = (byte) chance.nextInt();
             try {
@@ -48,6 +49,6 @@ class CharterTest {
             } catch (MalformedException expected) {
                 assertThat(expected.getMessage()).isNotBlank();
             }
-        }
+        });
     }
 }

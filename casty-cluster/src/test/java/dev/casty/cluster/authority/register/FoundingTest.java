@@ -8,6 +8,7 @@ import dev.casty.cluster.simulated.CrashJournal;
 import dev.casty.cluster.simulated.SimulatedLoop;
 import dev.casty.cluster.wire.MalformedException;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -226,16 +228,17 @@ class FoundingTest {
 
     @Test
     void whateverFailsThereIsAtMostOneCharter() {
-        int complete = 0;
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        var complete = new LongAdder();
+        Seeds.forEach(SEEDS, seed -> {
             var world = new FoundingTest();
             world.random = new SplittableRandom(seed);
             world.add(1 + (int) (seed % 5), 2);
             world.trouble();
             assertThat(world.inForce).as("seed %d", seed).hasSizeLessThan(2);
-            complete += world.inForce.size();
-        }
-        assertThat(complete).as("foundings").isGreaterThan(SEEDS / 4);
+            complete.add(world.inForce.size());
+        });
+        Seeds.checkSample(
+                SEEDS, () -> assertThat(complete.sum()).as("foundings").isGreaterThan(SEEDS / 4));
     }
 
     /** All founders never lose their disks at once: what they knew would be gone, with all else. */
@@ -269,8 +272,8 @@ class FoundingTest {
         message.write(bytes);
         var whole = ByteBufUtil.getBytes(bytes);
         assertThat(FoundingMessage.read(Unpooled.wrappedBuffer(whole))).isEqualTo(message);
-        var chance = new SplittableRandom(1);
-        for (int i = 0; i < Depth.scaled(200_000); i++) {
+        Seeds.forEach(Depth.scaled(200_000), seed -> {
+            var chance = new SplittableRandom(seed);
             var input = whole.clone();
             for (int changes = chance.nextInt(4); changes >= 0; changes--) {
                 input[chance.nextInt(input.length)] = (byte) chance.nextInt();
@@ -280,6 +283,6 @@ class FoundingTest {
             } catch (MalformedException expected) {
                 assertThat(expected.getMessage()).isNotBlank();
             }
-        }
+        });
     }
 }

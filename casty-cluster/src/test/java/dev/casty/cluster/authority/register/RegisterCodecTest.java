@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.cluster.authority.Register;
 import dev.casty.cluster.wire.MalformedException;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.util.List;
@@ -39,8 +40,8 @@ class RegisterCodecTest {
 
     @Test
     void whatIsCutOrChangedIsReadOrRefusedByName() {
-        var random = new SplittableRandom(1);
-        for (int i = 0; i < RANDOM_INPUTS; i++) {
+        Seeds.forEach(RANDOM_INPUTS, seed -> {
+            var random = new SplittableRandom(seed);
             var bytes = Unpooled.buffer();
             RegisterCodec.write(bytes, MESSAGES.get(random.nextInt(MESSAGES.size())));
             var input = ByteBufUtil.getBytes(bytes);
@@ -52,6 +53,6 @@ class RegisterCodecTest {
             } catch (MalformedException expected) {
                 assertThat(expected.getMessage()).isNotBlank();
             }
-        }
+        });
     }
 }

@@ -9,6 +9,7 @@ import dev.casty.cluster.simulated.Agenda;
 import dev.casty.cluster.simulated.CrashJournal;
 import dev.casty.cluster.simulated.SimulatedLoop;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -25,26 +27,21 @@ import org.junit.jupiter.api.Test;
  */
 class RegisterSeedsTest {
     private static final int SEEDS = Depth.scaled(300);
-    private static final long FIRST = Long.getLong("casty.seed", 1);
 
     @Test
     void allSeeEachRegisterAlike() {
-        long done = 0;
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
-            try {
-                var world = new World(seed, 2 + (int) (seed % 4));
-                world.run(TimeUnit.SECONDS.toNanos(10), true);
-                world.heal();
-                long before = world.completed;
-                world.run(TimeUnit.SECONDS.toNanos(3), false);
-                assertThat(world.wrong).isEmpty();
-                assertThat(world.completed).as("decisions after the trouble").isGreaterThan(before + 10);
-                done += world.completed;
-            } catch (AssertionError | RuntimeException e) {
-                throw new AssertionError("seed " + seed + " (-Dcasty.seed=" + seed + "): " + e.getMessage(), e);
-            }
-        }
-        assertThat(done).isGreaterThan(SEEDS * 100L);
+        var done = new LongAdder();
+        Seeds.forEach(SEEDS, seed -> {
+            var world = new World(seed, 2 + (int) (seed % 4));
+            world.run(TimeUnit.SECONDS.toNanos(10), true);
+            world.heal();
+            long before = world.completed;
+            world.run(TimeUnit.SECONDS.toNanos(3), false);
+            assertThat(world.wrong).isEmpty();
+            assertThat(world.completed).as("decisions after the trouble").isGreaterThan(before + 10);
+            done.add(world.completed);
+        });
+        Seeds.checkSample(SEEDS, () -> assertThat(done.sum()).isGreaterThan(SEEDS * 100L));
     }
 
     private static final class World {
