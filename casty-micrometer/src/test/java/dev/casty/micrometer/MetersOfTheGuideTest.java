@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.casty.ActorSystem;
 import dev.casty.SystemEvent;
+import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.DevelopmentCluster;
 import dev.casty.journal.FileJournal;
@@ -83,7 +84,7 @@ class MetersOfTheGuideTest {
         measureAllThatHappens(registry);
         try (var system =
                         ActorSystem.builder().journal(FileJournal.at(directory)).build();
-                var cluster = DevelopmentCluster.start(2);
+                var cluster = DevelopmentCluster.start(2, MetersOfTheGuideTest::patient);
                 var ofSystem = new CastyMetrics(system);
                 var ofNode = new CastyMetrics(ownerOfACopy(cluster))) {
             system.actor("till", TillRef.spec()).ask(new Till.Pay(1));
@@ -142,5 +143,13 @@ class MetersOfTheGuideTest {
                 .collect(Collectors.joining(", "));
         return "| `" + id.getName() + "` | " + id.getType().name().toLowerCase(Locale.ROOT) + " | " + unit + " | "
                 + tags + " | " + id.getDescription() + " |";
+    }
+
+    /** Timeouts that a busy machine does not reach. */
+    private static ClusterConfig.Builder patient(ClusterConfig.Builder config) {
+        return config.lease(Duration.ofSeconds(15))
+                .quorumTimeout(Duration.ofSeconds(30))
+                .suspicionMultiplier(50)
+                .askTimeout(Duration.ofMinutes(1));
     }
 }

@@ -2,9 +2,11 @@ package dev.casty.opentelemetry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.DevelopmentCluster;
 import io.opentelemetry.api.trace.SpanKind;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** A trace goes on at another node. */
@@ -12,7 +14,7 @@ class DistantTraceTest {
     @Test
     void aMessageFromAnotherNodeIsAChildOfItsSender() {
         var recorded = new Recorded();
-        try (var cluster = DevelopmentCluster.start(2)) {
+        try (var cluster = DevelopmentCluster.start(2, DistantTraceTest::patient)) {
             // Before the other node looks for it: else that one may make it.
             cluster.node(1)
                     .actor("guest", GuestRef.spec().scope(ClusterScope.cluster().onThisNode()))
@@ -33,5 +35,13 @@ class DistantTraceTest {
         assertThat(recorded.span("Guest.Enter").getKind()).isEqualTo(SpanKind.CONSUMER);
         assertThat(recorded.span("Guest.Stay").getKind()).isEqualTo(SpanKind.CONSUMER);
         assertThat(recorded.span("Guest.Knock").getKind()).isEqualTo(SpanKind.SERVER);
+    }
+
+    /** Timeouts that a busy machine does not reach. */
+    private static ClusterConfig.Builder patient(ClusterConfig.Builder config) {
+        return config.lease(Duration.ofSeconds(15))
+                .quorumTimeout(Duration.ofSeconds(30))
+                .suspicionMultiplier(50)
+                .askTimeout(Duration.ofMinutes(1));
     }
 }

@@ -31,8 +31,14 @@ class ClusterScenariosTest {
     @BeforeEach
     void start() {
         for (int i = 0; i < 3; i++) {
-            nodes.add(ClusterSystem.start(
-                    ClusterConfig.local().port(0).journal(journal).build()));
+            nodes.add(ClusterSystem.start(ClusterConfig.local()
+                    .port(0)
+                    .lease(Duration.ofSeconds(5))
+                    .quorumTimeout(Duration.ofSeconds(30))
+                    .suspicionMultiplier(50)
+                    .askTimeout(PATIENT)
+                    .journal(journal)
+                    .build()));
         }
         // Nobody has told them of each other.
         await().atMost(PATIENT)

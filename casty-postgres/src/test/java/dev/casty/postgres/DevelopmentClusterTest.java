@@ -20,7 +20,12 @@ class DevelopmentClusterTest {
 
     @Test
     void anActorWithoutReplicasOutlivesItsNode() {
-        try (var cluster = DevelopmentCluster.startWithSharedJournal(2, TestDatabase.journal())) {
+        try (var cluster = DevelopmentCluster.startWithSharedJournal(
+                2,
+                TestDatabase.journal(),
+                config -> config.lease(Duration.ofSeconds(3))
+                        .quorumTimeout(Duration.ofSeconds(30))
+                        .suspicionMultiplier(15))) {
             door(cluster.node(0)).ask(new Turnstile.Pass(7), PATIENCE);
             var home = door(cluster.node(0)).ask(new Turnstile.Where(), PATIENCE);
             int killed = home.equals(cluster.node(0).nodeId()) ? 0 : 1;

@@ -3,9 +3,8 @@ package dev.casty.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.casty.depth.FreePorts;
 import dev.casty.depth.Slow;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -53,12 +52,6 @@ class DevToolsTest {
     @TempDir
     Path folder;
 
-    private static int freePort() throws Exception {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
-    }
-
     private static void awaitLine(Program program, String line) {
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(() -> assertThat(program.printed()).anyMatch(each -> each.matches(line)));
@@ -77,7 +70,7 @@ class DevToolsTest {
                     "--casty.cluster.enabled=true",
                     "--casty.cluster.network=local",
                     "--casty.cluster.host=127.0.0.1",
-                    "--casty.cluster.port=" + freePort());
+                    "--casty.cluster.port=" + FreePorts.reserve());
             awaitLine(program, "sold: 1 teapots");
 
             program.compile("reloaded/Shop", SHOP.formatted("kettles"));

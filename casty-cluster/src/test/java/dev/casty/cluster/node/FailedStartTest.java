@@ -8,6 +8,7 @@ import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.JoinTimeoutException;
 import dev.casty.cluster.NodeAddress;
+import dev.casty.depth.FreePorts;
 import dev.casty.journal.Entry;
 import dev.casty.journal.Journal;
 import dev.casty.journal.JournalException;
@@ -15,25 +16,14 @@ import dev.casty.journal.MemoryJournal;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A node that can't start leaves nothing behind that would keep the JVM alive, or the next attempt from what it needs. */
 class FailedStartTest {
-    private int port;
-
-    @BeforeEach
-    void choosePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = socket.getLocalPort();
-        }
-    }
+    private final int port = FreePorts.reserve();
 
     private ClusterConfig.Builder config() {
         return ClusterConfig.local().port(port);

@@ -4,28 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterSystem;
+import dev.casty.depth.FreePorts;
 import dev.casty.depth.Slow;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Nodes as the pods of a StatefulSet: the name of the second one is not known before the first one is ready. */
 @Slow
 class PodsTest {
-    private final int[] ports = new int[2];
-
-    @BeforeEach
-    void choosePorts() throws IOException {
-        try (var one = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                var other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            ports[0] = one.getLocalPort();
-            ports[1] = other.getLocalPort();
-        }
-    }
+    private final int[] ports = {FreePorts.reserve(), FreePorts.reserve()};
 
     private ClusterSystem start(int number) {
         return ClusterSystem.start(ClusterConfig.local()

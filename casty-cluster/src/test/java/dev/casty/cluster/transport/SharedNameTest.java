@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.casty.cluster.NodeAddress;
+import dev.casty.depth.FreePorts;
 import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -20,12 +21,12 @@ class SharedNameTest {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private final List<TestNode> nodes = new ArrayList<>();
-    private int port;
+    private final int port = FreePorts.reserve();
 
     @BeforeEach
-    void choosePort() {
-        try (var socket = new ServerSocket(0, 1, NetUtil.createInetAddressFromIpAddressString("127.0.0.2"))) {
-            port = socket.getLocalPort();
+    void assumeSeveralLoopbackAddresses() {
+        try {
+            new ServerSocket(0, 1, NetUtil.createInetAddressFromIpAddressString("127.0.0.2")).close();
         } catch (IOException e) {
             assumeTrue(false, "there is one loopback address: " + e.getMessage());
         }

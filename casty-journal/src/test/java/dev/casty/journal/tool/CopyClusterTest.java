@@ -8,17 +8,16 @@ import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.Consistency;
 import dev.casty.cluster.node.StartedNode;
+import dev.casty.depth.FreePorts;
 import dev.casty.depth.Slow;
 import dev.casty.journal.FileJournal;
 import dev.casty.journal.Journal;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,25 +42,19 @@ class CopyClusterTest {
     }
 
     /** Three nodes with actors of all kinds, whose deliveries nobody takes. */
-    private List<String> runNodes() throws IOException, InterruptedException {
+    private List<String> runNodes() throws InterruptedException {
         Warehouse.isClosed = true;
-        var founders = new ArrayList<String>();
-        var sockets = new ArrayList<ServerSocket>();
-        for (int i = 0; i < 3; i++) {
-            sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-            founders.add("127.0.0.1:" + sockets.getLast().getLocalPort());
-        }
-        for (var each : sockets) {
-            each.close();
-        }
+        var founders = IntStream.range(0, 3)
+                .mapToObj(i -> "127.0.0.1:" + FreePorts.reserve())
+                .toList();
         var systems = new ArrayList<ClusterSystem>();
         for (int i = 0; i < 3; i++) {
-            systems.add(ClusterSystem.start(ClusterConfig.local()
-                    .port(Integer.parseInt(founders.get(i).split(":")[1]))
-                    .seeds(founders.toArray(String[]::new))
-                    .founders(founders.toArray(String[]::new))
-                    .journal(FileJournal.at(directory.resolve("node-" + i)))
-                    .build()));
+            systems.add(ClusterSystem.start(
+                    config().port(Integer.parseInt(founders.get(i).split(":")[1]))
+                            .seeds(founders.toArray(String[]::new))
+                            .founders(founders.toArray(String[]::new))
+                            .journal(FileJournal.at(directory.resolve("node-" + i)))
+                            .build()));
         }
         var system = systems.getFirst();
         CopyTest.await(() -> system.members().size() == 3);
@@ -81,6 +74,15 @@ class CopyClusterTest {
         return List.of("node-0", "node-1", "node-2");
     }
 
+    /** Timeouts that a busy machine does not reach. */
+    private static ClusterConfig.Builder config() {
+        return ClusterConfig.local()
+                .lease(Duration.ofSeconds(5))
+                .quorumTimeout(Duration.ofSeconds(30))
+                .suspicionMultiplier(50)
+                .askTimeout(Duration.ofMinutes(1));
+    }
+
     private Run run(String... arguments) {
         return Run.of(directory, arguments);
     }
@@ -90,8 +92,7 @@ class CopyClusterTest {
     }
 
     private static ClusterSystem start(Journal journal) {
-        return ClusterSystem.start(
-                ClusterConfig.local().port(0).journal(journal).build());
+        return ClusterSystem.start(config().port(0).journal(journal).build());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.casty.tests.cluster;
 
+import static dev.casty.tests.patience.SimulatedClusters.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,7 +11,6 @@ import dev.casty.Mailbox;
 import dev.casty.Mailbox.WhenFull;
 import dev.casty.SystemEvent;
 import dev.casty.cluster.ClusterScope;
-import dev.casty.cluster.DevelopmentCluster;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import dev.casty.testkit.ClusterSimulation;
@@ -168,7 +168,7 @@ class BackpressureTest {
 
     @Test
     void norDoTheyIfItIsKnownFromAState() {
-        try (var cluster = DevelopmentCluster.start(2)) {
+        ClusterSimulation.run(1, 2, cluster -> {
             var node = cluster.node(0);
             var bounded = SlowpokeRef.spec().mailbox(Mailbox.bounded(3, WhenFull.BLOCK));
             var acquaintance = node.actor(
@@ -193,7 +193,7 @@ class BackpressureTest {
             there.ask(new Acquaintance.Introduce());
             opened.send(new Latch.Open());
             assertThat(known.ask(new Slowpoke.Notes()).get("me")).hasSize(AT_ONCE);
-        }
+        });
     }
 
     @Test

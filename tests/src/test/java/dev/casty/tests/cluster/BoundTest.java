@@ -10,8 +10,10 @@ import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.OwnerUnavailableException;
 import dev.casty.cluster.UnknownTypeException;
+import dev.casty.depth.FreePorts;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.ClusterSimulation;
+import dev.casty.tests.patience.PatientCluster;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -80,15 +82,15 @@ class BoundTest {
         var journal = new MemoryJournal();
         for (int start = 1; start <= 3; start++) {
             // Each time at another address.
-            try (var node = ClusterSystem.start(
-                    ClusterConfig.local().port(0).journal(journal).build())) {
+            try (var node =
+                    ClusterSystem.start(PatientCluster.config().journal(journal).build())) {
                 assertThat(safe(node, "safe").ask(new Safe.Put(1))).isEqualTo(start);
             }
         }
     }
 
     private static ClusterConfig.Builder at(int port, ClusterSystem... seeds) {
-        return ClusterConfig.local()
+        return PatientCluster.config()
                 .port(port)
                 .seeds(Stream.of(seeds).map(ClusterSystem::address).toArray(NodeAddress[]::new));
     }
@@ -117,11 +119,10 @@ class BoundTest {
     @Test
     void whoAsksIsToldThatANodeHasComeBackWithoutItsJournal() {
         try (var first = ClusterSystem.start(at(0).journal(new MemoryJournal()).build())) {
-            int port;
+            int port = FreePorts.reserve();
             String name;
             try (var other = ClusterSystem.start(
-                    at(0, first).journal(new MemoryJournal()).build())) {
-                port = other.address().port();
+                    at(port, first).journal(new MemoryJournal()).build())) {
                 name = IntStream.range(0, 100)
                         .mapToObj(i -> "safe-" + i)
                         .filter(each -> safe(first, each).ask(new Safe.Where()).equals(other.nodeId()))

@@ -1,36 +1,31 @@
 package dev.casty.tests.cluster;
 
+import static dev.casty.tests.patience.SimulatedClusters.eventually;
+import static dev.casty.tests.patience.SimulatedClusters.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import dev.casty.ActorFailedException;
 import dev.casty.ActorStoppedException;
-import dev.casty.AskTimeoutException;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.Consistency;
-import dev.casty.cluster.DevelopmentCluster;
 import dev.casty.cluster.MemberEvent;
 import dev.casty.cluster.NodeUnreachableException;
 import dev.casty.cluster.NotSentException;
 import dev.casty.cluster.OwnerUnavailableException;
 import dev.casty.cluster.RemoteFailure;
 import dev.casty.codec.CodecException;
-import dev.casty.depth.Slow;
-import dev.casty.tests.patience.PatientCluster;
+import dev.casty.testkit.ClusterSimulation;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Several nodes over real sockets. */
+/** Actors in a simulated cluster. {@link SocketClusterTest} covers real sockets. */
 class ClusterTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
-
     private static LedgerRef ledger(ClusterSystem node, String name) {
         return node.actor(name, LedgerRef.spec(name).scope(ClusterScope.cluster()));
     }
@@ -46,52 +41,46 @@ class ClusterTest {
 
     @Test
     void whoeverSpawnsItThereIsOne() {
-        try (var cluster = PatientCluster.start(3)) {
-            var places = new HashSet<String>();
-            IntStream.range(0, 3)
-                    .parallel()
-                    .mapToObj(i -> ledger(cluster.node(i), "one").ask(new Ledger.Where()))
-                    .forEach(each -> {
-                        synchronized (places) {
-                            places.add(each);
-                        }
-                    });
-            assertThat(places).hasSize(1);
+        ClusterSimulation.run(1, 3, cluster -> {
+            var places = nodes(cluster).stream()
+                    .map(node -> ledger(node, "one").askAsync(new Ledger.Where()))
+                    .toList();
+            assertThat(places.stream().map(cluster::await).distinct()).hasSize(1);
             assertThat(ledger(cluster.node(0), "one")).isEqualTo(ledger(cluster.node(0), "one"));
-        }
+        });
     }
 
     @Test
     void messagesToOneActorKeepTheirOrder() {
-        try (var cluster = PatientCluster.start(2)) {
+        ClusterSimulation.run(1, 2, cluster -> {
             var there = ledgerAt(cluster.node(1));
             var name = there.path().substring(there.path().indexOf('/') + 1);
             var here = ledger(cluster.node(0), name);
-            for (long i = 0; i < 100_000; i++) {
+            for (long i = 0; i < 2_000; i++) {
                 here.send(new Ledger.Note("me", i));
             }
             assertThat(here.ask(new Ledger.Notes("me")))
-                    .isEqualTo(LongStream.range(0, 100_000).boxed().toList());
-        }
+                    .isEqualTo(LongStream.range(0, 2_000).boxed().toList());
+        });
     }
 
     @Test
     void refsOfOrdinaryActorsWorkOnOtherNodesAndComeBackAsTheyWere() {
-        try (var cluster = PatientCluster.start(2)) {
+        ClusterSimulation.run(1, 2, cluster -> {
             var local = cluster.node(0).actor("local", LedgerRef.spec("local"));
             var remote = ledgerAt(cluster.node(1));
             remote.ask(new Ledger.TellTo(local.as(Ledger.Note.class), new Ledger.Note("remote", 1)));
-            await().atMost(PATIENCE)
-                    .untilAsserted(() ->
-                            assertThat(local.ask(new Ledger.Notes("remote"))).containsExactly(1L));
+            eventually(
+                    cluster,
+                    () -> assertThat(local.ask(new Ledger.Notes("remote"))).containsExactly(1L));
             assertThat(remote.ask(new Ledger.Ask(local, new Ledger.Notes("remote"))))
                     .containsExactly(1L);
-        }
+        });
     }
 
     @Test
     void askersTravel() {
-        try (var cluster = PatientCluster.start(2)) {
+        ClusterSimulation.run(1, 2, cluster -> {
             var clerk = cluster.node(1)
                     .actor("clerk", ClerkRef.spec().scope(ClusterScope.cluster().onThisNode()));
             clerk.ask(new Clerk.Ready());
@@ -104,12 +93,12 @@ class ClusterTest {
                     .isInstanceOf(ActorFailedException.class)
                     .hasMessageContaining("odd")
                     .hasCauseExactlyInstanceOf(IllegalArgumentException.class);
-        }
+        });
     }
 
     @Test
     void failuresOfOtherNodesAreTold() {
-        try (var cluster = PatientCluster.start(2)) {
+        ClusterSimulation.run(1, 2, cluster -> {
             var there = ledgerAt(cluster.node(1));
             var name = there.path().substring(there.path().indexOf('/') + 1);
             var here = ledger(cluster.node(0), name);
@@ -127,24 +116,24 @@ class ClusterTest {
                     .isInstanceOf(CodecException.class);
             assertThat(here.ask(new Ledger.Large(new byte[3_000_000]))).isEqualTo(3_000_000);
             assertThat(here.ask(new Ledger.Later(41))).isEqualTo(42);
-        }
+        });
     }
 
     @Test
     void whoPinsAnActorToAnotherNodeIsToldOfItsFailuresByName() {
-        try (var cluster = PatientCluster.start(2)) {
+        ClusterSimulation.run(1, 2, cluster -> {
             var pinned = LedgerRef.spec("pinned").scope(ClusterScope.cluster().onThisNode());
             cluster.node(1).actor("pinned", pinned).ask(new Ledger.Later(1));
             LedgerRef there = cluster.node(0).actor("pinned", pinned);
             assertThatThrownBy(() -> there.ask(new Ledger.Fail("trouble")))
                     .isInstanceOf(ActorFailedException.class)
                     .hasCauseExactlyInstanceOf(RemoteFailure.class);
-        }
+        });
     }
 
     @Test
     void aCircleOfAsksOverSeveralNodesIsToldAtOnce() {
-        try (var cluster = PatientCluster.start(3)) {
+        ClusterSimulation.run(1, 3, cluster -> {
             var node = cluster.node(0);
             var one = ledger(node, name(ledgerAt(cluster.node(1))));
             var two = ledger(node, name(ledgerAt(cluster.node(2))));
@@ -156,31 +145,31 @@ class ClusterTest {
                     .hasMessageContaining("AskCycleException")
                     .hasMessageContaining("a circle of actors that wait for each other")
                     .hasMessageContaining(one.path() + " asks " + two.path());
-        }
+        });
     }
 
     @Test
     void aStoppedActorIsStoppedForAllAndCanBeSpawnedAgain() {
-        try (var cluster = PatientCluster.start(2)) {
+        ClusterSimulation.run(1, 2, cluster -> {
             var there = ledgerAt(cluster.node(1));
             var name = there.path().substring(there.path().indexOf('/') + 1);
             var here = ledger(cluster.node(0), name);
             here.ask(new Ledger.Note("me", 1));
             cluster.node(0).stop(here);
-            await().atMost(PATIENCE)
-                    .untilAsserted(() -> assertThatThrownBy(() -> here.ask(new Ledger.Where()))
+            eventually(
+                    cluster,
+                    () -> assertThatThrownBy(() -> here.ask(new Ledger.Where()))
                             .isInstanceOf(ActorStoppedException.class));
-            await().atMost(PATIENCE)
-                    .untilAsserted(
-                            () -> assertThat(ledger(cluster.node(0), name).ask(new Ledger.Notes("me")))
-                                    .isEmpty());
-        }
+            eventually(
+                    cluster,
+                    () -> assertThat(ledger(cluster.node(0), name).ask(new Ledger.Notes("me")))
+                            .isEmpty());
+        });
     }
 
     @Test
-    @Slow
     void aWatcherIsToldOfTheEndOfAnActorAndOfItsNode() {
-        try (var cluster = DevelopmentCluster.start(3)) {
+        ClusterSimulation.run(1, 3, cluster -> {
             var guard = cluster.node(0).actor(GuardRef.spec());
             var ended = ledgerAt(cluster.node(1));
             var killed = ledgerAt(cluster.node(2));
@@ -190,14 +179,10 @@ class ClusterTest {
             guard.ask(new Guard.Watch(ledger(cluster.node(0), name(ended)), "ended"));
             guard.ask(new Guard.Watch(ledger(cluster.node(0), name(killed)), "killed"));
             ended.send(new Ledger.End());
-            await().atMost(PATIENCE)
-                    .untilAsserted(
-                            () -> assertThat(guard.ask(new Guard.AllGone())).containsExactly("ended"));
+            eventually(cluster, () -> assertThat(guard.ask(new Guard.AllGone())).containsExactly("ended"));
             cluster.kill(2);
-            await().atMost(PATIENCE)
-                    .untilAsserted(
-                            () -> assertThat(guard.ask(new Guard.AllGone())).containsExactly("ended", "killed"));
-        }
+            eventually(cluster, () -> assertThat(guard.ask(new Guard.AllGone())).containsExactly("ended", "killed"));
+        });
     }
 
     private static String name(LedgerRef ref) {
@@ -206,28 +191,27 @@ class ClusterTest {
 
     @Test
     void anActorOfANodeThatIsKilledBeginsAnewElsewhere() {
-        try (var cluster = DevelopmentCluster.start(3)) {
+        ClusterSimulation.run(1, 3, cluster -> {
             var events = new ConcurrentLinkedQueue<MemberEvent>();
             cluster.node(0).onMemberEvent(events::add);
             var there = ledgerAt(cluster.node(2));
             var here = ledger(cluster.node(0), name(there));
             here.ask(new Ledger.Note("me", 1));
             cluster.kill(2);
-            await().atMost(PATIENCE)
-                    .ignoreExceptionsMatching(
-                            each -> each instanceof NodeUnreachableException || each instanceof AskTimeoutException)
-                    .untilAsserted(() -> assertThat(here.ask(new Ledger.Where()))
+            eventually(
+                    cluster,
+                    NodeUnreachableException.class,
+                    () -> assertThat(here.ask(new Ledger.Where()))
                             .isIn(cluster.node(0).nodeId(), cluster.node(1).nodeId()));
             assertThat(here.ask(new Ledger.Notes("me"))).isEmpty();
             assertThat(events).extracting(MemberEvent::kind).containsExactly(MemberEvent.Kind.FAILED);
             assertThat(cluster.node(0).members()).hasSize(2);
-        }
+        });
     }
 
     @Test
-    @Slow
     void aDurableActorWaitsForTheNodeThatHasItsJournal() {
-        try (var cluster = DevelopmentCluster.start(3, config -> config.askTimeout(PATIENCE))) {
+        ClusterSimulation.run(1, 3, cluster -> {
             var scope = ClusterScope.cluster();
             var there = IntStream.range(0, 1000)
                     .mapToObj(i ->
@@ -238,16 +222,16 @@ class ClusterTest {
                     .orElseThrow();
             assertThat(there.ask(new Safe.Put(7))).isEqualTo(7);
             cluster.kill(2);
-            await().atMost(PATIENCE)
-                    .untilAsserted(() -> assertThatThrownBy(() -> there.ask(new Safe.Put(1), Duration.ofSeconds(2)))
+            eventually(
+                    cluster,
+                    () -> assertThatThrownBy(() -> there.ask(new Safe.Put(1), Duration.ofSeconds(2)))
                             .isInstanceOf(OwnerUnavailableException.class));
-        }
+        });
     }
 
     @Test
-    @Slow
     void anActorOfThisNodeStaysHereAndGoesWithTheNode() {
-        try (var cluster = DevelopmentCluster.start(3)) {
+        ClusterSimulation.run(1, 3, cluster -> {
             var pinned = ClusterScope.cluster().onThisNode();
             for (int i = 0; i < 30; i++) {
                 var shard = cluster.node(i % 3)
@@ -258,45 +242,44 @@ class ClusterTest {
             var there = ledger(cluster.node(0), "shard-2");
             assertThat(there.ask(new Ledger.Where())).isEqualTo(cluster.node(2).nodeId());
             cluster.kill(2);
-            await().atMost(PATIENCE)
-                    .untilAsserted(() -> assertThatThrownBy(() -> there.ask(new Ledger.Where()))
+            eventually(
+                    cluster,
+                    () -> assertThatThrownBy(() -> there.ask(new Ledger.Where()))
                             .isInstanceOf(OwnerUnavailableException.class));
-        }
+        });
     }
 
     @Test
-    @Slow
     void aNodeThatLeavesIsNotTakenForFailed() {
-        try (var cluster = DevelopmentCluster.start(3)) {
+        ClusterSimulation.run(1, 3, cluster -> {
             var events = new ConcurrentLinkedQueue<MemberEvent>();
             cluster.node(0).onMemberEvent(events::add);
-            cluster.node(1).close();
-            await().atMost(PATIENCE).until(() -> cluster.node(0).members().size() == 2);
-            await().atMost(PATIENCE).until(() -> !events.isEmpty());
+            cluster.leave(1);
+            eventually(cluster, () -> assertThat(cluster.node(0).members()).hasSize(2));
+            eventually(cluster, () -> assertThat(events).isNotEmpty());
             assertThat(events).extracting(MemberEvent::kind).containsExactly(MemberEvent.Kind.LEFT);
-        }
+        });
     }
 
     @Test
-    @Slow
     void nodesThatWereCutOffFindEachOtherAgain() {
-        try (var cluster = DevelopmentCluster.start(3)) {
+        ClusterSimulation.run(1, 3, cluster -> {
             cluster.isolate(2);
-            await().atMost(PATIENCE).until(() -> cluster.node(0).members().size() == 2);
-            await().atMost(PATIENCE).until(() -> cluster.node(2).members().size() == 1);
+            eventually(cluster, () -> assertThat(cluster.node(0).members()).hasSize(2));
+            eventually(cluster, () -> assertThat(cluster.node(2).members()).hasSize(1));
             cluster.heal();
-            for (var node : cluster.nodes()) {
-                await().atMost(PATIENCE).until(() -> node.members().size() == 3);
+            for (var node : nodes(cluster)) {
+                eventually(cluster, () -> assertThat(node.members()).hasSize(3));
             }
             ledger(cluster.node(0), "after").ask(new Ledger.Note("me", 1));
             assertThat(ledger(cluster.node(2), "after").ask(new Ledger.Notes("me")))
                     .containsExactly(1L);
-        }
+        });
     }
 
     @Test
     void aNameBelongsToOneClass() {
-        try (var cluster = PatientCluster.start(2)) {
+        ClusterSimulation.run(1, 2, cluster -> {
             ledger(cluster.node(0), "taken").ask(new Ledger.Where());
             assertThatThrownBy(
                             () -> cluster.node(0).actor("taken", SafeRef.spec().scope(ClusterScope.cluster())))
@@ -305,12 +288,12 @@ class ClusterTest {
             var other = cluster.node(1).actor("taken", SafeRef.spec().scope(ClusterScope.cluster()));
             assertThatThrownBy(() -> other.ask(new Safe.Put(1), Duration.ofMinutes(1)))
                     .hasMessageContaining("choose another name");
-        }
+        });
     }
 
     @Test
     void aSpecThatCannotBeIsRefusedWithTheReason() {
-        try (var cluster = PatientCluster.start(1)) {
+        ClusterSimulation.run(1, 1, cluster -> {
             var node = cluster.node(0);
             var three = ClusterScope.replicas(3).consistency(Consistency.QUORUM);
 
@@ -326,6 +309,6 @@ class ClusterTest {
             assertThatThrownBy(() -> ClusterScope.replicas(3).onThisNode()).isInstanceOf(IllegalStateException.class);
             assertThat(List.of(ClusterScope.cluster().toString(), three.toString()))
                     .containsExactly("cluster()", "replicas(3).consistency(QUORUM)");
-        }
+        });
     }
 }

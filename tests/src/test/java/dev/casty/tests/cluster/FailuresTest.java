@@ -1,55 +1,40 @@
 package dev.casty.tests.cluster;
 
+import static dev.casty.tests.patience.SimulatedClusters.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.casty.ActorFailedException;
 import dev.casty.cluster.ClusterScope;
-import dev.casty.cluster.DevelopmentCluster;
 import dev.casty.cluster.RemoteFailure;
+import dev.casty.testkit.ClusterSimulation;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 
 /** What askers on the actor's node and on others find when it fails. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class FailuresTest {
-    private DevelopmentCluster cluster;
-    private List<TillRef> tills;
-
-    @BeforeAll
-    void start() {
-        cluster = DevelopmentCluster.start(2);
-        tills = cluster.nodes().stream()
-                .map(node -> node.actor("till", TillRef.spec().scope(ClusterScope.cluster())))
-                .toList();
-    }
-
-    @AfterAll
-    void stop() {
-        cluster.close();
-    }
-
     /** Also who waits for a future, and who is told by way of {@code ReplyTo}. */
-    private void eachAskerFinds(Till.Way way, Consumer<Throwable> expectation) {
-        var asks = List.<BiConsumer<TillRef, Till.Way>>of(
-                (till, each) -> till.ask(new Till.Throw(each)),
-                (till, each) -> till.ask(new Till.Fail(each)),
-                (till, each) -> {
-                    var failure = till.askAsync(new Till.Throw(each))
-                            .handle((reply, failed) -> failed)
-                            .join();
-                    throw (RuntimeException) failure;
-                });
-        assertThat(tills.stream().flatMap(till -> asks.stream().map(ask -> cause(() -> ask.accept(till, way)))))
-                .hasSize(6)
-                .allSatisfy(expectation);
+    private static void eachAskerFinds(Till.Way way, Consumer<Throwable> expectation) {
+        ClusterSimulation.run(1, 2, cluster -> {
+            var tills = nodes(cluster).stream()
+                    .map(node -> node.actor("till", TillRef.spec().scope(ClusterScope.cluster())))
+                    .toList();
+            var asks = List.<BiConsumer<TillRef, Till.Way>>of(
+                    (till, each) -> till.ask(new Till.Throw(each)),
+                    (till, each) -> till.ask(new Till.Fail(each)),
+                    (till, each) -> {
+                        var failure = cluster.await(
+                                till.askAsync(new Till.Throw(each)).handle((reply, failed) -> failed));
+                        throw (RuntimeException) failure;
+                    });
+            assertThat(tills.stream().flatMap(till -> asks.stream().map(ask -> cause(() -> ask.accept(till, way)))))
+                    .hasSize(6)
+                    .allSatisfy(expectation);
+        });
     }
 
     private static Throwable cause(Runnable ask) {
@@ -111,8 +96,10 @@ class FailuresTest {
 
     @Test
     void anActorWithoutAScopeIsAlwaysOnItsNode() {
-        var till = cluster.node(0).actor(TillRef.spec());
-        assertThat(cause(() -> till.ask(new Till.Throw(Till.Way.HIDDEN_FIELD))))
-                .isExactlyInstanceOf(Till.Secretive.class);
+        ClusterSimulation.run(1, 2, cluster -> {
+            var till = cluster.node(0).actor(TillRef.spec());
+            assertThat(cause(() -> till.ask(new Till.Throw(Till.Way.HIDDEN_FIELD))))
+                    .isExactlyInstanceOf(Till.Secretive.class);
+        });
     }
 }

@@ -1,12 +1,14 @@
 package dev.casty.tests.cluster;
 
+import static dev.casty.tests.patience.SimulatedClusters.eventually;
+import static dev.casty.tests.patience.SimulatedClusters.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.casty.ActorSystem;
 import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterSystem;
-import dev.casty.cluster.DevelopmentCluster;
+import dev.casty.testkit.ClusterSimulation;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -14,14 +16,10 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.time.Duration;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 /** What a probe is told. */
 class HealthTest {
-    private static final Duration PATIENT = Duration.ofMinutes(1);
-
     @Test
     void aSystemIsReadyUntilItIsClosed() {
         var system = ActorSystem.create();
@@ -54,15 +52,15 @@ class HealthTest {
 
     @Test
     void aNodeThatHearsNoMajorityOfTheFoundersIsAliveAndNotReady() {
-        try (var cluster = DevelopmentCluster.start(3)) {
-            cluster.nodes().forEach(each -> awaitReady(cluster, each.nodeId()));
+        ClusterSimulation.run(1, 3, cluster -> {
+            nodes(cluster).forEach(each -> awaitReady(cluster, each.nodeId()));
 
             cluster.isolate(0);
             var cutOff = cluster.node(0);
             var other = cluster.node(1).nodeId();
-            Awaitility.await()
-                    .atMost(PATIENT)
-                    .untilAsserted(() -> assertThat(cutOff.health().reasons())
+            eventually(
+                    cluster,
+                    () -> assertThat(cutOff.health().reasons())
                             .singleElement()
                             .asString()
                             .contains("no majority of the founders", "Missing are", other + " ("));
@@ -71,7 +69,7 @@ class HealthTest {
 
             cluster.heal();
             awaitReady(cluster, cutOff.nodeId());
-        }
+        });
     }
 
     /** Kubernetes starts the second pod when the first one is ready. */
@@ -83,11 +81,11 @@ class HealthTest {
         }
     }
 
-    private static void awaitReady(DevelopmentCluster cluster, String id) {
-        var node = cluster.nodes().stream()
+    private static void awaitReady(ClusterSimulation cluster, String id) {
+        var node = nodes(cluster).stream()
                 .filter(each -> each.nodeId().equals(id))
                 .findFirst()
                 .orElseThrow();
-        Awaitility.await().atMost(PATIENT).until(() -> node.health().ready());
+        eventually(cluster, () -> assertThat(node.health().ready()).isTrue());
     }
 }

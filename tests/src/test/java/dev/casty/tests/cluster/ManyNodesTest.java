@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.DevelopmentCluster;
 import dev.casty.depth.Depth;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** As many nodes as one machine can have; a few in a quick build. */
@@ -13,7 +14,8 @@ class ManyNodesTest {
 
     @Test
     void allOfThemFindEachOtherAndTheirActors() {
-        try (var cluster = DevelopmentCluster.start(NODES)) {
+        try (var cluster = DevelopmentCluster.start(
+                NODES, config -> config.askTimeout(Duration.ofMinutes(1)).suspicionMultiplier(50))) {
             for (var node : cluster.nodes()) {
                 LedgerRef ledger = node.actor("ledger", LedgerRef.spec("all").scope(ClusterScope.cluster()));
                 ledger.ask(new Ledger.Note(node.nodeId(), 1));

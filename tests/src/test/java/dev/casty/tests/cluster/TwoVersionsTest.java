@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.ActorSystem;
 import dev.casty.AskException;
-import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.depth.Slow;
 import dev.casty.tests.docs.Compiled;
+import dev.casty.tests.patience.PatientCluster;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.net.URL;
@@ -142,8 +142,8 @@ class TwoVersionsTest {
         var loader = new URLClassLoader(new URL[] {classes.toUri().toURL()}, before);
         thread.setContextClassLoader(loader);
         try {
-            var system = ClusterSystem.start(
-                    ClusterConfig.local().port(0).seeds(seeds).build());
+            var system =
+                    ClusterSystem.start(PatientCluster.config().seeds(seeds).build());
             systems.add(system);
             return new Node(system, loader.loadClass("shop.Desk"));
         } finally {

@@ -3,24 +3,23 @@ package dev.casty.tests.leaving;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.ClusterScope;
-import dev.casty.tests.patience.PatientCluster;
-import java.time.Duration;
+import dev.casty.testkit.ClusterSimulation;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Containers close what has been closed already. */
 class ClosedTwiceTest {
     @Test
-    @Timeout(120)
     void aNodeThatHasLeftDoesNotWaitToLeaveOnceMore() {
-        try (var cluster = PatientCluster.start(3, each -> each.leaveTimeout(Duration.ofHours(1)))) {
+        ClusterSimulation.run(1, 3, cluster -> {
             TillRef till = cluster.node(0).actor("till", TillRef.spec().scope(ClusterScope.replicas(3)));
             till.ask(new Till.Order(1));
 
             cluster.node(2).close();
+            var afterFirstClose = cluster.now();
             cluster.node(2).close();
 
+            assertThat(cluster.now()).isEqualTo(afterFirstClose);
             assertThat(cluster.node(0).members()).hasSize(2);
-        }
+        });
     }
 }

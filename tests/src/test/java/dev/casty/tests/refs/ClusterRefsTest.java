@@ -1,10 +1,11 @@
 package dev.casty.tests.refs;
 
+import static dev.casty.tests.patience.SimulatedClusters.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.Consistency;
-import dev.casty.cluster.DevelopmentCluster;
+import dev.casty.testkit.ClusterSimulation;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -22,33 +23,33 @@ class ClusterRefsTest {
 
     @Test
     void anActorsOwnRefEqualsThatOfEverybodyElse() {
-        try (var cluster = DevelopmentCluster.start(2)) {
+        ClusterSimulation.run(1, 2, cluster -> {
             for (var scope : SCOPES) {
                 var spec = MirrorRef.spec().scope(scope);
-                for (var node : cluster.nodes()) {
+                for (var node : nodes(cluster)) {
                     var known = node.actor(scope.toString(), spec);
                     var own = known.ask(new Mirror.Look(), PATIENCE);
                     assertThat(own).as("%s", scope).isEqualTo(known).hasSameHashCodeAs(known);
                     assertThat(own.ask(new Mirror.Look(), PATIENCE)).isEqualTo(known);
                 }
             }
-        }
+        });
     }
 
     @Test
     void whoSubscribesWithItsOwnRefIsDroppedByAnyOther() {
-        try (var cluster = DevelopmentCluster.start(2)) {
+        ClusterSimulation.run(1, 2, cluster -> {
             var spec = MirrorRef.spec().scope(ClusterScope.cluster());
-            for (var node : cluster.nodes()) {
+            for (var node : nodes(cluster)) {
                 var own = node.actor("subscriber", spec).ask(new Mirror.Look(), PATIENCE);
                 assertThat(node.actor("board", spec).ask(new Mirror.Show(own), PATIENCE))
                         .isOne();
             }
-            for (var node : cluster.nodes()) {
+            for (var node : nodes(cluster)) {
                 var known = node.actor("subscriber", spec);
                 assertThat(node.actor("board", spec).ask(new Mirror.Hide(known), PATIENCE))
                         .isZero();
             }
-        }
+        });
     }
 }

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.casty.ActorSystem;
-import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.journal.MemoryJournal;
+import dev.casty.tests.patience.PatientCluster;
 import dev.casty.tests.patience.PatientSystem;
 import java.time.Duration;
 import java.util.Collections;
@@ -26,8 +26,7 @@ class RefsAcrossSystemsTest {
 
     /** Each time at another port. */
     private ClusterSystem node() {
-        return ClusterSystem.start(
-                ClusterConfig.local().port(0).journal(journal).build());
+        return ClusterSystem.start(PatientCluster.config().journal(journal).build());
     }
 
     private void worksIn(List<Supplier<? extends ActorSystem>> systems) {

@@ -8,12 +8,11 @@ import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.JoinTimeoutException;
 import dev.casty.cluster.NodeAddress;
+import dev.casty.depth.FreePorts;
 import dev.casty.depth.Slow;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.ClusterSimulation;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import dev.casty.tests.patience.PatientCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,16 +57,14 @@ class FoundedApartTest {
 
     @Test
     @Slow
-    void runningClustersStayApartWhenANodeIsToldOfBoth() throws IOException {
+    void runningClustersStayApartWhenANodeIsToldOfBoth() {
         var nodes = new ArrayList<ClusterSystem>();
         try {
             var one = found(nodes);
             var other = found(nodes);
             assertThat(tally(one).ask(new Tally.AddAndTell(1))).containsExactly(1L);
             assertThat(tally(other).ask(new Tally.AddAndTell(2))).containsExactly(2L);
-            nodes.add(ClusterSystem.start(ClusterConfig.local()
-                    .port(0)
-                    .seeds(one.address(), other.address())
+            nodes.add(ClusterSystem.start(config().seeds(one.address(), other.address())
                     .leaveTimeout(MOMENT)
                     .build()));
             Awaitility.await()
@@ -85,17 +82,12 @@ class FoundedApartTest {
     }
 
     /** A cluster of two nodes, which can be told to decide. */
-    private static ClusterSystem found(List<ClusterSystem> nodes) throws IOException {
-        var addresses = new ArrayList<NodeAddress>();
-        try (var first = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                var second = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            addresses.add(new NodeAddress("127.0.0.1", first.getLocalPort()));
-            addresses.add(new NodeAddress("127.0.0.1", second.getLocalPort()));
-        }
-        var founders = addresses.toArray(NodeAddress[]::new);
+    private static ClusterSystem found(List<ClusterSystem> nodes) {
+        var founders = new NodeAddress[] {
+            new NodeAddress("127.0.0.1", FreePorts.reserve()), new NodeAddress("127.0.0.1", FreePorts.reserve())
+        };
         for (var each : founders) {
-            nodes.add(ClusterSystem.start(ClusterConfig.local()
-                    .port(each.port())
+            nodes.add(ClusterSystem.start(config().port(each.port())
                     .seeds(founders[0])
                     .founders(founders)
                     .journal(new MemoryJournal())
@@ -108,6 +100,11 @@ class FoundedApartTest {
                 .ignoreExceptions()
                 .until(() -> tally(system).ask(new Tally.All()).isEmpty());
         return system;
+    }
+
+    /** The node that is told of both clusters has to declare the members of one of them dead. */
+    private static ClusterConfig.Builder config() {
+        return PatientCluster.config().suspicionMultiplier(10);
     }
 
     private static TallyRef tally(ClusterSystem node) {

@@ -1,5 +1,7 @@
 package dev.casty.tests.replicas;
 
+import static dev.casty.tests.patience.SimulatedClusters.eventuallyAnswered;
+import static dev.casty.tests.patience.SimulatedClusters.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,10 +12,10 @@ import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.Consistency;
 import dev.casty.cluster.QuorumUnavailableException;
 import dev.casty.cluster.node.StartedNode;
+import dev.casty.depth.FreePorts;
 import dev.casty.journal.MemoryJournal;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import dev.casty.testkit.ClusterSimulation;
+import dev.casty.tests.patience.PatientCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +24,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Nodes that are configured to agree on owners do, as soon as all of them have been there once. */
@@ -30,20 +31,8 @@ class FoundersTest {
     private static final Duration PATIENT = Duration.ofMinutes(1);
 
     private final List<ClusterSystem> systems = new ArrayList<>();
-    private String[] founders = {};
-
-    @BeforeEach
-    void choosePorts() throws IOException {
-        var sockets = new ArrayList<ServerSocket>();
-        for (int i = 0; i < 3; i++) {
-            sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-        }
-        founders =
-                sockets.stream().map(each -> "127.0.0.1:" + each.getLocalPort()).toArray(String[]::new);
-        for (var each : sockets) {
-            each.close();
-        }
-    }
+    private String[] founders =
+            Stream.generate(() -> "127.0.0.1:" + FreePorts.reserve()).limit(3).toArray(String[]::new);
 
     @AfterEach
     void close() {
@@ -51,7 +40,7 @@ class FoundersTest {
     }
 
     private ClusterSystem start(int port, MemoryJournal journal) {
-        var config = ClusterConfig.local().port(port).founders(founders).journal(journal);
+        var config = PatientCluster.config().port(port).founders(founders).journal(journal);
         if (!systems.isEmpty()) {
             config.seeds(systems.getFirst().address());
         }
@@ -70,25 +59,24 @@ class FoundersTest {
 
     @Test
     void thereAreReplicatedActorsWhenAllFoundersHaveMet() {
-        var first = tally(startFounder(0));
-        startFounder(1);
-        assertThatThrownBy(() -> first.ask(new Tally.Add(1), Duration.ofMinutes(1)))
-                .as("one founder is not there yet")
-                .isInstanceOf(QuorumUnavailableException.class)
-                .hasMessageContaining("the founders [127.0.0.1:");
-        startFounder(2);
-        Awaitility.await()
-                .atMost(PATIENT)
-                .ignoreExceptions()
-                .until(() -> first.ask(new Tally.All()).isEmpty());
-        first.ask(new Tally.Add(7));
-        var other = start(0, new MemoryJournal());
-        Awaitility.await()
-                .atMost(PATIENT)
-                .ignoreExceptions()
-                .untilAsserted(() -> assertThat(tally(other).ask(new Tally.All()))
-                        .as("a node that is no founder")
-                        .containsExactly(7L));
+        ClusterSimulation.runFromNothing(1, 3, cluster -> {
+            var first = tally(cluster.await(cluster.start(0)));
+            cluster.await(cluster.start(1));
+            assertThatThrownBy(() -> first.ask(new Tally.Add(1), PATIENT))
+                    .as("one founder is not there yet")
+                    .isInstanceOf(QuorumUnavailableException.class)
+                    .hasMessageContaining("the founders [node-");
+            cluster.await(cluster.start(2));
+            eventuallyAnswered(
+                    cluster, () -> assertThat(first.ask(new Tally.All())).isEmpty());
+            first.ask(new Tally.Add(7));
+            var other = cluster.node(cluster.join());
+            eventuallyAnswered(
+                    cluster,
+                    () -> assertThat(tally(other).ask(new Tally.All()))
+                            .as("a node that is no founder")
+                            .containsExactly(7L));
+        });
     }
 
     @Test
@@ -132,7 +120,7 @@ class FoundersTest {
                 .ignoreExceptions()
                 .until(() -> tally(systems.getFirst()).ask(new Tally.Add(1)) == 1);
         systems.remove(2).close();
-        systems.add(ClusterSystem.start(ClusterConfig.local()
+        systems.add(ClusterSystem.start(PatientCluster.config()
                 .port(Integer.parseInt(founders[2].split(":")[1]))
                 .seeds(founders)
                 .journal(new MemoryJournal())
@@ -144,7 +132,7 @@ class FoundersTest {
 
     private void startSeeds(List<MemoryJournal> journals) {
         var starting = IntStream.range(0, founders.length)
-                .mapToObj(number -> ClusterConfig.local()
+                .mapToObj(number -> PatientCluster.config()
                         .port(Integer.parseInt(founders[number].split(":")[1]))
                         .seeds(founders)
                         .journal(journals.get(number))
@@ -157,7 +145,7 @@ class FoundersTest {
 
     @Test
     void aSeedWithoutAJournalCannotBeAFounder() {
-        var config = ClusterConfig.local()
+        var config = PatientCluster.config()
                 .port(Integer.parseInt(founders[0].split(":")[1]))
                 .seeds(founders);
         systems.add(ClusterSystem.start(config.build()));
@@ -169,7 +157,7 @@ class FoundersTest {
     @Test
     void withoutFoundersTheyAreRefusedWithWhatToWrite() {
         var system = ClusterSystem.start(
-                ClusterConfig.local().port(0).advertisedHost("127.0.0.1").build());
+                PatientCluster.config().advertisedHost("127.0.0.1").build());
         systems.add(system);
         assertThatThrownBy(() -> tally(system))
                 .isInstanceOf(IllegalStateException.class)
@@ -179,11 +167,11 @@ class FoundersTest {
 
     @Test
     void aDevelopmentNodeHasTheCopiesThatThereCanBe() {
-        var first = ClusterSystem.start(ClusterConfig.local().port(0).build());
+        var first = ClusterSystem.start(PatientCluster.config().build());
         systems.add(first);
         assertThat(tally(first).ask(new Tally.Add(7), PATIENT)).isEqualTo(1);
         var second = ClusterSystem.start(
-                ClusterConfig.local().port(0).seeds(first.address()).build());
+                PatientCluster.config().seeds(first.address()).build());
         systems.add(second);
         assertThat(tally(second).ask(new Tally.Add(8), PATIENT))
                 .as("the same actor, from another node")

@@ -2,24 +2,22 @@ package dev.casty.tests.replicas;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.Consistency;
 import dev.casty.cluster.node.StartedNode;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
+import dev.casty.depth.FreePorts;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Receipt;
 import dev.casty.runtime.journal.StateForm;
+import dev.casty.tests.patience.PatientCluster;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +25,6 @@ import java.util.ServiceLoader;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -39,20 +36,8 @@ class JournaledStatesTest {
             ServiceLoader.load(StateForm.class).findFirst().orElseThrow();
     private final List<MemoryJournal> journals =
             Stream.generate(MemoryJournal::new).limit(3).toList();
-    private String[] founders = {};
-
-    @BeforeEach
-    void choosePorts() throws IOException {
-        var sockets = new ArrayList<ServerSocket>();
-        for (int i = 0; i < journals.size(); i++) {
-            sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-        }
-        founders =
-                sockets.stream().map(each -> "127.0.0.1:" + each.getLocalPort()).toArray(String[]::new);
-        for (var each : sockets) {
-            each.close();
-        }
-    }
+    private final String[] founders =
+            Stream.generate(() -> "127.0.0.1:" + FreePorts.reserve()).limit(3).toArray(String[]::new);
 
     @ParameterizedTest
     @EnumSource
@@ -132,7 +117,7 @@ class JournaledStatesTest {
         var systems = new ArrayList<ClusterSystem>();
         try {
             for (int i = 0; i < founders.length; i++) {
-                var config = ClusterConfig.local()
+                var config = PatientCluster.config()
                         .port(Integer.parseInt(founders[i].split(":")[1]))
                         .founders(founders)
                         .journal(journals.get(i));

@@ -1,5 +1,7 @@
 package dev.casty.tests.replicas;
 
+import static dev.casty.tests.patience.SimulatedClusters.eventually;
+import static dev.casty.tests.patience.SimulatedClusters.eventuallyAnswered;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
@@ -7,22 +9,17 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import dev.casty.cluster.ClusterScope;
-import dev.casty.cluster.DevelopmentCluster;
-import dev.casty.depth.Slow;
-import java.time.Duration;
+import dev.casty.testkit.ClusterSimulation;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /** The log says where replicated actors run, and which copies are missing: in few lines, however many actors there are. */
-@Slow
 class OwnershipLogTest {
     private static final int ACTORS = 80;
-    private static final Duration PATIENT = Duration.ofMinutes(1);
 
     private final Logger logger = (Logger) LoggerFactory.getLogger("dev.casty.cluster.ownership");
     private final List<String> lines = new CopyOnWriteArrayList<>();
@@ -48,7 +45,7 @@ class OwnershipLogTest {
 
     @Test
     void whatAFailedNodeHadIsSaidOfManyAtOnce() {
-        try (var cluster = DevelopmentCluster.start(3)) {
+        ClusterSimulation.run(1, 3, cluster -> {
             for (int i = 0; i < ACTORS; i++) {
                 add(cluster, i);
             }
@@ -57,23 +54,20 @@ class OwnershipLogTest {
             cluster.kill(2);
             for (int i = 0; i < ACTORS; i++) {
                 int number = i;
-                Awaitility.await()
-                        .atMost(PATIENT)
-                        .pollDelay(Duration.ZERO)
-                        .ignoreExceptions()
-                        .until(() -> add(cluster, number) > 1);
+                eventuallyAnswered(
+                        cluster, () -> assertThat(add(cluster, number)).isGreaterThan(1));
             }
-            Awaitility.await()
-                    .atMost(PATIENT)
-                    .untilAsserted(() -> assertThat(lines)
+            eventually(
+                    cluster,
+                    () -> assertThat(lines)
                             .anySatisfy(each -> assertThat(each)
                                     .contains("replicated actor", "that " + victim + " had: quorum-3:/tally-", " more"))
                             .anySatisfy(each -> assertThat(each).contains("copies are missing", "on " + victim)));
             assertThat(lines).hasSizeLessThan(ACTORS / 2);
-        }
+        });
     }
 
-    private static int add(DevelopmentCluster cluster, int number) {
+    private static int add(ClusterSimulation cluster, int number) {
         TallyRef tally =
                 cluster.node(0).actor("tally-" + number, TallyRef.spec().scope(ClusterScope.replicas(3)));
         return tally.ask(new Tally.Add(number));

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.Consistency;
-import dev.casty.cluster.DevelopmentCluster;
 import dev.casty.cluster.node.Backstage;
 import dev.casty.depth.Depth;
 import dev.casty.testkit.ClusterSimulation;
+import dev.casty.tests.patience.PatientCluster;
 import dev.casty.tests.replicas.Sleeper.Life;
 import dev.casty.tests.replicas.Sleeper.Reason;
 import java.time.Duration;
@@ -149,7 +149,7 @@ class PassivationTest {
     @ParameterizedTest
     @MethodSource("scopes")
     void noMessageIsLostOrOvertakenInTheMomentInWhichItLeaves(ClusterScope scope) {
-        try (var cluster = DevelopmentCluster.start(3)) {
+        try (var cluster = PatientCluster.start(3)) {
             var spec = SleeperRef.spec().scope(scope.passivateAfter(Duration.ofMillis(1)));
             var senders = IntStream.range(0, 6)
                     .mapToObj(sender -> CompletableFuture.runAsync(() -> {
@@ -178,7 +178,7 @@ class PassivationTest {
 
     @Test
     void oneThatLeavesWhileItsNodeLosesItIsNotLookedForThere() {
-        try (var cluster = DevelopmentCluster.start(3)) {
+        try (var cluster = PatientCluster.start(3)) {
             var spec = CounterRef.spec().scope(ClusterScope.replicas(3).passivateAfter(Duration.ofMillis(100)));
             var counter = cluster.node(0).actor("counter", spec);
             Awaitility.await().atMost(Duration.ofMinutes(1)).ignoreExceptions().until(() -> {

@@ -2,16 +2,15 @@ package dev.casty.tests.replicas;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.node.StartedNode;
+import dev.casty.depth.FreePorts;
 import dev.casty.depth.Slow;
 import dev.casty.journal.FileJournal;
+import dev.casty.tests.patience.PatientCluster;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,18 +39,14 @@ class RescueCommandTest {
         nodes.clear();
     }
 
-    private static List<NodeAddress> freeAddresses() throws IOException {
-        try (var one = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                var two = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                var three = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return Stream.of(one, two, three)
-                    .map(each -> new NodeAddress("127.0.0.1", each.getLocalPort()))
-                    .toList();
-        }
+    private static List<NodeAddress> freeAddresses() {
+        return Stream.generate(() -> new NodeAddress("127.0.0.1", FreePorts.reserve()))
+                .limit(3)
+                .toList();
     }
 
     private void start(List<NodeAddress> founders, int number, String disk) {
-        nodes.add(ClusterSystem.start(ClusterConfig.local()
+        nodes.add(ClusterSystem.start(PatientCluster.config()
                 .port(founders.get(number).port())
                 .seeds(founders.toArray(NodeAddress[]::new))
                 .founders(founders.toArray(NodeAddress[]::new))

@@ -3,19 +3,17 @@ package dev.casty.tests.replicas;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.Consistency;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.node.StartedNode;
+import dev.casty.depth.FreePorts;
 import dev.casty.depth.Slow;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.journal.StateForm;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import dev.casty.tests.patience.PatientCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +22,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Two of three founders, or of three copies, are gone for good with their disks. A command makes a new cluster of the journals that are left. */
@@ -34,19 +31,9 @@ class RescueTest {
     private final StateForm form =
             ServiceLoader.load(StateForm.class).findFirst().orElseThrow();
     private final List<ClusterSystem> nodes = new ArrayList<>();
-    private final NodeAddress[] founders = new NodeAddress[3];
-
-    @BeforeEach
-    void choosePorts() throws IOException {
-        var sockets = new ArrayList<ServerSocket>();
-        for (int i = 0; i < founders.length; i++) {
-            sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-            founders[i] = new NodeAddress("127.0.0.1", sockets.getLast().getLocalPort());
-        }
-        for (var each : sockets) {
-            each.close();
-        }
-    }
+    private final NodeAddress[] founders = Stream.generate(() -> new NodeAddress("127.0.0.1", FreePorts.reserve()))
+            .limit(3)
+            .toArray(NodeAddress[]::new);
 
     @AfterEach
     void close() {
@@ -57,7 +44,7 @@ class RescueTest {
     /** The first begins, the others join it. */
     private TallyRef start(MemoryJournal... journals) {
         for (int number = 0; number < journals.length; number++) {
-            nodes.add(ClusterSystem.start(ClusterConfig.local()
+            nodes.add(ClusterSystem.start(PatientCluster.config()
                     .port(number < founders.length ? founders[number].port() : 0)
                     .seeds(founders[0])
                     .founders(founders)

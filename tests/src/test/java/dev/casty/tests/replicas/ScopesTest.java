@@ -1,19 +1,19 @@
 package dev.casty.tests.replicas;
 
+import static dev.casty.tests.patience.SimulatedClusters.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.ActorSystem;
-import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.Consistency;
 import dev.casty.cluster.UnknownTypeException;
 import dev.casty.journal.MemoryJournal;
+import dev.casty.testkit.ClusterSimulation;
 import dev.casty.tests.patience.PatientCluster;
 import java.time.Duration;
 import java.util.List;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 /** One name is one durable actor: with another scope it does not begin blank. */
@@ -34,7 +34,7 @@ class ScopesTest {
 
     @Test
     void withAnotherScopeItIsRefusedAndKeepsItsState() {
-        try (var cluster = PatientCluster.start(3)) {
+        ClusterSimulation.run(1, 3, cluster -> {
             for (int i = 0; i < SCOPES.size(); i++) {
                 var name = "jar-" + i;
                 var own = jar(cluster.node(0), name, SCOPES.get(i));
@@ -51,22 +51,22 @@ class ScopesTest {
                 }
                 assertThat(own.ask(new Jar.Put(1), PATIENCE)).isEqualTo(6);
             }
-        }
+        });
     }
 
     @Test
     void itMovesAsTheMessageSays() {
-        try (var cluster = PatientCluster.start(3)) {
+        ClusterSimulation.run(1, 3, cluster -> {
             var old = jar(cluster.node(0), "jar", ClusterScope.replicas(2));
             old.ask(new Jar.Put(5), PATIENCE);
             int coins = old.ask(new Jar.Break(), PATIENCE);
-            Awaitility.await()
-                    .atMost(PATIENCE)
-                    .ignoreExceptionsInstanceOf(UnknownTypeException.class)
-                    .untilAsserted(() -> assertThat(jar(cluster.node(1), "jar", ClusterScope.replicas(3))
+            eventually(
+                    cluster,
+                    UnknownTypeException.class,
+                    () -> assertThat(jar(cluster.node(1), "jar", ClusterScope.replicas(3))
                                     .ask(new Jar.Put(coins)))
                             .isEqualTo(5));
-        }
+        });
     }
 
     @Test
@@ -75,10 +75,9 @@ class ScopesTest {
         try (var system = ActorSystem.builder().journal(journal).build()) {
             system.actor("jar", JarRef.spec()).ask(new Jar.Put(5));
         }
-        var first = ClusterConfig.local().port(0);
+        var first = PatientCluster.config();
         try (var former = ClusterSystem.start(first.journal(journal).build());
-                var joined = ClusterSystem.start(ClusterConfig.local()
-                        .port(0)
+                var joined = ClusterSystem.start(PatientCluster.config()
                         .seeds(former.nodeId())
                         .journal(new MemoryJournal())
                         .build())) {
@@ -94,7 +93,7 @@ class ScopesTest {
 
     @Test
     void actorsWithoutAStateAndOfOtherClassesHaveTheirNamesToThemselves() {
-        try (var cluster = PatientCluster.start(2)) {
+        ClusterSimulation.run(1, 2, cluster -> {
             var system = cluster.node(0);
             jar(system, "jar", ClusterScope.replicas(2)).ask(new Jar.Put(5), PATIENCE);
             var forgetful = JarRef.spec().durable(false).scope(ClusterScope.cluster());
@@ -103,6 +102,6 @@ class ScopesTest {
             var tally = TallyRef.spec().scope(ClusterScope.replicas(2).consistency(Consistency.ONE));
             assertThat(system.actor("jar", tally).ask(new Tally.All(), PATIENCE))
                     .isEmpty();
-        }
+        });
     }
 }

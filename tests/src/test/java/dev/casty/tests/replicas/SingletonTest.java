@@ -1,5 +1,8 @@
 package dev.casty.tests.replicas;
 
+import static dev.casty.tests.patience.SimulatedClusters.eventually;
+import static dev.casty.tests.patience.SimulatedClusters.eventuallyAnswered;
+import static dev.casty.tests.patience.SimulatedClusters.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -7,16 +10,12 @@ import dev.casty.ActorStoppedException;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.Consistency;
-import dev.casty.cluster.DevelopmentCluster;
 import dev.casty.cluster.QuorumUnavailableException;
-import dev.casty.depth.Slow;
 import dev.casty.testkit.ClusterSimulation;
-import dev.casty.tests.patience.PatientCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +29,7 @@ class SingletonTest {
         Beacon.SIGNS.clear();
     }
 
-    private static BeaconRef beacon(DevelopmentCluster cluster, int node) {
+    private static BeaconRef beacon(ClusterSimulation cluster, int node) {
         return beacon(cluster.node(node));
     }
 
@@ -38,36 +37,24 @@ class SingletonTest {
         return node.actor("beacon", BeaconRef.spec("beacon").scope(ALWAYS));
     }
 
-    /** Those of this cluster: a node that another test has killed may still give a last one. */
-    private static List<Beacon.Sign> signs(DevelopmentCluster cluster) {
-        var nodes = cluster.nodes().stream().map(ClusterSystem::nodeId).toList();
-        return Beacon.SIGNS.stream().filter(each -> nodes.contains(each.node())).toList();
-    }
-
-    private static List<Beacon.Sign> simulatedSigns() {
-        return Beacon.SIGNS.stream()
-                .filter(each -> each.node().startsWith("node-"))
-                .toList();
-    }
-
-    /** On which node it gives signs, after those that were given so far. */
-    private static int awaitSign(DevelopmentCluster cluster) {
-        int before = signs(cluster).size();
-        Awaitility.await().atMost(PATIENT).until(() -> signs(cluster).size() > before);
-        var node = signs(cluster).get(before).node();
+    /** Waits for the next sign and returns the node that gave it. */
+    private static int awaitSign(ClusterSimulation cluster) {
+        int before = Beacon.SIGNS.size();
+        eventually(cluster, () -> assertThat(Beacon.SIGNS).hasSizeGreaterThan(before));
+        var node = Beacon.SIGNS.get(before).node();
         return IntStream.range(0, cluster.size())
                 .filter(each -> cluster.node(each).nodeId().equals(node))
                 .findFirst()
                 .orElseThrow();
     }
 
-    private static void assertOneAfterTheOther(DevelopmentCluster cluster) {
-        assertThat(signs(cluster).stream().map(Beacon.Sign::token)).isSorted();
+    private static void assertOneAfterTheOther() {
+        assertThat(Beacon.SIGNS.stream().map(Beacon.Sign::token)).isSorted();
     }
 
     @Test
     void itBeginsByItselfAndThereIsOne() {
-        try (var cluster = PatientCluster.start(3)) {
+        simulate(cluster -> {
             for (int node = 0; node < 3; node++) {
                 beacon(cluster, node);
             }
@@ -76,96 +63,91 @@ class SingletonTest {
                 assertThat(beacon(cluster, node).ask(new Beacon.Where()))
                         .isEqualTo(cluster.node(home).nodeId());
             }
-            assertThat(signs(cluster).stream().map(Beacon.Sign::node))
+            assertThat(Beacon.SIGNS.stream().map(Beacon.Sign::node))
                     .containsOnly(cluster.node(home).nodeId());
-        }
+        });
     }
 
     @Test
     void whenItsNodeIsKilledItBeginsOnAnotherOneByItself() {
-        try (var cluster = DevelopmentCluster.start(3)) {
+        simulate(cluster -> {
             beacon(cluster, 0);
             int first = awaitSign(cluster);
             cluster.kill(first);
-            long killed = System.nanoTime();
-            Awaitility.await().atMost(PATIENT).until(() -> awaitSign(cluster) != first);
-            System.out.println("first sign after " + (System.nanoTime() - killed) / 1_000_000 + " ms");
-            assertOneAfterTheOther(cluster);
-        }
+            eventually(cluster, () -> assertThat(awaitSign(cluster)).isNotEqualTo(first));
+            assertOneAfterTheOther();
+        });
     }
 
     @Test
-    @Slow
     void whenItsNodeLeavesItBeginsOnAnotherOneByItself() {
-        try (var cluster = DevelopmentCluster.start(3)) {
+        simulate(cluster -> {
             beacon(cluster, 0);
             int first = awaitSign(cluster);
-            cluster.node(first).close();
+            cluster.leave(first);
             assertThat(awaitSign(cluster)).isNotEqualTo(first);
-            assertOneAfterTheOther(cluster);
-        }
+            assertOneAfterTheOther();
+        });
     }
 
     @Test
-    @Slow
     void inAMinorityItEndsAndElsewhereItBegins() {
-        try (var cluster = DevelopmentCluster.start(3)) {
+        simulate(cluster -> {
             beacon(cluster, 0);
             int first = awaitSign(cluster);
             var cutOff = beacon(cluster, first);
             cluster.isolate(first);
-            Awaitility.await().atMost(PATIENT).until(() -> awaitSign(cluster) != first);
+            eventually(cluster, () -> assertThat(awaitSign(cluster)).isNotEqualTo(first));
             assertThatThrownBy(() -> cutOff.ask(new Beacon.Where(), PATIENT))
                     .isInstanceOf(QuorumUnavailableException.class);
             cluster.heal();
-            Awaitility.await()
-                    .atMost(PATIENT)
-                    .ignoreExceptions()
-                    .until(() -> !cutOff.ask(new Beacon.Where())
-                            .equals(cluster.node(first).nodeId()));
-            assertOneAfterTheOther(cluster);
-        }
+            eventuallyAnswered(
+                    cluster,
+                    () -> assertThat(cutOff.ask(new Beacon.Where()))
+                            .isNotEqualTo(cluster.node(first).nodeId()));
+            assertOneAfterTheOther();
+        });
     }
 
     @Test
-    @Slow
     void aDurableOneGoesOnWithItsState() {
-        try (var cluster = DevelopmentCluster.start(3)) {
+        simulate(cluster -> {
             var spec = SleeperRef.spec().scope(ALWAYS);
-            var refs = cluster.nodes().stream()
+            var refs = nodes(cluster).stream()
                     .map(each -> each.actor("sleeper", spec))
                     .toList();
             refs.getFirst().ask(new Sleeper.Note(0, 0));
             cluster.kill(2);
-            Awaitility.await()
-                    .atMost(PATIENT)
-                    .ignoreExceptions()
-                    .until(() -> refs.getFirst().ask(new Sleeper.Look()).notes() == 1);
-        }
+            eventuallyAnswered(
+                    cluster,
+                    () -> assertThat(refs.getFirst().ask(new Sleeper.Look()).notes())
+                            .isEqualTo(1));
+        });
     }
 
     @Test
     void oneThatHasStoppedBeginsAgain() {
-        try (var cluster = DevelopmentCluster.start(3)) {
+        simulate(cluster -> {
             var ref = beacon(cluster, 0);
             awaitSign(cluster);
             ref.ask(new Beacon.Stop());
-            Awaitility.await().atMost(PATIENT).ignoreExceptions().until(() -> ref.ask(new Beacon.Count()) > 0);
-        }
+            eventuallyAnswered(
+                    cluster, () -> assertThat(ref.ask(new Beacon.Count())).isGreaterThan(0));
+        });
     }
 
     @Test
     void oneThatIsDeletedIsGoneUntilItIsSpawnedAnew() {
-        try (var cluster = DevelopmentCluster.start(3)) {
+        simulate(cluster -> {
             var ref = beacon(cluster, 0);
             ref.ask(new Beacon.Delete());
-            Awaitility.await()
-                    .atMost(PATIENT)
-                    .untilAsserted(() -> assertThatThrownBy(() -> ref.ask(new Beacon.Where()))
+            eventually(
+                    cluster,
+                    () -> assertThatThrownBy(() -> ref.ask(new Beacon.Where()))
                             .isInstanceOf(ActorStoppedException.class));
             beacon(cluster, 1);
             awaitSign(cluster);
-        }
+        });
     }
 
     @Test
@@ -176,7 +158,7 @@ class SingletonTest {
                 cluster.join();
                 cluster.advance(PATIENT);
             }
-            assertThat(ref.ask(new Beacon.Count())).isEqualTo(simulatedSigns().size());
+            assertThat(ref.ask(new Beacon.Count())).isEqualTo(Beacon.SIGNS.size());
         });
     }
 
@@ -186,10 +168,10 @@ class SingletonTest {
             cluster.isolate(0);
             beacon(cluster.node(0));
             cluster.advance(PATIENT.multipliedBy(3));
-            assertThat(simulatedSigns()).isEmpty();
+            assertThat(Beacon.SIGNS).isEmpty();
             cluster.heal();
             cluster.advance(PATIENT);
-            assertThat(simulatedSigns()).isNotEmpty();
+            assertThat(Beacon.SIGNS).isNotEmpty();
         });
     }
 

@@ -1,13 +1,14 @@
 package dev.casty.tests.replicas;
 
+import static dev.casty.tests.patience.SimulatedClusters.eventually;
+import static dev.casty.tests.patience.SimulatedClusters.eventuallyAnswered;
+import static dev.casty.tests.patience.SimulatedClusters.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.SystemEvent;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.Consistency;
-import dev.casty.cluster.DevelopmentCluster;
-import dev.casty.depth.Slow;
 import dev.casty.testkit.ClusterSimulation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 /** Replicas that nobody has to agree on: both sides of a partition go on, and meet again. */
@@ -28,24 +28,14 @@ class VersionsTest {
         return node.actor(name, CounterRef.spec().scope(ONE));
     }
 
-    private static void untilDone(Runnable task) {
-        Awaitility.await().atMost(PATIENT).ignoreExceptions().until(() -> {
-            task.run();
-            return true;
-        });
-    }
-
-    /** Others have a change soon, and nobody waits for them. */
-    private static void awaitShipping() {
-        Awaitility.await()
-                .atMost(Duration.ofMinutes(1))
-                .pollDelay(Duration.ofSeconds(1))
-                .until(() -> true);
+    /** Replicas receive changes asynchronously. */
+    private static void awaitShipping(ClusterSimulation cluster) {
+        cluster.advance(Duration.ofSeconds(1));
     }
 
     @Test
     void bothSidesCountAndEachAmountCountsOnce() {
-        try (var cluster = DevelopmentCluster.start(3)) {
+        ClusterSimulation.run(1, 3, cluster -> {
             var refs = new ArrayList<CounterRef>();
             for (int i = 0; i < 10; i++) {
                 var left = counter(cluster.node(0), "counter-" + i);
@@ -54,12 +44,10 @@ class VersionsTest {
                     left.ask(new Counter.Add(1));
                 }
             }
-            awaitShipping();
+            awaitShipping(cluster);
             cluster.isolate(2);
-            Awaitility.await()
-                    .atMost(PATIENT)
-                    .until(() -> cluster.node(2).members().size() == 1
-                            && cluster.node(0).members().size() == 2);
+            eventually(cluster, () -> assertThat(cluster.node(2).members()).hasSize(1));
+            eventually(cluster, () -> assertThat(cluster.node(0).members()).hasSize(2));
             for (int i = 0; i < 10; i++) {
                 var left = counter(cluster.node(0), "counter-" + i);
                 var right = counter(cluster.node(2), "counter-" + i);
@@ -70,53 +58,59 @@ class VersionsTest {
             for (int node = 0; node < 3; node++) {
                 for (int i = 0; i < 10; i++) {
                     var ref = counter(cluster.node(node), "counter-" + i);
-                    untilDone(
+                    eventuallyAnswered(
+                            cluster,
                             () -> assertThat(ref.ask(new Counter.Sum(), SHORT)).isEqualTo(1110));
                 }
             }
-        }
+        });
     }
 
     @Test
-    @Slow
     void withoutMergingTheLastWriterStaysAndTheLossIsTold() {
-        try (var cluster = DevelopmentCluster.start(2)) {
+        ClusterSimulation.run(1, 2, cluster -> {
             var scope = ClusterScope.replicas(2).consistency(Consistency.ONE);
             var events = new CopyOnWriteArrayList<SystemEvent.VersionOverwritten>();
-            cluster.nodes().forEach(each -> each.events().subscribe(SystemEvent.VersionOverwritten.class, events::add));
+            nodes(cluster).forEach(each -> each.events().subscribe(SystemEvent.VersionOverwritten.class, events::add));
             var left = cluster.node(0).actor("tally", TallyRef.spec().scope(scope));
             var right = cluster.node(1).actor("tally", TallyRef.spec().scope(scope));
             left.ask(new Tally.Add(1));
-            awaitShipping();
+            awaitShipping(cluster);
             cluster.isolate(1);
-            untilDone(() -> left.ask(new Tally.Add(2), SHORT));
-            untilDone(() -> right.ask(new Tally.Add(3), SHORT));
+            eventuallyAnswered(cluster, () -> left.ask(new Tally.Add(2), SHORT));
+            eventuallyAnswered(cluster, () -> right.ask(new Tally.Add(3), SHORT));
             cluster.heal();
             var expected = List.of(1L, 3L);
-            untilDone(() ->
-                    assertThat(left.ask(new Tally.All(), SHORT)).endsWith(3L).startsWith(1L));
-            untilDone(() -> assertThat(right.ask(new Tally.All(), SHORT)).isEqualTo(left.ask(new Tally.All(), SHORT)));
+            eventuallyAnswered(
+                    cluster,
+                    () -> assertThat(left.ask(new Tally.All(), SHORT))
+                            .endsWith(3L)
+                            .startsWith(1L));
+            eventuallyAnswered(
+                    cluster,
+                    () -> assertThat(right.ask(new Tally.All(), SHORT)).isEqualTo(left.ask(new Tally.All(), SHORT)));
             assertThat(right.ask(new Tally.All())).containsAll(expected);
-            Awaitility.await().atMost(PATIENT).until(() -> !events.isEmpty());
+            eventually(cluster, () -> assertThat(events).isNotEmpty());
             assertThat(events.getFirst().path()).isEqualTo("one-2:/tally");
-        }
+        });
     }
 
     @Test
-    @Slow
     void whatOneNodeHasAcknowledgedGoesOnElsewhere() {
-        try (var cluster = DevelopmentCluster.start(3)) {
+        ClusterSimulation.run(1, 3, cluster -> {
             for (int i = 0; i < 20; i++) {
                 counter(cluster.node(0), "counter-" + i).ask(new Counter.Add(i));
             }
-            awaitShipping();
+            awaitShipping(cluster);
             cluster.kill(2);
             for (int i = 0; i < 20; i++) {
                 var ref = counter(cluster.node(1), "counter-" + i);
                 int expected = i;
-                untilDone(() -> assertThat(ref.ask(new Counter.Sum(), SHORT)).isEqualTo(expected));
+                eventuallyAnswered(
+                        cluster,
+                        () -> assertThat(ref.ask(new Counter.Sum(), SHORT)).isEqualTo(expected));
             }
-        }
+        });
     }
 
     @Test

@@ -2,10 +2,10 @@ package dev.casty.tests.shared;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.SharedMemoryJournal;
+import dev.casty.tests.patience.PatientCluster;
 import org.junit.jupiter.api.Test;
 
 /** Nodes with different kinds of journals would have two actors of one name. */
@@ -13,9 +13,8 @@ class MixedJournalsTest {
     @Test
     void aNodeWithAnotherKindOfJournalLeavesAgainAndSaysWhy() {
         try (var node = ClusterSystem.start(
-                ClusterConfig.local().port(0).journal(new SharedMemoryJournal()).build())) {
-            var other = ClusterConfig.local()
-                    .port(0)
+                PatientCluster.config().journal(new SharedMemoryJournal()).build())) {
+            var other = PatientCluster.config()
                     .seeds(node.address())
                     .journal(new MemoryJournal())
                     .build();

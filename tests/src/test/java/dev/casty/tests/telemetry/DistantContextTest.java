@@ -3,14 +3,14 @@ package dev.casty.tests.telemetry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.ClusterScope;
-import dev.casty.cluster.DevelopmentCluster;
+import dev.casty.testkit.ClusterSimulation;
 import org.junit.jupiter.api.Test;
 
 /** A listener's context goes to other nodes, too. */
 class DistantContextTest {
     @Test
     void withMessagesAndAsksToAnotherNode() {
-        try (var cluster = DevelopmentCluster.start(2)) {
+        ClusterSimulation.run(1, 2, cluster -> {
             var there = new Trail();
             Echo.TRAIL.set(there);
             cluster.node(1).listen(there);
@@ -28,6 +28,6 @@ class DistantContextTest {
                 echo.send(new Echo.Note());
                 assertThat(echo.ask(new Echo.Tell())).isEqualTo("start>Echo.Note start>Echo.Tell");
             }
-        }
+        });
     }
 }
