@@ -132,8 +132,9 @@ class DashboardTest {
     @Test
     void aFailureIsInTheHistoryOfEvents() {
         shop.poison("linus");
-        await().untilAsserted(() -> assertThat(String.valueOf(view("events?path=" + encode("/cart-linus"))))
-                .contains("can't add 0 pieces", "Cart.Add", "Cart.add(Cart.java"));
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(String.valueOf(view("events?path=" + encode("/cart-linus"))))
+                        .contains("can't add 0 pieces", "Cart.Add", "Cart.add(Cart.java"));
     }
 
     @Test

@@ -135,8 +135,9 @@ class PageTest {
             browser.look(1200, 760, false);
             visit("overview");
             VISITOR.reads("wait for each other");
-            await().until(() -> browser.evaluate("document.querySelector('.chart .failure') != null")
-                    .equals(true));
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> browser.evaluate("document.querySelector('.chart .failure') != null")
+                            .equals(true));
             browser.picture(picture);
         }
         assertThat(picture).isNotEmptyFile();

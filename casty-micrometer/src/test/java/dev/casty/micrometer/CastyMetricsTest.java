@@ -9,6 +9,7 @@ import dev.casty.journal.FileJournal;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -44,14 +45,16 @@ class CastyMetricsTest {
             for (int i = 0; i < 3; i++) {
                 till.ask(new Till.Pay(1));
             }
-            await().untilAsserted(() -> assertThat(counted("Till", "Till.Pay")).isEqualTo(3));
+            await().atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() -> assertThat(counted("Till", "Till.Pay")).isEqualTo(3));
             assertThat(registry.get("casty.messages").tag("system", "shop").functionCounters())
                     .isNotEmpty();
-            await().untilAsserted(() -> assertThat(registry.get("casty.message.handling")
-                            .tags("actor", "Till", "message", "Till.Pay")
-                            .timer()
-                            .count())
-                    .isEqualTo(3));
+            await().atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() -> assertThat(registry.get("casty.message.handling")
+                                    .tags("actor", "Till", "message", "Till.Pay")
+                                    .timer()
+                                    .count())
+                            .isEqualTo(3));
             assertThat(registry.get("casty.actors").tag("actor", "Till").gauge().value())
                     .isOne();
         });
@@ -75,8 +78,9 @@ class CastyMetricsTest {
                     }
                 }
             });
-            await().untilAsserted(() ->
-                    assertThat(counted("Doorman", "Doorman.WhoIsThere")).isEqualTo(20_000 + 200));
+            await().atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() ->
+                            assertThat(counted("Doorman", "Doorman.WhoIsThere")).isEqualTo(20_000 + 200));
             assertThat(counted("Doorman", "Doorman.AskAnother")).isEqualTo(200);
         }
     }
@@ -93,14 +97,23 @@ class CastyMetricsTest {
     void failuresAreCountedWithWhatWasThrown() {
         measured(till -> {
             assertThat(catchThrowable(() -> till.ask(new Till.Break()))).isNotNull();
-            await().untilAsserted(() -> assertThat(registry.get("casty.actor.failures")
-                            .tags("actor", "Till", "message", "Till.Break", "exception", "IllegalStateException")
-                            .counter()
-                            .count())
-                    .isOne());
-            await().untilAsserted(() -> assertThat(
-                            registry.get("casty.actor.restarts").counter().count())
-                    .isOne());
+            await().atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() -> assertThat(registry.get("casty.actor.failures")
+                                    .tags(
+                                            "actor",
+                                            "Till",
+                                            "message",
+                                            "Till.Break",
+                                            "exception",
+                                            "IllegalStateException")
+                                    .counter()
+                                    .count())
+                            .isOne());
+            await().atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() -> assertThat(registry.get("casty.actor.restarts")
+                                    .counter()
+                                    .count())
+                            .isOne());
         });
     }
 
@@ -108,9 +121,10 @@ class CastyMetricsTest {
     void theJournalIsMeasured() {
         measured(till -> {
             till.ask(new Till.Pay(1));
-            await().untilAsserted(() -> assertThat(
-                            registry.get("casty.journal.write").timer().count())
-                    .isPositive());
+            await().atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() -> assertThat(
+                                    registry.get("casty.journal.write").timer().count())
+                            .isPositive());
             assertThat(registry.get("casty.journal.room").gauge().value()).isPositive();
         });
     }

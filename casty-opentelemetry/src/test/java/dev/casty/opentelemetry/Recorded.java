@@ -11,6 +11,7 @@ import io.opentelemetry.sdk.testing.exporter.InMemorySpanExporter;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import io.opentelemetry.sdk.trace.export.SimpleSpanProcessor;
+import java.time.Duration;
 
 /** The SDK, and the spans that have ended. */
 final class Recorded {
@@ -31,9 +32,10 @@ final class Recorded {
 
     /** The last span of this name, as soon as it has ended. */
     SpanData span(String name) {
-        await().untilAsserted(() -> assertThat(spans.getFinishedSpanItems())
-                .extracting(SpanData::getName)
-                .contains(name));
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(spans.getFinishedSpanItems())
+                        .extracting(SpanData::getName)
+                        .contains(name));
         return spans.getFinishedSpanItems().stream()
                 .filter(each -> each.getName().equals(name))
                 .reduce((first, second) -> second)

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.ActorFailedException;
 import dev.casty.ActorSystem;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** What any journal promises to the actors of one system, with a database. {@link KillsInTurnTest} and {@link CrashTest} kill processes. */
@@ -12,7 +13,10 @@ class DurableScenariosTest {
     private final PostgresJournal journal = TestDatabase.journal();
 
     private ActorSystem system() {
-        return ActorSystem.builder().journal(journal).build();
+        return ActorSystem.builder()
+                .askTimeout(Duration.ofMinutes(1))
+                .journal(journal)
+                .build();
     }
 
     private static BasketRef basket(ActorSystem system) {

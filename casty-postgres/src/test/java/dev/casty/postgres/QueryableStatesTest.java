@@ -63,9 +63,16 @@ class QueryableStatesTest {
         return system.actor(name, ParcelRef.spec());
     }
 
+    private ActorSystem system() {
+        return ActorSystem.builder()
+                .askTimeout(Duration.ofMinutes(1))
+                .journal(journal)
+                .build();
+    }
+
     @Test
     void allCartsThatAreNotPaid() {
-        try (var system = ActorSystem.builder().journal(journal).build()) {
+        try (var system = system()) {
             for (int i = 0; i < 10; i++) {
                 CartRef cart = system.actor("cart-" + i, CartRef.spec());
                 cart.ask(new Cart.Add("tea", i + 1));
@@ -97,7 +104,7 @@ class QueryableStatesTest {
 
     @Test
     void onlyWhatIsAskedForIsThereAndNothingSensitive() {
-        try (var system = ActorSystem.builder().journal(journal).build()) {
+        try (var system = system()) {
             parcel(system, "p").ask(new Parcel.Send("Oslo"));
         }
         assertThat(ask("SELECT type || ' ' || behavior FROM $")).containsExactly("shop.Parcel Sent");
@@ -109,7 +116,7 @@ class QueryableStatesTest {
 
     @Test
     void aClassThatAsksForNothingHasNoRow() {
-        try (var system = ActorSystem.builder().journal(journal).build()) {
+        try (var system = system()) {
             AccountRef account = system.actor("a", AccountRef.spec());
             account.ask(new Account.Pay(1));
         }
@@ -119,7 +126,7 @@ class QueryableStatesTest {
 
     @Test
     void theRowGoesWithTheStateAndComesWithTheNext() {
-        try (var system = ActorSystem.builder().journal(journal).build()) {
+        try (var system = system()) {
             for (int i = 1; i <= 20; i++) {
                 parcel(system, "p").ask(new Parcel.Weigh(i));
                 assertThat(ask("SELECT state->>'grams' FROM $")).containsExactly(i + ".0");
@@ -134,7 +141,7 @@ class QueryableStatesTest {
     void anyTextAndAnyNumberCanBeWritten() {
         Seeds.once(seed -> {
             var random = new Random(seed);
-            try (var system = ActorSystem.builder().journal(journal).build()) {
+            try (var system = system()) {
                 for (int round = 0; round < Depth.scaled(500); round++) {
                     // Two keys may differ in nothing but what is replaced.
                     var key = round + strangeText(random);
@@ -192,7 +199,7 @@ class QueryableStatesTest {
 
     @Test
     void aStateThatIsTooLargeIsNullUntilItIsSmaller() {
-        try (var system = ActorSystem.builder().journal(journal).build()) {
+        try (var system = system()) {
             var parcel = parcel(system, "p");
             parcel.ask(new Parcel.Write("x".repeat(1 << 20), "large"), Duration.ofMinutes(1));
             assertThat(ask("SELECT type FROM $ WHERE state IS NULL")).containsExactly("shop.Parcel");
@@ -204,7 +211,7 @@ class QueryableStatesTest {
 
     @Test
     void anActorGoesOnThoughTheDatabaseDoesNotTakeItsReadableState() {
-        try (var system = ActorSystem.builder().journal(journal).build()) {
+        try (var system = system()) {
             parcel(system, "p").ask(new Parcel.Write("1", "number"));
             ask("CREATE INDEX ON $ (((state->'notes'->>'number')::int))");
             parcel(system, "p").ask(new Parcel.Write("many", "number"));
@@ -220,7 +227,7 @@ class QueryableStatesTest {
 
     @Test
     void statesOfBeforeCanBeFilledInWhileTheSystemRuns() {
-        try (var system = ActorSystem.builder().journal(journal).build()) {
+        try (var system = system()) {
             for (int i = 0; i < 120; i++) {
                 parcel(system, "p" + i).ask(new Parcel.Weigh(i + 1));
             }

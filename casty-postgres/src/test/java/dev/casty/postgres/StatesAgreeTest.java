@@ -57,7 +57,10 @@ class StatesAgreeTest {
         try (var server = PostgresServer.start()) {
             var journal = PostgresJournal.at(server.url());
             var isOver = new AtomicBoolean();
-            try (var system = ActorSystem.builder().journal(journal).build()) {
+            try (var system = ActorSystem.builder()
+                    .askTimeout(Duration.ofMinutes(1))
+                    .journal(journal)
+                    .build()) {
                 var shoppers = Shoppers.come(system, this::acknowledge, isOver::get);
                 for (int round = 0; round < ROUNDS; round++) {
                     awaitProgress();

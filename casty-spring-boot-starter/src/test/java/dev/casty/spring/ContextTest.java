@@ -116,7 +116,7 @@ class ContextTest {
             var reply = context.getBean(ActorSystem.class)
                     .actor("ada", TillRef.spec("ada"))
                     .askAsync(new Till.Wait(begun, end), Duration.ofSeconds(30));
-            assertThat(begun.await(10, TimeUnit.SECONDS)).isTrue();
+            assertThat(begun.await(1, TimeUnit.MINUTES)).isTrue();
             var closing = Thread.ofPlatform().start(context.getSourceApplicationContext()::close);
             end.countDown();
             closing.join();

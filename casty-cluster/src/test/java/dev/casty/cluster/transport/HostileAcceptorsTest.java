@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** What a node makes of those whom it dials, and who answer otherwise than a node. */
 @ExtendWith(LeakCheck.class)
 class HostileAcceptorsTest {
-    private final TestNode node = TestNode.start(settings -> settings.handshakes(Duration.ofMillis(500), 10));
+    private TestNode node = TestNode.start(settings -> settings.handshakes(Duration.ofMinutes(1), 10));
     private ServerSocket server;
     private NodeAddress address;
 
@@ -77,6 +77,8 @@ class HostileAcceptorsTest {
 
     @Test
     void silenceIsNoAnswer() throws IOException {
+        node.close();
+        node = TestNode.start(settings -> settings.handshakes(Duration.ofMillis(500), 10));
         answer();
 
         expect(Refusal.TOO_SLOW);

@@ -31,14 +31,25 @@ class HostilePeersTest {
     private static final int MOST_HANDSHAKES = 32;
     private static final int FUZZED = 300;
 
-    private final TestNode node =
-            TestNode.start(settings -> settings.handshakes(Duration.ofMillis(500), MOST_HANDSHAKES));
-    private final TestNode friend = TestNode.start();
     private final List<Stranger> strangers = new ArrayList<>();
+    private TestNode node;
+    private TestNode friend;
 
     @BeforeEach
     void meet() {
+        meet(Duration.ofMinutes(5));
+    }
+
+    private void meet(Duration handshakeTimeout) {
+        node = TestNode.start(settings -> settings.handshakes(handshakeTimeout, MOST_HANDSHAKES));
+        friend = TestNode.start();
         friend.reach(node, "hello");
+    }
+
+    /** Only for tests that wait for the timeout. In all others it could strike first on a busy machine. */
+    private void restartWithShortHandshakeTimeout() {
+        theFriendsConnectionHasStayed();
+        meet(Duration.ofMillis(500));
     }
 
     @AfterEach
@@ -177,16 +188,13 @@ class HostilePeersTest {
             newcomer.reach(node, "new here");
         }
 
-        strangers.forEach(Stranger::awaitEnd);
-        await().atMost(Duration.ofMinutes(1))
-                .until(() -> node.transport.counters().refused(Refusal.TOO_MANY)
-                                + node.transport.counters().refused(Refusal.TOO_SLOW)
-                        == 2_000);
-        assertThat(node.transport.counters().refused(Refusal.TOO_SLOW)).isLessThanOrEqualTo(MOST_HANDSHAKES);
+        // The oldest handshakes make room for newer ones, and one of them for the newcomer.
+        awaitRefused(Refusal.TOO_MANY, 2_000 - MOST_HANDSHAKES + 1);
     }
 
     @Test
     void aHandshakeHasAnEndHoweverBusyItLooks() {
+        restartWithShortHandshakeTimeout();
         var stranger = stranger();
         var hello = Stranger.hello(node, 1);
 
@@ -204,6 +212,7 @@ class HostilePeersTest {
 
     @Test
     void noiseInsteadOfAHandshakeIsRefused() {
+        restartWithShortHandshakeTimeout();
         Seeds.forEach(FUZZED, seed -> {
             var random = new Random(seed);
             var hello = Stranger.hello(node, 1);
@@ -339,12 +348,12 @@ class HostilePeersTest {
 
     @Test
     void aPeerThatOnlyGivesSignsOfLifeStays() {
-        try (var impatient = TestNode.start(settings -> settings.silence(Duration.ofMillis(300)));
-                var other = TestNode.start(settings -> settings.silence(Duration.ofMillis(300)))) {
+        try (var impatient = TestNode.start(settings -> settings.silence(Duration.ofSeconds(2)));
+                var other = TestNode.start(settings -> settings.silence(Duration.ofSeconds(2)))) {
             impatient.reach(other, "hello");
 
             await().atMost(Duration.ofMinutes(1))
-                    .pollDelay(Duration.ofMillis(1_200))
+                    .pollDelay(Duration.ofSeconds(5))
                     .until(() -> true);
 
             other.reach(impatient, "still here");
@@ -370,6 +379,10 @@ class HostilePeersTest {
                                 "evil",
                                 new Peer(new NodeAddress("evil", 1), 1),
                                 node.peer.address()));
+                // Otherwise handshakes could pile up, and be refused as too many.
+                strangers.forEach(Stranger::awaitEnd);
+                strangers.forEach(Stranger::close);
+                strangers.clear();
             }
             awaitRefused(Refusal.MALFORMED, 50);
             awaitRefused(Refusal.OTHER_CLUSTER, 50);

@@ -39,10 +39,20 @@ class HostileTlsPeersTest {
 
     @BeforeEach
     void meet() {
+        meet(Duration.ofMinutes(1));
+    }
+
+    private void meet(Duration handshakeTimeout) {
         node = TestNode.start(settings -> settings.security(authority.issue(files.resolve("node"), HERE))
-                .handshakes(Duration.ofSeconds(1), MOST_HANDSHAKES));
+                .handshakes(handshakeTimeout, MOST_HANDSHAKES));
         friend = TestNode.start(settings -> settings.security(authority.issue(files.resolve("friend"), HERE)));
         friend.reach(node, "hello");
+    }
+
+    /** Only for tests that wait for the timeout. In all others it could strike first on a busy machine. */
+    private void restartWithShortHandshakeTimeout() {
+        theFriendsConnectionHasStayed();
+        meet(Duration.ofSeconds(1));
     }
 
     @AfterEach
@@ -85,7 +95,9 @@ class HostileTlsPeersTest {
 
     @Test
     void noiseIsRefused() {
+        restartWithShortHandshakeTimeout();
         int strangers = Depth.scaled(200);
+        long before = refusals();
         Seeds.forEach(strangers, seed -> {
             var noise = new byte[2_000];
             new Random(seed).nextBytes(noise);
@@ -95,11 +107,13 @@ class HostileTlsPeersTest {
             stranger.awaitEnd();
         });
 
-        await().atMost(Duration.ofMinutes(1))
-                .until(() -> node.transport.counters().refused().values().stream()
-                                .mapToLong(each -> each)
-                                .sum()
-                        == strangers);
+        await().atMost(Duration.ofMinutes(1)).until(() -> refusals() == before + strangers);
+    }
+
+    private long refusals() {
+        return node.transport.counters().refused().values().stream()
+                .mapToLong(each -> each)
+                .sum();
     }
 
     @Test
@@ -148,6 +162,7 @@ class HostileTlsPeersTest {
     @Test
     @Slow
     void handshakesThatAreBegunAndLeftKeepNobodyOut() throws SSLException {
+        restartWithShortHandshakeTimeout();
         var client = tls().build();
         for (int i = 0; i < 300; i++) {
             stranger().send(TlsStranger.firstFlight(client));

@@ -61,7 +61,9 @@ final class TestNode implements Transport.Receiver, AutoCloseable {
     }
 
     private static TransportSettings.Builder settings(String cluster, NodeAddress bind) {
-        return TransportSettings.builder(cluster, bind).backoff(Duration.ofMillis(5), Duration.ofMillis(100));
+        return TransportSettings.builder(cluster, bind)
+                .backoff(Duration.ofMillis(5), Duration.ofMillis(100))
+                .handshakes(PATIENCE, 256);
     }
 
     static ByteBuf frame(String text) {

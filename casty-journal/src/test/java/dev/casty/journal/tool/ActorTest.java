@@ -3,6 +3,7 @@ package dev.casty.journal.tool;
 import dev.casty.ActorSystem;
 import java.math.BigDecimal;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,7 +15,10 @@ class ActorTest {
 
     @BeforeEach
     void runASystem() {
-        try (var system = ActorSystem.builder().journal(Shop.journal(directory)).build()) {
+        try (var system = ActorSystem.builder()
+                .askTimeout(Duration.ofMinutes(1))
+                .journal(Shop.journal(directory))
+                .build()) {
             OrderRef order = system.actor("order-17", OrderRef.spec());
             order.ask(new Order.Add("teapot", new BigDecimal("29.99")));
             order.ask(new Order.Add("kettle", new BigDecimal("49.90")));

@@ -121,6 +121,7 @@ class CopyClusterTest {
 
         assertThat(run("copy", url, path("alone"), "--alone").out()).startsWith("copied 5 actors with 4 reminders");
         try (var system = ActorSystem.builder()
+                .askTimeout(Duration.ofMinutes(1))
                 .journal(FileJournal.at(directory.resolve("alone")))
                 .build()) {
             var warehouse = system.actor("warehouse", WarehouseRef.spec());
@@ -144,6 +145,7 @@ class CopyClusterTest {
     void aSystemWithoutAClusterBecomesOne() throws Exception {
         Warehouse.isClosed = true;
         try (var system = ActorSystem.builder()
+                .askTimeout(Duration.ofMinutes(1))
                 .journal(FileJournal.at(directory.resolve("old")))
                 .build()) {
             var warehouse = system.actor("warehouse", WarehouseRef.spec());

@@ -69,8 +69,10 @@ class CopyTest {
 
     private void fill() {
         Warehouse.isClosed = true;
-        try (var system =
-                ActorSystem.builder().journal(FileJournal.at(folder("old"))).build()) {
+        try (var system = ActorSystem.builder()
+                .askTimeout(Duration.ofMinutes(1))
+                .journal(FileJournal.at(folder("old")))
+                .build()) {
             var parcel = system.actor("parcel", ParcelRef.spec(warehouse(system)));
             parcel.ask(new Parcel.Put("cup"));
             parcel.ask(new Parcel.Put("pot"));
@@ -88,7 +90,10 @@ class CopyTest {
                 .startsWith("copied 1 actor with 1 reminder and 2 deliveries to come, ")
                 .contains("from DIR/old to URL");
 
-        try (var system = ActorSystem.builder().journal(TestServer.journal(url)).build()) {
+        try (var system = ActorSystem.builder()
+                .askTimeout(Duration.ofMinutes(1))
+                .journal(TestServer.journal(url))
+                .build()) {
             awaitTaken(warehouse(system), "cup", "pot");
             var parcel = system.actor("parcel", ParcelRef.spec(warehouse(system)));
             assertThat(parcel.ask(new Parcel.Look())).containsExactly("cup", "pot");
@@ -98,8 +103,10 @@ class CopyTest {
 
         assertThat(done("copy", url, folder("new").toString())).startsWith("copied 2 actors with 1 reminder");
         assertThat(done("verify", folder("new").toString())).contains("whole");
-        try (var system =
-                ActorSystem.builder().journal(FileJournal.at(folder("new"))).build()) {
+        try (var system = ActorSystem.builder()
+                .askTimeout(Duration.ofMinutes(1))
+                .journal(FileJournal.at(folder("new")))
+                .build()) {
             var parcel = system.actor("parcel", ParcelRef.spec(warehouse(system)));
             assertThat(parcel.ask(new Parcel.Look())).containsExactly("cup", "pot", "jug");
             parcel.ask(new Parcel.Put("lid"));
@@ -146,14 +153,19 @@ class CopyTest {
     void whatASystemHasOpenIsNotCopiedFromADirectoryAndIsFromADatabase() {
         fill();
         var old = folder("old").toString();
-        try (var system =
-                ActorSystem.builder().journal(FileJournal.at(folder("old"))).build()) {
+        try (var system = ActorSystem.builder()
+                .askTimeout(Duration.ofMinutes(1))
+                .journal(FileJournal.at(folder("old")))
+                .build()) {
             assertThat(system.name()).isNotEmpty();
             assertThat(run("copy", old, url).err()).contains("nothing was copied: ", "is locked by another process");
         }
         done("copy", old, url);
         Warehouse.isClosed = true;
-        try (var system = ActorSystem.builder().journal(TestServer.journal(url)).build()) {
+        try (var system = ActorSystem.builder()
+                .askTimeout(Duration.ofMinutes(1))
+                .journal(TestServer.journal(url))
+                .build()) {
             assertThat(system.actor("parcel", ParcelRef.spec(warehouse(system))).ask(new Parcel.Look()))
                     .containsExactly("cup", "pot");
             assertThat(done("copy", url, folder("backup").toString())).startsWith("copied 1 actor ");

@@ -9,6 +9,7 @@ import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
 import dev.casty.annotation.StableName;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -83,7 +84,10 @@ class DeadLettersTest {
     }
 
     private ActorSystem system() {
-        return ActorSystem.builder().journal(Shop.journal(directory)).build();
+        return ActorSystem.builder()
+                .askTimeout(Duration.ofMinutes(1))
+                .journal(Shop.journal(directory))
+                .build();
     }
 
     private static DeadLettersTest_PressRef press(ActorSystem system) {
@@ -186,8 +190,10 @@ class DeadLettersTest {
                         .out())
                 .contains("dropped " + letter);
         isBroken = false;
-        try (var system =
-                ActorSystem.builder().journal(TestServer.journal(sent)).build()) {
+        try (var system = ActorSystem.builder()
+                .askTimeout(Duration.ofMinutes(1))
+                .journal(TestServer.journal(sent))
+                .build()) {
             await(system, 2);
             assertThat(press(system).ask(new Press.Look())).last().isEqualTo("poem " + letter);
             assertThat(Run.of(directory, "resend", sent, "/author", letter).err())

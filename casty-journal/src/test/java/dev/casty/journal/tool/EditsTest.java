@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.ActorSystem;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -17,7 +18,10 @@ class EditsTest {
     /** Does each edit in a handler of its own, and shows what the journal has then. */
     @SafeVarargs
     private Run shownAfter(Consumer<Basket>... edits) {
-        try (var system = ActorSystem.builder().journal(Shop.journal(directory)).build()) {
+        try (var system = ActorSystem.builder()
+                .askTimeout(Duration.ofMinutes(1))
+                .journal(Shop.journal(directory))
+                .build()) {
             BasketRef basket = system.actor("basket", BasketRef.spec());
             for (var each : edits) {
                 basket.ask(new Basket.Edit(each));

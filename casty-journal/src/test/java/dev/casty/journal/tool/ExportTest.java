@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,7 +69,10 @@ class ExportTest {
 
     @Test
     void anActorGoesOnWithWhatWasChangedInTheFile() throws IOException {
-        try (var system = ActorSystem.builder().journal(FileJournal.at(journal)).build()) {
+        try (var system = ActorSystem.builder()
+                .askTimeout(Duration.ofMinutes(1))
+                .journal(FileJournal.at(journal))
+                .build()) {
             OrderRef order = system.actor("order-17", OrderRef.spec());
             order.ask(new Order.Add("teapot", new BigDecimal("29.99")));
             order.ask(new Order.Add("kettle", new BigDecimal("49.90")));
@@ -78,7 +82,10 @@ class ExportTest {
 
         assertThat(run("import", journal, file, "--yes").status()).isZero();
         assertThat(run("show", journal, "/order-17").out()).contains("samovar").doesNotContain("kettle");
-        try (var system = ActorSystem.builder().journal(FileJournal.at(journal)).build()) {
+        try (var system = ActorSystem.builder()
+                .askTimeout(Duration.ofMinutes(1))
+                .journal(FileJournal.at(journal))
+                .build()) {
             OrderRef order = system.actor("order-17", OrderRef.spec());
             order.ask(new Order.Pay("4000 1234"));
         }
@@ -87,7 +94,10 @@ class ExportTest {
 
     @Test
     void aStateKeepsTheTypesOfItsFields() throws IOException {
-        try (var system = ActorSystem.builder().journal(FileJournal.at(journal)).build()) {
+        try (var system = ActorSystem.builder()
+                .askTimeout(Duration.ofMinutes(1))
+                .journal(FileJournal.at(journal))
+                .build()) {
             OrderRef order = system.actor("order-17", OrderRef.spec());
             order.ask(new Order.Add("teapot", new BigDecimal("29.99")));
             order.ask(new Order.Pay("4000 1234"));

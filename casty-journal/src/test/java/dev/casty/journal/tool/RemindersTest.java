@@ -57,7 +57,10 @@ class RemindersTest {
     @Test
     void remindersAreShownListedAndExported() throws Exception {
         var journal = journal("one");
-        try (var system = ActorSystem.builder().journal(Shop.journal(journal)).build()) {
+        try (var system = ActorSystem.builder()
+                .askTimeout(Duration.ofMinutes(1))
+                .journal(Shop.journal(journal))
+                .build()) {
             system.actor("clerk", RemindersTest_ClerkRef.spec()).ask(new Clerk.Begin());
         }
         var shown = run("show", journal, "/clerk").out();

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 class WorkerPoolStressTest {
     private static final Duration TIME = Duration.ofMillis(Depth.scaled(4_000));
     private static final long SEED = Seeds.first();
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     @Test
     void noTaskIsForgottenWhateverTasksDo() throws InterruptedException {

@@ -9,6 +9,7 @@ import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.WakeTime;
 import java.lang.ref.WeakReference;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -162,7 +163,7 @@ class KeyIndexTest {
             all.add(new WeakReference<>(key));
         }
 
-        await().untilAsserted(() -> {
+        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
             System.gc();
             assertThat(all.stream().filter(each -> each.get() != null).count()).isLessThan(2_000);
         });

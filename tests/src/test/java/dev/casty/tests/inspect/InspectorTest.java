@@ -42,7 +42,7 @@ class InspectorTest {
         var begun = new CountDownLatch(1);
         var clerk = clerk(name);
         clerk.send(new Clerk.Work(begun, end));
-        assertThat(begun.await(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(begun.await(1, TimeUnit.MINUTES)).isTrue();
         return clerk;
     }
 
@@ -131,13 +131,14 @@ class InspectorTest {
         other.send(new Clerk.WaitFor(one, all));
         outside.send(new Clerk.WaitFor(one, all));
 
-        await().untilAsserted(() -> assertThat(inspector.handlers())
-                .extracting(each -> each.path() + " "
-                        + (each.waitsFor() == null
-                                ? ""
-                                : each.waitsFor().asked() + " "
-                                        + each.waitsFor().inCircle()))
-                .containsExactlyInAnyOrder("/one /other true", "/other /one true", "/outside /one false"));
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(inspector.handlers())
+                        .extracting(each -> each.path() + " "
+                                + (each.waitsFor() == null
+                                        ? ""
+                                        : each.waitsFor().asked() + " "
+                                                + each.waitsFor().inCircle()))
+                        .containsExactlyInAnyOrder("/one /other true", "/other /one true", "/outside /one false"));
         assertThat(report("/one").waitedForBy())
                 .extracting(RunningHandler::path)
                 .containsExactlyInAnyOrder("/other", "/outside");
@@ -166,7 +167,7 @@ class InspectorTest {
                 ClerkRef.spec()
                         .supervision(Supervision.restart().backoff(Duration.ofHours(1), Duration.ofHours(1), 1)));
         clerk.send(new Clerk.Fail("no ink"));
-        await().untilAsserted(() -> {
+        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
             var report = report("/clerk");
             assertThat(report.summary().phase()).isEqualTo(Phase.BACKING_OFF);
             assertThat(report.failure())

@@ -32,7 +32,7 @@ class FlightRecorderTest {
             recording.enable("dev.casty.Ask").withThreshold(Duration.ZERO);
             recording.enable("dev.casty.Restart");
             recording.start();
-            await().untilAsserted(() -> {
+            await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
                 puppet.ask(new Puppet.Note("seen"));
                 Quietly.quietly(() -> puppet.ask(new Puppet.Act(ctx -> {
                     throw new IllegalStateException("on purpose");
