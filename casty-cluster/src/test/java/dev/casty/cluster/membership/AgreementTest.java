@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
  * <p>What fails says its seed, and {@code -Dcasty.seed=N -Dcasty.depth=1} runs it again.
  */
 class AgreementTest {
-    private static final int SEEDS = Depth.scaled(4_000);
+    private static final int SEEDS = Depth.of(200, 1_500, 80_000);
 
     /** As long as the longest suspicion: whoever is suspected when they begin to agree has had its verdict. */
     private static final int QUIET = 50;

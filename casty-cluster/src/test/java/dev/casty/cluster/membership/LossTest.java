@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 
 /** Where a network loses, repeats and delays some messages, and does no more harm than that, nobody who lives is declared dead. */
 class LossTest {
-    private static final long SEEDS = Depth.scaled(200);
-    private static final int SECONDS = Depth.scaled(1_000);
+    private static final long SEEDS = Depth.of(4, 60, 320_000);
+    private static final int SECONDS = 250;
 
     @Test
     void nobodyIsDeclaredDeadWhereOneMessageInTwentyIsLost() {

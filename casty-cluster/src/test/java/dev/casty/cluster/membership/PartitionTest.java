@@ -127,7 +127,7 @@ class PartitionTest {
         Seeds.forEach(Depth.scaled(20), seed -> {
             var cluster = SimulatedCluster.seeded(seed).startAll(5);
             cluster.wire().reject(SimulatedCluster.address(1), SimulatedCluster.address(2));
-            cluster.run(SECONDS);
+            cluster.run(600);
             assertThat(cluster.count(Kind.FAILED)).as("seed " + seed).isZero();
         });
     }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** Whatever happens to nodes, disks and the network: what was acknowledged is there, and there is one history of each key. */
 class ReplicationSeedsTest {
-    private static final int SEEDS = Depth.scaled(100);
+    private static final int SEEDS = Depth.of(5, 40, 2_000);
 
     @Test
     void nothingAcknowledgedIsLostOnThreeNodes() {

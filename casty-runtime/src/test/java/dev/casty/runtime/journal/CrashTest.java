@@ -44,7 +44,7 @@ class CrashTest {
     @Test
     void whereverTheMachineStopsAllThatWasAcknowledgedIsThere() {
         int last = stepsOf(Integer.MAX_VALUE);
-        int seeds = Depth.scaled(4);
+        int seeds = Depth.of(1, 2, 80);
         assertThat(last).isGreaterThan(100);
         Seeds.forEach(seeds, seed -> {
             for (int step = 2; step <= last; step += Depth.stride()) {

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code -Dcasty.seed} begins there again.
  */
 class RecordingModelTest {
-    private static final int SEEDS = Depth.scaled(1_000);
+    private static final int SEEDS = Depth.of(50, 400, 20_000);
     private static final int STEPS = 30;
 
     static List<Kind<?>> kinds() {

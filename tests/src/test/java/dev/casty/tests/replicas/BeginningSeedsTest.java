@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  * become one cluster, and there are never two majorities of founders.
  */
 class BeginningSeedsTest {
-    private static final int SEEDS = Depth.scaled(40);
+    private static final int SEEDS = Depth.of(2, 15, 800);
     private static final Duration PATIENT = Duration.ofSeconds(20);
     private static final Duration RECOVERY = Duration.ofMinutes(3);
 

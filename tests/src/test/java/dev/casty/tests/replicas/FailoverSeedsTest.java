@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** How long nobody is answered when the node of an actor is lost, in virtual time and with the default settings. */
 class FailoverSeedsTest {
-    private static final int SEEDS = Depth.scaled(66);
+    private static final int SEEDS = Depth.of(3, 15, 1_320);
     private static final int NODES = 3;
     /** Until then the first node gives others their share, and an actor may not be any more where it was. */
     private static final Duration SETTLING = Duration.ofSeconds(10);

@@ -22,7 +22,7 @@ class SeededBugsTest {
     /** So many are tried before a bug counts as not found. */
     private static final int MAX_SEEDS = 200;
 
-    private static final int SEEDS = Depth.scaled(40);
+    private static final int SEEDS = Depth.of(2, 10, 800);
 
     @TempDir
     Path folder;

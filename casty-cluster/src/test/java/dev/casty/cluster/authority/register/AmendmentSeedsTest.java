@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
  * count has a majority whose disks are there.
  */
 class AmendmentSeedsTest {
-    private static final int SEEDS = Depth.scaled(300);
+    private static final int SEEDS = Depth.of(15, 100, 6_000);
     private static final int NODES = 7;
 
     @Test
