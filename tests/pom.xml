@@ -39,11 +39,6 @@
 
     <dependency>
       <groupId>dev.casty</groupId>
-      <artifactId>casty-journal</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.casty</groupId>
       <artifactId>casty-testkit</artifactId>
       <scope>test</scope>
     </dependency>
@@ -141,6 +136,39 @@
   </build>
 
   <profiles>
+    <!-- Only @Slow tests need the journal tool and casty-postgres. Without them, a quick build tests this module in parallel with
+         those two instead of after them. Either of two properties enables slow tests, and a profile can check only one. -->
+    <profile>
+      <id>slow-by-depth</id>
+      <activation>
+        <property>
+          <name>casty.depth</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.casty</groupId>
+          <artifactId>casty-journal</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>slow-by-name</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.casty</groupId>
+          <artifactId>casty-journal</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+
     <profile>
       <id>fuzz</id>
       <properties>
