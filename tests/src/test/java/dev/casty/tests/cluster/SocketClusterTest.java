@@ -9,6 +9,7 @@ import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.DevelopmentCluster;
 import dev.casty.tests.patience.PatientCluster;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -29,6 +30,18 @@ class SocketClusterTest {
                         each.ask(new Ledger.Where()).equals(cluster.node(1).nodeId()))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    @Test
+    void aClusterWithDefaultSettingsHostsActorsWithoutAScope() {
+        try (var cluster = DevelopmentCluster.start(1)) {
+            assertThat(cluster.size()).isOne();
+            var spec = LedgerRef.spec("any");
+            for (var ledger : List.of(cluster.roundRobin(spec), cluster.random(spec))) {
+                assertThat(ledger.ask(new Ledger.Where(), TIMEOUT))
+                        .isEqualTo(cluster.node(0).nodeId());
+            }
+        }
     }
 
     @Test
@@ -77,7 +90,8 @@ class SocketClusterTest {
     @Test
     void nodesReconnectAfterAPartitionAndNoticeThatOneLeaves() {
         // A node that is falsely declared dead rejoins, so quick failure detection is safe here.
-        try (var cluster = PatientCluster.start(3, config -> config.suspicionMultiplier(4))) {
+        try (var cluster =
+                PatientCluster.start(3, config -> config.suspicionMultiplier(4).leaveTimeout(TIMEOUT))) {
             cluster.isolate(2);
             awaitMembers(cluster.node(0), 2);
             awaitMembers(cluster.node(2), 1);
