@@ -38,6 +38,7 @@ public final class ClusterSimulation implements AutoCloseable {
 
     private final Run run;
     private final SimulationScheduler scheduler;
+    private final VirtualClock clock;
     private final SplittableRandom random;
     private final SimulatedNetwork network;
     private final List<StartedNode> nodes = new ArrayList<>();
@@ -68,6 +69,7 @@ public final class ClusterSimulation implements AutoCloseable {
         this.run = run;
         random = new SplittableRandom(run.seed());
         scheduler = run.begin(random.split());
+        clock = new VirtualClock(scheduler);
         network = new SimulatedNetwork(scheduler, random.split(), run.decisions());
         // Not split off: whatever a test chooses, a seed gives the same cluster.
         chance = new Chance(new SplittableRandom(~run.seed()), run.decisions());
@@ -150,12 +152,8 @@ public final class ClusterSimulation implements AutoCloseable {
             ports.add(port);
         }
         var process = new SimulatedProcess(scheduler);
-        var seams = new Seams(
-                new VirtualClock(scheduler),
-                process,
-                new SimulatedDispatcher(scheduler, process),
-                process::call,
-                random.split());
+        var seams =
+                new Seams(clock, process, new SimulatedDispatcher(scheduler, process), process::call, random.split());
         var node = new StartedNode(config.build(), port, seams, Types.ALL, run.witnesses("@node-" + number));
         node.node().keepTargets();
         return node;
@@ -287,6 +285,15 @@ public final class ClusterSimulation implements AutoCloseable {
     /** The virtual time since the beginning. */
     public Duration now() {
         return Duration.ofNanos(scheduler.now());
+    }
+
+    /**
+     * Moves the wall clock of all nodes forward, or back if {@code by} is negative. Reminders follow the wall clock;
+     * timers, timeouts and {@link #now} do not.
+     */
+    public void setClock(Duration by) {
+        run.note("the clocks of all nodes move by " + by);
+        clock.set(by.toMillis());
     }
 
     /** Lets this share of all network frames be lost from now on, 0 to 1. */
@@ -458,6 +465,29 @@ public final class ClusterSimulation implements AutoCloseable {
     public void slowJournal(Duration each) {
         run.note("the journal takes " + each.toMillis() + " ms for each request");
         database().busy(each.toNanos());
+    }
+
+    /**
+     * Takes a backup of the journal that all nodes share, replacing any earlier one. Nodes may be running; the backup has
+     * the writes that the database has committed so far.
+     *
+     * @throws IllegalStateException if the simulation has no database
+     */
+    public void keepSharedJournal() {
+        run.note("the shared journal is backed up");
+        database().backUp();
+    }
+
+    /**
+     * Resets the journal that all nodes share to the {@linkplain #keepSharedJournal backup}. If no node is running, this
+     * simulates a restore. Otherwise it simulates a failover to a standby that lacks the latest commits, and requests
+     * and responses in flight are lost.
+     *
+     * @throws IllegalStateException if there is no backup
+     */
+    public void restoreSharedJournal() {
+        run.note("the shared journal goes back to its backup");
+        database().restore();
     }
 
     private SimulatedDatabase database() {

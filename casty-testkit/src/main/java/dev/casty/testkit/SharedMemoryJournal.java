@@ -48,6 +48,15 @@ public final class SharedMemoryJournal implements SharedJournal {
             this.key = key;
         }
 
+        Row copy() {
+            var copy = new Row(key);
+            copy.range = range;
+            copy.sequence = sequence;
+            copy.wakeMillis = wakeMillis;
+            copy.entries.addAll(entries);
+            return copy;
+        }
+
         boolean isNext(long number) {
             return number == sequence + 1 || number == 1 && entries.isEmpty();
         }
@@ -85,6 +94,20 @@ public final class SharedMemoryJournal implements SharedJournal {
         }
         nodes++;
         return new Opened(() -> nodes--);
+    }
+
+    /** Copies the contents, and returns a task that restores them. */
+    synchronized Runnable backUp() {
+        var savedRows = rows.values().stream().map(Row::copy).toList();
+        var savedTokens = Map.copyOf(tokens);
+        return () -> restore(savedRows, savedTokens);
+    }
+
+    private synchronized void restore(List<Row> savedRows, Map<Integer, Long> savedTokens) {
+        rows.clear();
+        savedRows.forEach(each -> rows.put(each.key, each.copy()));
+        tokens.clear();
+        tokens.putAll(savedTokens);
     }
 
     private synchronized Stored read(String key) {

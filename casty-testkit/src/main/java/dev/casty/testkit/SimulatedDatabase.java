@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The database of a simulation, which has the journal that all nodes share. Each node has a connection, on which requests and answers keep their order and take time. A cut loses
@@ -35,6 +36,10 @@ final class SimulatedDatabase {
     private final Set<Integer> cuts = new HashSet<>();
     /** When the last request of each node arrives, or the last answer. */
     private final Map<Integer, Long> arrivals = new HashMap<>();
+
+    private @Nullable Runnable backup;
+    /** The number of restores. Each one breaks all connections. */
+    private int restores;
 
     private boolean away;
     private double heldUp;
@@ -70,6 +75,18 @@ final class SimulatedDatabase {
         }
     }
 
+    void backUp() {
+        backup = journal.backUp();
+    }
+
+    void restore() {
+        if (backup == null) {
+            throw new IllegalStateException("there is no backup to restore: call keepSharedJournal() first");
+        }
+        backup.run();
+        restores++;
+    }
+
     /** The journal as a node is configured with it. */
     SharedJournal journalOf(int node) {
         return new SharedJournal() {
@@ -95,8 +112,9 @@ final class SimulatedDatabase {
             delay += random.nextLong(MAX_HELD_UP_NANOS);
         }
         long arrival = arrivals.merge(node, scheduler.now() + delay, (last, next) -> Math.max(last + 1, next) + work);
+        int restoresAtStart = restores;
         scheduler.schedule(arrival - scheduler.now(), () -> {
-            if (!isCut(node)) {
+            if (!isCut(node) && restores == restoresAtStart) {
                 arrived.run();
             }
         });
