@@ -1,0 +1,114 @@
+package dev.casty.tests.guarantees.execution;
+
+import dev.casty.ActorSpec;
+import dev.casty.ActorSystem;
+import dev.casty.AskException;
+import dev.casty.Mailbox;
+import dev.casty.Supervision;
+import dev.casty.cluster.ClusterScope;
+import dev.casty.tests.guarantees.program.Command;
+import dev.casty.tests.guarantees.program.Program;
+import dev.casty.tests.guarantees.program.Setup;
+import dev.casty.tests.guarantees.program.Storage;
+import dev.casty.tests.guarantees.trace.Observation.Released;
+import dev.casty.tests.guarantees.trace.Observation.Spawned;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/** The code that a user would write around the actors: it spawns them and sends them requests. */
+final class Application {
+    static final Duration ASK_TIMEOUT = Duration.ofSeconds(30);
+    private static final int MAILBOX_CAPACITY = 2;
+    private static final int READ_ONLY_IDLE_MILLIS = 1_000;
+
+    private final Deployment deployment;
+    private final Program program;
+    private final Recorder recorder;
+
+    Application(Deployment deployment, World world) {
+        this.deployment = deployment;
+        program = world.program();
+        recorder = world.recorder();
+    }
+
+    ActorSystem node(int number) {
+        var nodes = deployment.nodes();
+        return nodes.get(number % nodes.size());
+    }
+
+    /** Spawns the actors that the commands mention, and asks the given actor to run the commands. */
+    CompletableFuture<?> ask(ActorSystem node, String name, WorkerRef actor, List<Command> commands) {
+        var workers = new TreeMap<String, WorkerRef>();
+        spawnReceivers(node, commands, workers);
+        var peers = new Peers(workers, gateway(node));
+        int request = recorder.create(0, "application", name, new Command.Deliver(name, commands));
+        try {
+            return actor.askAsync(new Worker.Request(request, peers), ASK_TIMEOUT)
+                    .thenAccept(attempt -> recorder.add(new Released(recorder.now(), attempt)));
+        } catch (AskException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    void query(ActorSystem node) {
+        try {
+            var unused = worker(node, Program.READ_ONLY).askAsync(new Worker.Read(), ASK_TIMEOUT);
+        } catch (AskException e) {
+            // A query may fail during a fault.
+        }
+    }
+
+    private void spawnReceivers(ActorSystem node, List<Command> commands, Map<String, WorkerRef> workers) {
+        for (var command : commands) {
+            if (command instanceof Command.Deliver deliver) {
+                workers.computeIfAbsent(deliver.receiver(), name -> worker(node, name));
+            }
+            if (command instanceof Command.WithBody outer) {
+                spawnReceivers(node, outer.body(), workers);
+            }
+        }
+    }
+
+    GatewayRef gateway(ActorSystem node) {
+        var spec = GatewayRef.spec();
+        return node.actor(
+                Program.GATEWAY, program.storage() == Storage.FILE ? spec : spec.scope(ClusterScope.cluster()));
+    }
+
+    WorkerRef worker(ActorSystem node, String name) {
+        var setup = program.setup(name);
+        var spec = WorkerRef.spec(name, deployment.version())
+                .mailbox(mailbox(setup.mailbox()))
+                .supervision(supervision(setup.supervision()));
+        int idleMillis = name.equals(Program.READ_ONLY) ? READ_ONLY_IDLE_MILLIS : setup.passivateMillis();
+        recorder.add(new Spawned(recorder.now(), name));
+        return node.actor(name, placed(spec, Duration.ofMillis(idleMillis)));
+    }
+
+    private ActorSpec<WorkerRef> placed(ActorSpec<WorkerRef> spec, Duration idle) {
+        if (program.storage() == Storage.FILE) {
+            return idle.isZero() ? spec : spec.passivateAfter(idle);
+        }
+        var scope = ClusterScope.replicas(Cluster.NODES);
+        return spec.scope(idle.isZero() ? scope : scope.passivateAfter(idle));
+    }
+
+    private static Mailbox mailbox(Setup.Queue queue) {
+        return queue == Setup.Queue.UNBOUNDED
+                ? Mailbox.unbounded()
+                : Mailbox.bounded(MAILBOX_CAPACITY, Mailbox.WhenFull.valueOf(queue.name()));
+    }
+
+    private static Supervision supervision(Setup.OnFailure strategy) {
+        return switch (strategy) {
+            case DEFAULT -> Supervision.restart();
+            case ONE_RESTART -> Supervision.restart().maxRestarts(1);
+            case BACKOFF ->
+                Supervision.restart().maxRestarts(5).backoff(Duration.ofMillis(200), Duration.ofSeconds(3), 2);
+            case STOP -> Supervision.stop();
+        };
+    }
+}

@@ -1,0 +1,30 @@
+package dev.casty.tests.guarantees.execution;
+
+import dev.casty.ActorSystem;
+import dev.casty.tests.guarantees.program.Action;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+
+/** The simulated nodes that a program runs on. */
+interface Deployment {
+    /** Returns the running nodes; there is always at least one. */
+    List<ActorSystem> nodes();
+
+    /** Returns the version that the application passes to the constructors of its actors. */
+    int version();
+
+    void advance(long millis);
+
+    /** Advances time until the stage completes, and returns its result. */
+    <T> T await(CompletionStage<T> stage);
+
+    void moveClock(long byMillis);
+
+    /** Starts a fault of the nodes, the network or the storage, and returns the task that ends it. */
+    Runnable inject(Action.Inject fault);
+
+    /** Returns the paths of the actors that have a record, if the storage can list them. May restart the nodes. */
+    Optional<Set<String>> storedPaths();
+}

@@ -1,0 +1,42 @@
+package dev.casty.tests.guarantees.execution;
+
+import dev.casty.SystemEvent;
+import dev.casty.telemetry.SystemListener;
+import dev.casty.tests.guarantees.trace.Observation.DeadLetter;
+import dev.casty.tests.guarantees.trace.Observation.GaveUp;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Records the dead letters of effects, and the actors that supervision has stopped. */
+final class EventRecorder implements SystemListener {
+    /** A dead letter that was not decoded is reported by the name of its class. */
+    private static final Pattern TRACKED_CLASS =
+            Pattern.compile("Worker.(Delivery|Reply|Reminder|Tick)|Gateway.\\w+Call");
+
+    private final Recorder recorder;
+
+    EventRecorder(Recorder recorder) {
+        this.recorder = recorder;
+    }
+
+    /** Returns an actor's name in the program, given a path such as {@code cluster:/worker-0/child}. */
+    static String name(String path) {
+        return path.substring(path.indexOf('/') + 1);
+    }
+
+    @Override
+    public void event(SystemEvent event, @Nullable Class<?> actor) {
+        var name = name(event.path());
+        if (event instanceof SystemEvent.DeadLetter letter) {
+            if (letter.message() instanceof Tracked message) {
+                recorder.add(new DeadLetter(recorder.now(), name, message.effect()));
+            } else if (letter.message() instanceof String type
+                    && TRACKED_CLASS.matcher(type).find()) {
+                recorder.add(new DeadLetter(recorder.now(), name, 0));
+            }
+        } else if (event instanceof SystemEvent.ActorGaveUp gaveUp) {
+            boolean inEffect = gaveUp.cause() instanceof InjectedFailure failure && failure.inEffect();
+            recorder.add(new GaveUp(recorder.now(), name, inEffect));
+        }
+    }
+}

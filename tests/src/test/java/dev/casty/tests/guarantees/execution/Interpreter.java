@@ -1,0 +1,128 @@
+package dev.casty.tests.guarantees.execution;
+
+import dev.casty.tests.guarantees.program.Command;
+import dev.casty.tests.guarantees.program.Program;
+import dev.casty.tests.guarantees.trace.Moment;
+import dev.casty.tests.guarantees.trace.Observation.Attempt;
+import dev.casty.tests.guarantees.trace.Observation.Result;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the commands of one message in a worker's handler, and records the attempt. */
+final class Interpreter {
+    private final Worker worker;
+    private final WorkerContext ctx;
+    private final World world;
+    private final int effect;
+    private final @Nullable Peers peers;
+    private final Moment begin;
+
+    Interpreter(Worker worker, WorkerContext ctx, World world, int effect, @Nullable Peers peers) {
+        this.worker = worker;
+        this.ctx = ctx;
+        this.world = world;
+        this.effect = effect;
+        this.peers = peers;
+        begin = world.recorder().now();
+    }
+
+    /** Runs the body of the effect, and returns the id of the attempt. */
+    int run() {
+        return run(world.recorder().effect(effect).command().body());
+    }
+
+    int run(List<Command> commands) {
+        int parent = worker.head;
+        var deliveryId = effect == 0 ? "" : ctx.deliveryId().orElse("");
+        var result = Result.FAILED;
+        try {
+            result = interpret(commands);
+            return begin.id();
+        } finally {
+            world.recorder().add(new Attempt(begin, worker.name, parent, effect, commands, result, deliveryId));
+        }
+    }
+
+    private Result interpret(List<Command> commands) {
+        if (world.recorder().isFull()) {
+            return Result
+                    .HANDLED; // The run has failed. Doing nothing ends a livelock long before the simulation would.
+        }
+        if (commands.contains(new Command.Refuse())) {
+            ctx.refuse(new InjectedFailure(true));
+            return Result.REFUSED;
+        }
+        // Set before any command can throw, so that a missing rollback shows in the state.
+        worker.head = begin.id();
+        if (commands.contains(new Command.Stash()) && !worker.hasUnstashed) {
+            ctx.stash();
+            return Result.STASHED;
+        }
+        commands.forEach(this::execute);
+        // Sent last, because blocking releases earlier sends. A deletion leaves no state that could prove its commit.
+        if (commands.contains(new Command.Send()) || commands.contains(new Command.Delete())) {
+            world.send(ctx.system(), begin.id());
+        }
+        return Result.HANDLED;
+    }
+
+    private void execute(Command command) {
+        switch (command) {
+            case Command.Change change -> worker.changes.add(begin.id());
+            case Command.Deliver deliver ->
+                deliver(deliver, deliver.receiver(), peers.workers().get(deliver.receiver()));
+            case Command.Spawn spawn -> deliver(spawn, worker.name + "/" + Program.CHILD, worker.child(ctx));
+            case Command.Call call -> call(call);
+            case Command.Remind remind -> remind(remind);
+            case Command.Cancel cancel -> ctx.cancelReminder(cancel.name());
+            case Command.Unstash unstash -> {
+                worker.hasUnstashed = true;
+                ctx.unstashAll();
+            }
+            case Command.Become become -> worker.deaf(true, ctx);
+            case Command.Unbecome unbecome -> worker.deaf(false, ctx);
+            case Command.Throw failure -> {
+                if (world.handlerFails(effect, failure.failures())) {
+                    throw new InjectedFailure(!world.recorder().effect(effect).isRequest());
+                }
+            }
+            case Command.Block block -> world.block(ctx.system(), block.millis());
+            case Command.Stop stop -> ctx.stop();
+            case Command.Delete delete -> ctx.deleteState();
+            case Command.Send send -> {}
+            case Command.Stash stash -> {}
+            case Command.Refuse refuse -> {}
+        }
+    }
+
+    private void deliver(Command.WithBody command, String name, WorkerRef receiver) {
+        ctx.deliverTo(receiver).send(new Worker.Delivery(create(name, command), peers));
+    }
+
+    private void call(Command.Call call) {
+        int id = create(Program.GATEWAY, call);
+        var gateway = ctx.deliverTo(peers.gateway());
+        switch (call.style()) {
+            case BLOCKING -> gateway.send(new Gateway.BlockingCall(id, peers));
+            case STAGE -> gateway.send(new Gateway.StageCall(id, peers));
+            case ONE_WAY -> gateway.send(new Gateway.OneWayCall(id));
+        }
+    }
+
+    private void remind(Command.Remind remind) {
+        int id = create(worker.name, remind);
+        var time = Duration.ofMillis(remind.millis());
+        if (peers == null) {
+            ctx.remindEvery(remind.name(), time, new Worker.Tick(id));
+        } else if (remind.repeats()) {
+            ctx.remindEvery(remind.name(), time, new Worker.Reminder(id, peers));
+        } else {
+            ctx.remind(remind.name(), time, new Worker.Reminder(id, peers));
+        }
+    }
+
+    private int create(String receiver, Command.WithBody command) {
+        return world.recorder().create(begin.id(), worker.name, receiver, command);
+    }
+}

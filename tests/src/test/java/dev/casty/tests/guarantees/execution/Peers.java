@@ -1,0 +1,9 @@
+package dev.casty.tests.guarantees.execution;
+
+import java.util.Map;
+
+/**
+ * The refs that the commands of a request need. Each resulting message passes them on, so actors use a mix of current
+ * refs, refs to stopped activations, and refs that were read from storage.
+ */
+record Peers(Map<String, WorkerRef> workers, GatewayRef gateway) {}

@@ -1,0 +1,104 @@
+package dev.casty.tests.guarantees.execution;
+
+import static java.util.stream.Collectors.toSet;
+
+import dev.casty.AskException;
+import dev.casty.inspect.PendingWork;
+import dev.casty.tests.guarantees.program.Command;
+import dev.casty.tests.guarantees.program.Program;
+import dev.casty.tests.guarantees.trace.Observation.Effect;
+import dev.casty.tests.guarantees.trace.Observation.Inspected;
+import dev.casty.tests.guarantees.trace.Observation.Parked;
+import dev.casty.tests.guarantees.trace.Observation.Snapshot;
+import dev.casty.tests.guarantees.trace.Trace;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionException;
+import java.util.function.BiConsumer;
+
+/** Visits all actors at the end of a run, to remove whatever blocks their effects and to read their state. */
+final class Prober {
+    private final Deployment deployment;
+    private final Application application;
+    private final Recorder recorder;
+
+    Prober(Deployment deployment, Application application, Recorder recorder) {
+        this.deployment = deployment;
+        this.application = application;
+        this.recorder = recorder;
+    }
+
+    /** Spawns each actor, returns it to its base behavior, unstashes its messages and cancels its ticks. */
+    void unblock(Trace trace) {
+        application.gateway(application.node(0));
+        visit(trace, (name, actor) -> {
+            var commands = new ArrayList<Command>(List.of(new Command.Unbecome(), new Command.Unstash()));
+            trace.all(Effect.class).stream()
+                    .filter(each -> each.receiver().equals(name))
+                    .map(Effect::command)
+                    .filter(Command.Remind.class::isInstance)
+                    .map(Command.Remind.class::cast)
+                    .filter(each -> each.repeats() && !each.name().equals(Command.Remind.ON_START))
+                    .map(each -> new Command.Cancel(each.name()))
+                    .distinct()
+                    .forEach(commands::add);
+            deployment.await(application.ask(application.node(0), name, actor, commands));
+        });
+    }
+
+    /** Records the state of each actor that responds, and what the inspector lists for it. */
+    void read(Trace trace) {
+        visit(trace, (name, actor) -> {
+            var state = deployment.await(actor.askAsync(new Worker.Read(), Application.ASK_TIMEOUT));
+            boolean current = !name.equals(Program.topLevel(name)) || state.version() == deployment.version();
+            recorder.add(new Snapshot(state.at(), name, state.head(), state.changes(), current));
+            inspect(name, actor);
+        });
+    }
+
+    /** Deletes the state of each actor, children first. Returns whether all deletions were acknowledged. */
+    boolean deleteAll(Trace trace) {
+        return visit(
+                trace,
+                (name, actor) -> deployment.await(
+                        application.ask(application.node(0), name, actor, List.of(new Command.Delete()))));
+    }
+
+    /** Asks the nodes in turn, because only the actor's owner is sure to know its history. */
+    private void inspect(String name, WorkerRef actor) {
+        for (var node : deployment.nodes()) {
+            deployment.await(node.inspector().history(actor.path())).ifPresent(history -> {
+                var pending = history.pending();
+                var reminders = pending.reminders().stream()
+                        .map(PendingWork.Reminder::name)
+                        .collect(toSet());
+                var deadLetters = pending.refused().stream()
+                        .map(each -> new Parked(each.id(), EventRecorder.name(each.receiver())))
+                        .toList();
+                recorder.add(new Inspected(recorder.now(), name, reminders, deadLetters));
+            });
+        }
+    }
+
+    private boolean visit(Trace trace, BiConsumer<String, WorkerRef> task) {
+        var names = new TreeSet<String>();
+        trace.all(Effect.class).forEach(each -> names.add(each.handler()));
+        boolean allResponded = true;
+        for (var name : names.descendingSet()) {
+            try {
+                task.accept(name, find(name));
+            } catch (AskException | CompletionException e) {
+                allResponded = false;
+            }
+        }
+        return allResponded;
+    }
+
+    private WorkerRef find(String name) {
+        var top = application.worker(application.node(0), Program.topLevel(name));
+        return name.equals(Program.topLevel(name))
+                ? top
+                : deployment.await(top.askAsync(new Worker.FindChild(), Application.ASK_TIMEOUT));
+    }
+}

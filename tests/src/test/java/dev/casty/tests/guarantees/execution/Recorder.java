@@ -1,0 +1,73 @@
+package dev.casty.tests.guarantees.execution;
+
+import dev.casty.tests.guarantees.program.Command;
+import dev.casty.tests.guarantees.program.Program;
+import dev.casty.tests.guarantees.trace.Moment;
+import dev.casty.tests.guarantees.trace.Observation;
+import dev.casty.tests.guarantees.trace.Observation.Effect;
+import dev.casty.tests.guarantees.trace.Trace;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+
+/**
+ * Collects the observations of a run. It lives outside the simulated processes, so crashes and rollbacks don't affect
+ * it. The simulation runs one thread at a time, so it needs no locks.
+ */
+final class Recorder {
+    private static final int MAX_OBSERVATIONS = 20_000;
+
+    private final Program program;
+    private final LongSupplier millis;
+    private final List<Observation> observations = new ArrayList<>();
+    private final Map<Integer, Effect> effects = new HashMap<>();
+    private int moments;
+    private long clockOffsetMillis;
+
+    Recorder(Program program, LongSupplier millis) {
+        this.program = program;
+        this.millis = millis;
+    }
+
+    Moment now() {
+        long now = millis.getAsLong();
+        return new Moment(++moments, now, now + clockOffsetMillis);
+    }
+
+    void clockMoved(long byMillis) {
+        clockOffsetMillis += byMillis;
+    }
+
+    void add(Observation observation) {
+        if (!isFull()) {
+            observations.add(observation);
+        }
+    }
+
+    /** Whether the run has produced so many observations that it must be caught in a loop. */
+    boolean isFull() {
+        return observations.size() >= MAX_OBSERVATIONS;
+    }
+
+    /** Records a new effect and returns its id. Messages carry this id instead of their commands. */
+    int create(int origin, String sender, String receiver, Command.WithBody command) {
+        var effect = new Effect(now(), origin, sender, receiver, command);
+        effects.put(effect.id(), effect);
+        add(effect);
+        return effect.id();
+    }
+
+    Effect effect(int id) {
+        return effects.get(id);
+    }
+
+    Trace trace() {
+        if (isFull()) {
+            var last = observations.subList(MAX_OBSERVATIONS - 4, MAX_OBSERVATIONS);
+            throw new RunawayException("the run has " + MAX_OBSERVATIONS + " observations, which end in " + last);
+        }
+        return new Trace(program, List.copyOf(observations), now());
+    }
+}

@@ -1,0 +1,141 @@
+package dev.casty.tests.guarantees.execution;
+
+import dev.casty.testkit.ClusterSimulation;
+import dev.casty.testkit.Simulation;
+import dev.casty.tests.guarantees.oracle.Kind;
+import dev.casty.tests.guarantees.oracle.Oracle;
+import dev.casty.tests.guarantees.program.Program;
+import dev.casty.tests.guarantees.trace.Observation.Healed;
+import dev.casty.tests.guarantees.trace.Observation.Leftover;
+import dev.casty.tests.guarantees.trace.Observation.Probing;
+import dev.casty.tests.guarantees.trace.Trace;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Runs a program in four phases.
+ *
+ * <ol>
+ *   <li>It plays the program's requests and faults.
+ *   <li>It leaves the system alone, to see whether effects complete without help.
+ *   <li>It unblocks and reads all actors until every effect has an outcome.
+ *   <li>On a single node, it deletes all actors to see whether the journal becomes empty.
+ * </ol>
+ *
+ * <p>The second and third phases end as soon as the oracle is waiting for nothing, so a correct run is short.
+ */
+public final class Runner {
+    /** Long enough for idle channels to be closed. A cluster gets half of it, because its virtual time is expensive. */
+    private static final long MIN_QUIET_MILLIS = 25_000;
+
+    private static final long MAX_PAUSE_MILLIS = 60_000;
+    private static final long MAX_PROBING_MILLIS = Duration.ofHours(2).toMillis();
+    private static final long CLEANUP_MILLIS = Duration.ofHours(1).toMillis();
+
+    private final Deployment deployment;
+    private final Recorder recorder;
+    private final Application application;
+    private final Timeline timeline;
+    private final Prober prober;
+    private final Set<Kind> kinds;
+
+    private Runner(Deployment deployment, World world, Set<Kind> kinds) {
+        this.deployment = deployment;
+        this.kinds = kinds;
+        recorder = world.recorder();
+        application = new Application(deployment, world);
+        timeline = new Timeline(deployment, application, world);
+        prober = new Prober(deployment, application, recorder);
+    }
+
+    /**
+     * Runs a program, and waits as long as it takes to decide about the given kinds of violation.
+     *
+     * @throws AssertionError if the simulation fails, for example in a livelock
+     */
+    public static Trace run(Program program, Set<Kind> kinds) {
+        var trace = new AtomicReference<Trace>();
+        try (var log = new LogRecorder()) {
+            Function<Supplier<Duration>, World> worlds = clock -> {
+                var recorder = new Recorder(program, () -> clock.get().toMillis());
+                log.recordTo(recorder);
+                return new World(program, recorder);
+            };
+            Consumer<ClusterSimulation> inCluster = simulation -> {
+                var world = worlds.apply(simulation::now);
+                trace.set(new Runner(new Cluster(simulation, world), world, kinds).run());
+            };
+            var journal = new RestorableJournal();
+            switch (program.storage()) {
+                case FILE ->
+                    Simulation.run(program.seed(), journal, simulation -> {
+                        var world = worlds.apply(simulation::now);
+                        trace.set(new Runner(new SingleNode(simulation, journal, world), world, kinds).run());
+                    });
+                case REPLICAS -> ClusterSimulation.run(program.seed(), Cluster.NODES, inCluster);
+                case SHARED -> ClusterSimulation.runWithSharedJournal(program.seed(), Cluster.NODES, inCluster);
+            }
+        }
+        return trace.get();
+    }
+
+    private Trace run() {
+        timeline.play();
+        waitQuietly();
+        probe();
+        var trace = recorder.trace();
+        boolean checksLeftovers = kinds.contains(Kind.RECORD_REMAINS) || kinds.contains(Kind.READ_LEAVES_RECORD);
+        return checksLeftovers && Oracle.expectsEmptyJournal(trace) ? withLeftovers(trace) : trace;
+    }
+
+    private void waitQuietly() {
+        // A cluster forgets a non-durable actor when all nodes crash.
+        application.gateway(application.node(0));
+        recorder.add(new Healed(recorder.now()));
+        deployment.advance(deployment.nodes().size() == 1 ? MIN_QUIET_MILLIS : MIN_QUIET_MILLIS / 2);
+        for (long pause = 5_000;
+                Oracle.expectsProgress(recorder.trace(), kinds);
+                pause = Math.min(2 * pause, MAX_PAUSE_MILLIS)) {
+            deployment.advance(pause);
+        }
+    }
+
+    private void probe() {
+        recorder.add(new Probing(recorder.now()));
+        long end = now() + MAX_PROBING_MILLIS;
+        for (long pause = 500; now() < end; pause = Math.min(2 * pause, MAX_PAUSE_MILLIS)) {
+            prober.unblock(recorder.trace());
+            deployment.advance(pause);
+            prober.read(recorder.trace());
+            if (Oracle.hasSettled(recorder.trace(), kinds)) {
+                return;
+            }
+        }
+        throw new RunawayException("effects were still being handled after " + MAX_PROBING_MILLIS + " ms");
+    }
+
+    /** Adds only the leftovers to the trace: the deletions come after the snapshots that the oracle relies on. */
+    private Trace withLeftovers(Trace trace) {
+        if (!prober.deleteAll(trace)) {
+            return trace;
+        }
+        deployment.advance(MAX_PAUSE_MILLIS);
+        var paths = deployment.storedPaths().orElse(Set.of());
+        if (!paths.isEmpty()) {
+            deployment.advance(CLEANUP_MILLIS);
+            paths = deployment.storedPaths().orElse(Set.of());
+        }
+        var observations = new ArrayList<>(trace.observations());
+        paths.forEach(path -> observations.add(new Leftover(recorder.now(), EventRecorder.name(path))));
+        return new Trace(trace.program(), observations, trace.end());
+    }
+
+    private long now() {
+        return recorder.now().millis();
+    }
+}

@@ -1,0 +1,115 @@
+package dev.casty.tests.guarantees.execution;
+
+import dev.casty.ActorSystem;
+import dev.casty.journal.Entry;
+import dev.casty.testkit.Simulation;
+import dev.casty.tests.guarantees.program.Action;
+import dev.casty.tests.guarantees.program.Fault;
+import dev.casty.tests.guarantees.program.Program;
+import dev.casty.tests.guarantees.trace.Observation.Rewound;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionStage;
+
+/** One simulated process with a journal of its own. */
+final class SingleNode implements Deployment {
+    private final Simulation simulation;
+    private final RestorableJournal journal;
+    private final World world;
+    private int version;
+
+    SingleNode(Simulation simulation, RestorableJournal journal, World world) {
+        this.simulation = simulation;
+        this.journal = journal;
+        this.world = world;
+        simulation.provide(World.class, world);
+        world.attach(simulation.system());
+    }
+
+    @Override
+    public List<ActorSystem> nodes() {
+        return List.of(simulation.system());
+    }
+
+    @Override
+    public int version() {
+        return version;
+    }
+
+    @Override
+    public void advance(long millis) {
+        if (millis == 0) {
+            simulation.runPartly();
+        } else {
+            simulation.advance(Duration.ofMillis(millis));
+        }
+    }
+
+    @Override
+    public <T> T await(CompletionStage<T> stage) {
+        return simulation.await(stage);
+    }
+
+    @Override
+    public void moveClock(long byMillis) {
+        simulation.setClock(Duration.ofMillis(byMillis));
+    }
+
+    @Override
+    public Runnable inject(Action.Inject fault) {
+        switch (fault.fault()) {
+            case CRASH -> restart(simulation::crash);
+            case RESTART -> restart(simulation::restart);
+            case FULL_DISK -> {
+                simulation.fillDisk(true);
+                return () -> simulation.fillDisk(false);
+            }
+            case SLOW_DISK -> {
+                simulation.slowDisk(Duration.ofMillis(1), Duration.ofMillis(40));
+                return () -> simulation.slowDisk(Duration.ZERO, Duration.ZERO);
+            }
+            case RESTORE, IMPORT -> {
+                return backUp(fault.fault() == Fault.IMPORT ? "worker-" + fault.target() : "");
+            }
+            default -> throw new IllegalArgumentException(fault.fault() + " does not apply to a single node");
+        }
+        return () -> {};
+    }
+
+    /** Takes a backup, and returns the task that restores one actor from it, or all if the name is empty. */
+    private Runnable backUp(String actor) {
+        var backup = new HashMap<String, List<Entry>>();
+        journal.whileClosed(backup::putAll);
+        int taken = world.recorder().now().id();
+        restart(simulation::crash);
+        return () -> {
+            journal.whileClosed(contents -> {
+                backup.keySet().removeIf(key -> !actor.isEmpty() && !key.equals("/" + actor));
+                contents.keySet().removeIf(key -> actor.isEmpty() || key.equals("/" + actor));
+                contents.putAll(backup);
+            });
+            world.recorder().add(new Rewound(world.recorder().now(), taken, actor));
+            restart(simulation::crash);
+        };
+    }
+
+    /** The application spawns its non-durable actor at every start, and durable actors only when it needs them. */
+    private void restart(Runnable how) {
+        how.run();
+        version += world.program().newArguments() ? 1 : 0;
+        world.attach(simulation.system());
+        simulation.actor(Program.GATEWAY, GatewayRef.spec());
+    }
+
+    @Override
+    public Optional<Set<String>> storedPaths() {
+        var paths = new TreeSet<String>();
+        journal.whileClosed(contents -> paths.addAll(contents.keySet()));
+        restart(simulation::restart);
+        return Optional.of(paths);
+    }
+}

@@ -1,0 +1,96 @@
+package dev.casty.tests.guarantees.execution;
+
+import dev.casty.tests.guarantees.program.Action;
+import dev.casty.tests.guarantees.program.Fault;
+import dev.casty.tests.guarantees.trace.Observation.Injected;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** Plays the actions of a program, and ends each fault when its time is up. */
+final class Timeline {
+    /** Longer than the checker waits for progress, so that an effect that waits out the jump is noticed. */
+    private static final long JUMP_MILLIS = Duration.ofMinutes(30).toMillis();
+
+    private record Active(Fault fault, long untilMillis, Runnable end) {}
+
+    private final Deployment deployment;
+    private final Application application;
+    private final World world;
+    private final List<Active> active = new ArrayList<>();
+
+    Timeline(Deployment deployment, Application application, World world) {
+        this.deployment = deployment;
+        this.application = application;
+        this.world = world;
+    }
+
+    /** Returns when all actions have run and all faults have ended. */
+    void play() {
+        world.program().actions().forEach(this::perform);
+        while (!active.isEmpty()) {
+            endNextFault();
+        }
+    }
+
+    private void perform(Action action) {
+        switch (action) {
+            case Action.Ask ask -> {
+                var node = application.node(ask.node());
+                var unused = application.ask(node, ask.actor(), application.worker(node, ask.actor()), ask.commands());
+            }
+            case Action.Query query -> application.query(application.node(query.node()));
+            case Action.Wait wait -> advanceTo(now() + wait.millis());
+            case Action.Inject inject -> inject(inject);
+        }
+    }
+
+    /** Skips a fault that is already active, and a second rewind while one is pending. */
+    private void inject(Action.Inject inject) {
+        var fault = inject.fault();
+        if (active.stream()
+                .anyMatch(each -> each.fault() == fault || (each.fault().rewinds() && fault.rewinds()))) {
+            return;
+        }
+        world.recorder().add(new Injected(world.recorder().now(), fault));
+        var end = start(inject);
+        active.add(new Active(fault, now() + inject.millis(), end));
+        active.sort(Comparator.comparingLong(Active::untilMillis));
+    }
+
+    private Runnable start(Action.Inject inject) {
+        if (inject.fault() == Fault.EXTERNAL_OUTAGE) {
+            world.externalOutage(true);
+            return () -> world.externalOutage(false);
+        }
+        if (inject.fault() == Fault.CLOCK_JUMP) {
+            long jump = inject.target() == 0 ? -JUMP_MILLIS : JUMP_MILLIS;
+            moveClock(jump);
+            return () -> moveClock(-jump);
+        }
+        return deployment.inject(inject);
+    }
+
+    private void moveClock(long byMillis) {
+        world.recorder().clockMoved(byMillis);
+        deployment.moveClock(byMillis);
+    }
+
+    private void advanceTo(long millis) {
+        while (!active.isEmpty() && active.getFirst().untilMillis() <= millis) {
+            endNextFault();
+        }
+        deployment.advance(Math.max(0, millis - now()));
+    }
+
+    private void endNextFault() {
+        var next = active.removeFirst();
+        deployment.advance(Math.max(0, next.untilMillis() - now()));
+        next.end().run();
+    }
+
+    private long now() {
+        return world.recorder().now().millis();
+    }
+}

@@ -1,0 +1,140 @@
+package dev.casty.tests.guarantees.execution;
+
+import dev.casty.Behavior;
+import dev.casty.annotation.Actor;
+import dev.casty.annotation.Durable;
+import dev.casty.annotation.On;
+import dev.casty.annotation.OnStart;
+import dev.casty.annotation.Provided;
+import dev.casty.tests.guarantees.program.Command;
+import dev.casty.tests.guarantees.program.Program;
+import dev.casty.tests.guarantees.trace.Moment;
+import dev.casty.tests.guarantees.trace.Observation.Spawned;
+import dev.casty.tests.guarantees.trace.Observation.Started;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The durable actor of all programs. It passes the commands of each message to an {@link Interpreter}. */
+@Actor
+@Durable
+final class Worker {
+    record Request(int effect, Peers peers) {}
+
+    record Delivery(int effect, Peers peers) implements Tracked {}
+
+    record Reply(int effect, Peers peers) implements Tracked {}
+
+    record Reminder(int effect, Peers peers) implements Tracked {}
+
+    /** A repeating reminder that was set by the start hook. */
+    record Tick(int effect) implements Tracked {}
+
+    record Read() {}
+
+    record FindChild() {}
+
+    record State(Moment at, int head, List<Integer> changes, int version) {}
+
+    final String name;
+    private final int version;
+    private final World world;
+
+    /** The id of the last attempt that changed this state. */
+    int head;
+
+    List<Integer> changes = new ArrayList<>();
+    boolean hasUnstashed;
+    boolean isDeaf;
+    boolean hasChild;
+
+    Worker(String name, int version, @Provided World world) {
+        this.name = name;
+        this.version = version;
+        this.world = world;
+    }
+
+    @OnStart
+    void start(WorkerContext ctx) {
+        world.attach(ctx.system());
+        world.recorder().add(new Started(world.recorder().now(), name, head));
+        if (hasChild) {
+            child(ctx);
+        }
+        int interval = world.program().setup(name).startReminderMillis();
+        if (interval > 0) {
+            var remind = new Command.Remind(Command.Remind.ON_START, interval, true, List.of());
+            new Interpreter(this, ctx, world, 0, null).run(List.of(remind));
+        }
+    }
+
+    /** Replies with the id of the attempt. */
+    @On
+    int request(Request request, WorkerContext ctx) {
+        return new Interpreter(this, ctx, world, request.effect(), request.peers()).run();
+    }
+
+    @On
+    void delivery(Delivery delivery, WorkerContext ctx) {
+        new Interpreter(this, ctx, world, delivery.effect(), delivery.peers()).run();
+    }
+
+    @On
+    void reply(Reply reply, WorkerContext ctx) {
+        new Interpreter(this, ctx, world, reply.effect(), reply.peers()).run();
+    }
+
+    @On
+    void reminder(Reminder reminder, WorkerContext ctx) {
+        new Interpreter(this, ctx, world, reminder.effect(), reminder.peers()).run();
+    }
+
+    @On
+    void tick(Tick tick, WorkerContext ctx) {
+        new Interpreter(this, ctx, world, tick.effect(), null).run();
+    }
+
+    @On
+    State read(Read query) {
+        return new State(world.recorder().now(), head, List.copyOf(changes), version);
+    }
+
+    @On
+    WorkerRef findChild(FindChild query, WorkerContext ctx) {
+        return child(ctx);
+    }
+
+    /** Spawns the child. The start hook does so again after a restart, as the guide advises. */
+    WorkerRef child(WorkerContext ctx) {
+        var child = name + "/" + Program.CHILD;
+        hasChild = true;
+        world.recorder().add(new Spawned(world.recorder().now(), child));
+        return ctx.actor(Program.CHILD, WorkerRef.spec(child, 0));
+    }
+
+    void deaf(boolean deaf, WorkerContext ctx) {
+        if (deaf && !isDeaf) {
+            ctx.become(new Deaf());
+        } else if (!deaf && isDeaf) {
+            ctx.unbecome();
+        }
+        isDeaf = deaf;
+    }
+
+    /** Handles only the messages of the application. */
+    final class Deaf implements Behavior {
+        @On
+        int request(Request request, WorkerContext ctx) {
+            return Worker.this.request(request, ctx);
+        }
+
+        @On
+        State read(Read query) {
+            return Worker.this.read(query);
+        }
+
+        @On
+        WorkerRef findChild(FindChild query, WorkerContext ctx) {
+            return child(ctx);
+        }
+    }
+}

@@ -1,0 +1,83 @@
+package dev.casty.tests.guarantees.oracle;
+
+import dev.casty.tests.guarantees.program.Program;
+import dev.casty.tests.guarantees.program.Storage;
+import dev.casty.tests.guarantees.trace.Observation.Attempt;
+import dev.casty.tests.guarantees.trace.Observation.Effect;
+import dev.casty.tests.guarantees.trace.Observation.Leftover;
+import dev.casty.tests.guarantees.trace.Observation.Result;
+import dev.casty.tests.guarantees.trace.Observation.Rewound;
+import dev.casty.tests.guarantees.trace.Observation.Snapshot;
+import dev.casty.tests.guarantees.trace.Observation.Spawned;
+import dev.casty.tests.guarantees.trace.Observation.Started;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Checks when actors start, with which arguments, and what they leave behind (rules 8, 14 and 15). */
+final class Lifecycle {
+    /** How long a spawn may be on its way through a healthy cluster. */
+    private static final long SPAWN_MILLIS = 30_000;
+
+    private final History history;
+
+    private Lifecycle(History history) {
+        this.history = history;
+    }
+
+    static List<Violation> check(History history) {
+        var trace = history.trace();
+        var violations = new ArrayList<Violation>();
+        if (trace.all(Rewound.class).isEmpty()) {
+            history.commits().incarnations().stream()
+                    .map(List::getLast)
+                    .filter(Attempt::deletes)
+                    .forEach(each -> violations.addAll(new Lifecycle(history).checkStaysDeleted(each)));
+        }
+        trace.all(Snapshot.class).stream()
+                .filter(each -> !each.currentArguments())
+                .forEach(each -> violations.add(Violation.of(Kind.OLD_ARGUMENTS_WIN, "%s", each)));
+        for (var leftover : trace.all(Leftover.class)) {
+            var kind = leftover.actor().equals(Program.READ_ONLY) ? Kind.READ_LEAVES_RECORD : Kind.RECORD_REMAINS;
+            violations.add(Violation.of(kind, "the journal still has a record of %s", leftover.actor()));
+        }
+        return violations;
+    }
+
+    private List<Violation> checkStaysDeleted(Attempt deletion) {
+        return history.all(Started.class).stream()
+                .filter(each -> each.actor().equals(deletion.actor()) && each.id() > deletion.id())
+                .limit(1)
+                .filter(start -> start.head() == 0 && !wasSpawned(deletion, start) && !hasMessage(deletion, start))
+                .map(start -> Violation.of(Kind.DELETED_ACTOR_STARTS, "%s followed %s", start, deletion))
+                .toList();
+    }
+
+    /** Whether a spawn may have taken effect between the deletion and the start. */
+    private boolean wasSpawned(Attempt deletion, Started start) {
+        boolean isImmediate = history.trace().program().storage() == Storage.FILE;
+        boolean isHealthy = history.isHealthyUntil(start.id());
+        return history.all(Spawned.class).stream()
+                .filter(each -> each.actor().equals(start.actor()) && each.id() < start.id())
+                .anyMatch(each -> each.id() > deletion.id()
+                        || isImmediate && each.at().millis() == start.at().millis()
+                        || !isImmediate
+                                && (!isHealthy
+                                        || each.at().millis() + SPAWN_MILLIS
+                                                > start.at().millis()));
+    }
+
+    /** Whether a request or a delivery for the actor, or for its child, may have been waiting at the start. */
+    private boolean hasMessage(Attempt deletion, Started start) {
+        return history.effects().stream()
+                .filter(each -> each.isRequest()
+                        || each.isDelivery() && !history.commits().isLost(each.origin()))
+                .filter(each -> each.id() < start.id() && isFor(each, start.actor()))
+                .anyMatch(each -> history.committed(each, Result.HANDLED).stream()
+                        .noneMatch(attempt -> attempt.id() <= deletion.id()));
+    }
+
+    private static boolean isFor(Effect effect, String actor) {
+        return effect.receiver().equals(actor)
+                || Program.topLevel(effect.receiver()).equals(actor);
+    }
+}

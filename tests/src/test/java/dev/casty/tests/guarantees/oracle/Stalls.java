@@ -1,0 +1,144 @@
+package dev.casty.tests.guarantees.oracle;
+
+import dev.casty.tests.guarantees.program.Command;
+import dev.casty.tests.guarantees.program.Fault;
+import dev.casty.tests.guarantees.program.Program;
+import dev.casty.tests.guarantees.program.Storage;
+import dev.casty.tests.guarantees.trace.Moment;
+import dev.casty.tests.guarantees.trace.Observation.Attempt;
+import dev.casty.tests.guarantees.trace.Observation.Effect;
+import dev.casty.tests.guarantees.trace.Observation.Injected;
+import dev.casty.tests.guarantees.trace.Observation.Result;
+import dev.casty.tests.guarantees.trace.Observation.Rewound;
+import dev.casty.tests.guarantees.trace.Observation.Spawned;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Finds the effects that were due, but had not been handled when the application began to probe the actors (rules 2, 6
+ * and 13). These are violations only if the system has had enough time.
+ */
+final class Stalls {
+    private static final long TICK_TOLERANCE_MILLIS = 2_000;
+    private static final Set<Fault> RESTARTS = Set.of(Fault.CRASH, Fault.RESTART, Fault.RESTORE);
+
+    private final History history;
+    private final Moment lastProgress;
+    private final Moment probing;
+
+    Stalls(History history, Moment lastProgress, Moment probing) {
+        this.history = history;
+        this.lastProgress = lastProgress;
+        this.probing = probing;
+    }
+
+    List<Violation> open() {
+        var open = new ArrayList<Violation>();
+        if (history.has(Fault.IMPORT)) {
+            return open;
+        }
+        history.channels().forEach(channel -> stalled(channel).ifPresent(open::add));
+        for (var path : history.commits().incarnations()) {
+            var before = path.stream().filter(each -> each.id() < probing.id()).toList();
+            if (!before.isEmpty() && isPredictable(before.getLast())) {
+                for (var entry : new ReminderTable(history, before).pending()) {
+                    stalled(entry)
+                            .ifPresent(kind -> open.add(Violation.of(kind, "%s was overdue at %s", entry, probing)));
+                }
+            }
+        }
+        return open;
+    }
+
+    private Optional<Violation> stalled(List<Effect> channel) {
+        boolean stashed = false;
+        for (var effect : channel) {
+            if (effect.id() < probing.id() && !hasArrived(effect)) {
+                var kind = stashed ? Kind.STASH_BLOCKS_CHANNEL : Kind.DELIVERY_STALLED;
+                return Optional.of(Violation.of(kind, "%s had not arrived at %s", effect, probing))
+                        .filter(any -> isReachable(effect));
+            }
+            stashed |= !history.attempts(effect, Result.STASHED).isEmpty();
+        }
+        return Optional.empty();
+    }
+
+    private boolean hasArrived(Effect effect) {
+        return history.mayBeDeadLetter(effect)
+                || history.calls(effect).stream().anyMatch(each -> each.succeeded() && each.id() < probing.id())
+                || history.attempts(effect).stream()
+                        .anyMatch(each -> each.result() != Result.FAILED && each.id() < probing.id());
+    }
+
+    /** Whether both ends could complete the delivery without the application's help. */
+    private boolean isReachable(Effect effect) {
+
+        return !history.mayEnd(effect.receiver())
+                && !history.mayBeDeaf(effect.handler())
+                && !history.hasSlowTicks(effect.handler())
+                && !mayWaitForParent(effect.sender())
+                && (effect.isCall() || wasSpawnedSinceRestart(Program.topLevel(effect.receiver())));
+    }
+
+    /** A child that has ended does nothing until its parent spawns it again. */
+    private boolean mayWaitForParent(String actor) {
+        return !actor.equals(Program.topLevel(actor)) && history.mayEnd(actor);
+    }
+
+    /** After a single node has restarted, a stored ref may lead nowhere until the application spawns the actor. */
+    private boolean wasSpawnedSinceRestart(String actor) {
+        if (history.trace().program().storage() != Storage.FILE) {
+            return true;
+        }
+        boolean spawned = true;
+        for (var each : history.trace().observations()) {
+            if (each instanceof Injected fault && RESTARTS.contains(fault.fault()) || each instanceof Rewound) {
+                spawned = false;
+            } else if (each instanceof Spawned spawn && spawn.actor().equals(actor) && each.id() < probing.id()) {
+                spawned = true;
+            }
+        }
+        return spawned;
+    }
+
+    /** Whether this attempt left the actor's state at the time of probing, and nothing delays its reminders. */
+    private boolean isPredictable(Attempt last) {
+        var actor = last.actor();
+
+        return !history.mayBeDeaf(actor)
+                && !history.hasSlowTicks(actor)
+                && !history.gaveUp(actor)
+                && !mayWaitForParent(actor)
+                && history.all(Attempt.class).stream()
+                        .noneMatch(each -> each.actor().equals(actor)
+                                && each.id() > last.id()
+                                && each.id() < probing.id()
+                                && !history.commits().isLost(each.id()));
+    }
+
+    private Optional<Kind> stalled(ReminderTable.Entry entry) {
+        var effect = entry.effect();
+        if (effect.command().body().stream().anyMatch(Command.Throw.class::isInstance)
+                || history.mayBeDeadLetter(effect)) {
+            return Optional.empty();
+        } else if (!History.repeats(effect)) {
+            return Optional.of(Kind.REMINDER_STALLED)
+                    .filter(any -> entry.isDueSoonAfter(lastProgress) && !hasArrived(effect));
+        } else if (history.has(Fault.CLOCK_JUMP)) {
+            return Optional.of(Kind.TICKS_END_AFTER_CLOCK_JUMP).filter(any -> !hasTicked(entry));
+        }
+        return Optional.of(
+                        ReminderTable.isFromStartHook(entry) ? Kind.START_HOOK_POSTPONES_REMINDER : Kind.TICKS_MISSED)
+                .filter(any -> entry.dueMillis() + TICK_TOLERANCE_MILLIS < probing.wallMillis());
+    }
+
+    private boolean hasTicked(ReminderTable.Entry entry) {
+        return history.all(Attempt.class).stream()
+                .filter(each -> each.id() > lastProgress.id() && each.id() < probing.id() && each.effect() != 0)
+                .map(each -> history.effect(each.effect()))
+                .anyMatch(each -> each.receiver().equals(entry.effect().receiver())
+                        && each.command().equals(entry.command()));
+    }
+}

@@ -1,0 +1,22 @@
+package dev.casty.tests.guarantees.program;
+
+import java.util.List;
+
+/** One step of a program's main thread. Node numbers are taken modulo the number of running nodes. */
+public sealed interface Action {
+    /** Spawns an actor and all actors that the commands mention, and asks it without waiting for the reply. */
+    record Ask(int node, String actor, List<Command> commands) implements Action {}
+
+    /** Queries an actor that never changes. */
+    record Query(int node) implements Action {}
+
+    /** Advances virtual time. With zero, a single node runs only some of its pending work. */
+    record Wait(int millis) implements Action {}
+
+    /**
+     * Starts a fault, which lasts for the given time while the following actions run.
+     *
+     * @param target selects the node, the imported actor, or the direction of a clock jump
+     */
+    record Inject(Fault fault, int target, int millis) implements Action {}
+}

@@ -1,0 +1,92 @@
+package dev.casty.tests.guarantees.program;
+
+import java.util.List;
+
+/** An instruction that a durable actor interprets. Each message carries a list of commands for its handler. */
+public sealed interface Command {
+    /** The number of failures of a handler that never succeeds. */
+    int ALWAYS = Integer.MAX_VALUE;
+
+    /** A command that creates an effect, whose handler runs the commands in {@link #body}. */
+    sealed interface WithBody extends Command {
+        List<Command> body();
+
+        WithBody with(List<Command> body);
+    }
+
+    /** How the external system is called. */
+    enum Style {
+        /** The handler returns a reply or throws. */
+        BLOCKING,
+        /** The handler returns a stage, which completes with a reply or fails. */
+        STAGE,
+        /** The handler returns nothing or throws. */
+        ONE_WAY
+    }
+
+    /** Appends to a list in the state. */
+    record Change() implements Command {}
+
+    /** Sends a plain message, which must not be released before the handler has committed. */
+    record Send() implements Command {}
+
+    /** Delivers a message to a durable top-level actor. */
+    record Deliver(String receiver, List<Command> body) implements WithBody {
+        @Override
+        public Deliver with(List<Command> changed) {
+            return new Deliver(receiver, changed);
+        }
+    }
+
+    /** Spawns the actor's durable child unless it is running, and delivers a message to it. */
+    record Spawn(List<Command> body) implements WithBody {
+        @Override
+        public Spawn with(List<Command> changed) {
+            return new Spawn(changed);
+        }
+    }
+
+    /** Calls the external system, which fails the first attempts. The body is for the handler of the reply. */
+    record Call(Style style, int failures, List<Command> body) implements WithBody {
+        @Override
+        public Call with(List<Command> changed) {
+            return new Call(style, failures, changed);
+        }
+    }
+
+    /** Sets a reminder. The time is the delay, and also the interval if the reminder repeats. */
+    record Remind(String name, int millis, boolean repeats, List<Command> body) implements WithBody {
+        /** The name of the repeating reminder that an actor sets in its start hook. */
+        public static final String ON_START = "on-start";
+
+        @Override
+        public Remind with(List<Command> changed) {
+            return new Remind(name, millis, repeats, changed);
+        }
+    }
+
+    record Cancel(String name) implements Command {}
+
+    /** Stashes the message instead of running its other commands, unless the actor has run {@link Unstash}. */
+    record Stash() implements Command {}
+
+    /** Unstashes all messages and ends stashing for this incarnation. */
+    record Unstash() implements Command {}
+
+    /** Switches to a behavior that has no handlers for deliveries, replies and reminders. */
+    record Become() implements Command {}
+
+    record Unbecome() implements Command {}
+
+    /** Throws in the first attempts to handle the message, after the preceding commands have run. */
+    record Throw(int failures) implements Command {}
+
+    /** Refuses the message instead of running its other commands. */
+    record Refuse() implements Command {}
+
+    record Block(int millis) implements Command {}
+
+    record Stop() implements Command {}
+
+    record Delete() implements Command {}
+}

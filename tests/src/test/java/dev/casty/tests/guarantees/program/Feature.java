@@ -1,0 +1,30 @@
+package dev.casty.tests.guarantees.program;
+
+/** A feature of Casty that a generated program may use. */
+public enum Feature {
+    CHANGE,
+    SEND,
+    DELIVER,
+    /** Deliveries to the external system, and their replies. */
+    CALL,
+    REMIND,
+    REMIND_EVERY,
+    REMIND_ON_START,
+    CANCEL,
+    STASH,
+    BECOME,
+    THROW,
+    REFUSE,
+    BLOCK,
+    STOP,
+    DELETE,
+    CHILD,
+    BURST,
+    MAILBOX,
+    SUPERVISION,
+    PASSIVATION,
+    /** Queries to an actor that never changes. */
+    READ_ONLY,
+    /** Restarts of a single node after which the application passes different constructor arguments. */
+    NEW_ARGUMENTS
+}

@@ -1,0 +1,104 @@
+package dev.casty.tests.guarantees.program;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+
+/**
+ * Generates a program from a seed. Each seed uses a random subset of the permitted features and faults (swarm testing,
+ * Groce et al. 2012), because features that are always present hide each other's bugs.
+ */
+public final class Generator {
+    private static final int MAX_ACTORS = 3;
+    private static final int MAX_ACTIONS = 16;
+
+    private final SplittableRandom random;
+    private final List<Feature> features;
+    private final List<Fault> faults;
+    private final List<String> names;
+
+    private Generator(Storage storage, long seed, Set<Feature> permittedFeatures, Set<Fault> permittedFaults) {
+        random = new SplittableRandom(seed * Storage.values().length + storage.ordinal()).split();
+        double featureShare = random.nextDouble(0.15, 0.7);
+        features = permittedFeatures.stream()
+                .sorted()
+                .filter(each -> random.nextDouble() < (isEffect(each) ? 0.7 : featureShare))
+                .toList();
+        double faultShare = random.nextInt(5) == 0 ? 0 : random.nextDouble(0.1, 0.6);
+        faults = permittedFaults.stream()
+                .sorted()
+                .filter(each -> each.appliesTo(storage) && random.nextDouble() < faultShare)
+                .toList();
+        names = IntStream.rangeClosed(0, random.nextInt(MAX_ACTORS))
+                .mapToObj(number -> "worker-" + number)
+                .toList();
+    }
+
+    public static Program generate(Storage storage, long seed, Set<Feature> features, Set<Fault> faults) {
+        var generator = new Generator(storage, seed, features, faults);
+        boolean newArguments = storage == Storage.FILE && generator.features.contains(Feature.NEW_ARGUMENTS);
+        var actors = generator.names.stream().map(generator::setup).toList();
+        return new Program(storage, seed, newArguments, actors, generator.actions());
+    }
+
+    private static boolean isEffect(Feature feature) {
+        return feature == Feature.DELIVER || feature == Feature.CALL || feature == Feature.REMIND;
+    }
+
+    private Setup setup(String name) {
+        return new Setup(
+                name,
+                sometimes(Feature.MAILBOX) ? oneOf(List.of(Setup.Queue.values())) : Setup.Queue.UNBOUNDED,
+                sometimes(Feature.SUPERVISION) ? oneOf(List.of(Setup.OnFailure.values())) : Setup.OnFailure.DEFAULT,
+                sometimes(Feature.PASSIVATION) ? oneOf(List.of(20, 500, 3_000, 12_000)) : 0,
+                sometimes(Feature.REMIND_ON_START) && random.nextBoolean() ? random.nextInt(4_000, 20_000) : 0);
+    }
+
+    private List<Action> actions() {
+        var commands = new CommandGenerator(random, features, names);
+        var actions = new ArrayList<Action>();
+        for (int left = random.nextInt(2, MAX_ACTIONS); left > 0; left--) {
+            int node = random.nextInt(MAX_ACTORS);
+            if (!faults.isEmpty() && random.nextInt(3) == 0) {
+                var fault = oneOf(faults);
+                actions.add(new Action.Inject(fault, node, faultMillis(fault)));
+            } else if (features.contains(Feature.READ_ONLY) && random.nextInt(8) == 0) {
+                actions.add(new Action.Query(node));
+            } else {
+                actions.add(new Action.Ask(node, oneOf(names), commands.request()));
+            }
+            if (random.nextInt(4) != 0) {
+                actions.add(new Action.Wait(waitMillis()));
+            }
+        }
+        return List.copyOf(actions);
+    }
+
+    /** Ranges from the middle of a commit to longer than the runtime's periodic work. */
+    private int waitMillis() {
+        return switch (random.nextInt(6)) {
+            case 0 -> 0;
+            case 1, 2 -> random.nextInt(1, 30);
+            case 3, 4 -> random.nextInt(30, 3_000);
+            default -> random.nextInt(3_000, 15_000);
+        };
+    }
+
+    /** Long faults are rare, because they are expensive to simulate. */
+    private int faultMillis(Fault fault) {
+        if (random.nextInt(fault == Fault.EXTERNAL_OUTAGE ? 4 : 25) == 0) {
+            return random.nextInt(30_000, 150_000);
+        }
+        return random.nextInt(3) == 0 ? random.nextInt(1, 1_000) : random.nextInt(1_000, 15_000);
+    }
+
+    private boolean sometimes(Feature feature) {
+        return features.contains(feature) && random.nextInt(3) != 0;
+    }
+
+    private <T> T oneOf(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+}

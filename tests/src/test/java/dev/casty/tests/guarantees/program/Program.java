@@ -1,0 +1,42 @@
+package dev.casty.tests.guarantees.program;
+
+import java.util.List;
+
+/**
+ * A reproducible test: its actors, and the requests and faults that they are exposed to.
+ *
+ * @param seed the seed of the simulation's scheduler and network
+ * @param newArguments whether each restart of a single node changes the actors' constructor arguments
+ */
+public record Program(Storage storage, long seed, boolean newArguments, List<Setup> actors, List<Action> actions) {
+    /** The name of the non-durable actor that calls the external system. */
+    public static final String GATEWAY = "gateway";
+
+    /** The name of the durable actor that is only queried. */
+    public static final String READ_ONLY = "read-only";
+
+    /** The name of the child that an actor may spawn. */
+    public static final String CHILD = "child";
+
+    /** Returns the name of the top-level actor that is, or is the parent of, the given actor. */
+    public static String topLevel(String actor) {
+        int slash = actor.indexOf('/');
+        return slash < 0 ? actor : actor.substring(0, slash);
+    }
+
+    /** Returns the settings of an actor. Children, the gateway and unlisted actors have the defaults. */
+    public Setup setup(String actor) {
+        return actors.stream()
+                .filter(each -> each.name().equals(actor))
+                .findFirst()
+                .orElseGet(() -> Setup.plain(actor));
+    }
+
+    Program withActors(List<Setup> changed) {
+        return new Program(storage, seed, newArguments, changed, actions);
+    }
+
+    Program withActions(List<Action> changed) {
+        return new Program(storage, seed, newArguments, actors, changed);
+    }
+}

@@ -1,0 +1,135 @@
+package dev.casty.tests.guarantees.trace;
+
+import dev.casty.tests.guarantees.program.Command;
+import dev.casty.tests.guarantees.program.Fault;
+import java.util.List;
+import java.util.Set;
+
+/** A fact that was observed during a run. */
+public sealed interface Observation {
+    /** When it happened. */
+    Moment at();
+
+    /** A unique number, which grows with time. */
+    default int id() {
+        return at().id();
+    }
+
+    /**
+     * A handler created an effect, or the application sent a request. This does not mean that it was committed.
+     *
+     * @param origin the id of the creating {@link Attempt}, or 0 for a request
+     */
+    record Effect(Moment at, int origin, String sender, String receiver, Command.WithBody command)
+            implements Observation {
+        public boolean isRequest() {
+            return origin == 0;
+        }
+
+        public boolean isCall() {
+            return command instanceof Command.Call;
+        }
+
+        public boolean isReminder() {
+            return command instanceof Command.Remind;
+        }
+
+        /** Whether this is a delivery to a durable actor. */
+        public boolean isDelivery() {
+            return !isRequest() && !isCall() && !isReminder();
+        }
+
+        /** Returns the durable actor that runs the body. For a call, that is the recipient of the reply. */
+        public String handler() {
+            return isCall() ? sender : receiver;
+        }
+    }
+
+    /** How a handler ended. */
+    enum Result {
+        HANDLED,
+        STASHED,
+        REFUSED,
+        FAILED
+    }
+
+    /**
+     * A handler of a durable actor ran to its end. This does not mean that it was committed.
+     *
+     * <p>Each handler stores its id in the actor's state, so the attempts of an incarnation form a tree, and a state
+     * identifies the path of attempts that led to it.
+     *
+     * @param at when the handler began
+     * @param parent the id that the handler found in the state, or 0 if the state was empty
+     * @param effect the id of the effect that the message belongs to, or 0 in the start hook
+     * @param deliveryId the delivery id that the handler saw, or an empty string
+     */
+    record Attempt(
+            Moment at, String actor, int parent, int effect, List<Command> commands, Result result, String deliveryId)
+            implements Observation {
+        public boolean changesState() {
+            return result == Result.HANDLED || result == Result.STASHED;
+        }
+
+        public boolean deletes() {
+            return result == Result.HANDLED && commands.contains(new Command.Delete());
+        }
+    }
+
+    /** The external system received a call. */
+    record Called(Moment at, int effect, String deliveryId, boolean succeeded) implements Observation {}
+
+    /** A reply or a plain message of a handler arrived, which proves that the handler was committed. */
+    record Released(Moment at, int attempt) implements Observation {}
+
+    /** The application or a parent spawned an actor, whether or not it was running. */
+    record Spawned(Moment at, String actor) implements Observation {}
+
+    /** The start hook of an actor ran and found the state that the given attempt left, or none if that is 0. */
+    record Started(Moment at, String actor, int head) implements Observation {}
+
+    /** A dead letter was reported. The effect is 0 if the report names only the class of the message. */
+    record DeadLetter(Moment at, String receiver, int effect) implements Observation {}
+
+    /** Supervision stopped an actor. */
+    record GaveUp(Moment at, String actor, boolean becauseOfEffect) implements Observation {}
+
+    /** A line was logged at WARN or above. */
+    record Warning(Moment at, String text) implements Observation {}
+
+    /** A fault began. */
+    record Injected(Moment at, Fault fault) implements Observation {}
+
+    /**
+     * The storage went back to a backup.
+     *
+     * @param backup the id of the moment at which the backup was taken
+     * @param actor the only actor that went back, or an empty string for all
+     */
+    record Rewound(Moment at, int backup, String actor) implements Observation {}
+
+    /** All faults have ended, and the application leaves the actors alone. */
+    record Healed(Moment at) implements Observation {}
+
+    /** From now on the application repeatedly spawns, unblocks and reads all actors. */
+    record Probing(Moment at) implements Observation {}
+
+    /**
+     * An actor replied with its state, which is therefore committed.
+     *
+     * @param head the id of the last attempt that changed the state, or 0
+     * @param changes the ids of the attempts that appended to the list in the state
+     * @param currentArguments whether the instance has the constructor arguments of the latest spawn
+     */
+    record Snapshot(Moment at, String actor, int head, List<Integer> changes, boolean currentArguments)
+            implements Observation {}
+
+    /** The inspector listed an actor's reminders by name, and its dead letters. */
+    record Inspected(Moment at, String actor, Set<String> reminders, List<Parked> deadLetters) implements Observation {}
+
+    /** A dead letter that is kept in an actor's state. */
+    record Parked(String deliveryId, String receiver) {}
+
+    /** The journal still had a record of an actor long after all actors had deleted their state. */
+    record Leftover(Moment at, String actor) implements Observation {}
+}
