@@ -82,7 +82,7 @@ final class Cluster implements Deployment {
         return switch (fault.fault()) {
             case CRASH -> stop(node, simulation::kill);
             case RESTART -> stop(node, simulation::leave);
-            case CRASH_ALL -> once(() -> crashAll(NOTHING));
+            case CRASH_ALL -> once(this::crashAll);
             case JOIN -> once(this::join);
             case LEAVE -> once(() -> leave(node));
             case PARTITION -> outage(on -> partition(node, on));
@@ -157,12 +157,15 @@ final class Cluster implements Deployment {
         world.attach(simulation.node(node));
     }
 
-    private void crashAll(Runnable whileDown) {
+    private void crashAll() {
+        killAll();
+        recover();
+    }
+
+    private void killAll() {
         running.forEach(simulation::kill);
         down.addAll(running);
         running.clear();
-        whileDown.run();
-        recover();
     }
 
     private void join() {
@@ -185,16 +188,27 @@ final class Cluster implements Deployment {
 
     private Runnable backUp() {
         hasBackup = true;
+        killAll();
+        // The remaining nodes keep committing while one is killed, so the backup dates from here.
         int taken = world.recorder().now().id();
-        crashAll(shared ? simulation::keepSharedJournal : () -> down.forEach(simulation::keepJournal));
-        return () -> crashAll(() -> {
-            if (shared) {
-                simulation.restoreSharedJournal();
-            } else {
-                down.forEach(simulation::restoreJournal);
-            }
-            rewound(taken);
-        });
+        if (shared) {
+            simulation.keepSharedJournal();
+        } else {
+            down.forEach(simulation::keepJournal);
+        }
+        recover();
+        return () -> restore(taken);
+    }
+
+    private void restore(int backup) {
+        killAll();
+        if (shared) {
+            simulation.restoreSharedJournal();
+        } else {
+            down.forEach(simulation::restoreJournal);
+        }
+        rewound(backup);
+        recover();
     }
 
     private Runnable loseCommits() {
