@@ -39,6 +39,7 @@ class GuaranteesTest {
             Kind.DELETION_DROPS_DELIVERY,
             Kind.DELETED_ACTOR_STARTS,
             Kind.DELIVERY_ID_REUSED,
+            Kind.IMPORTED_SENDER_IGNORED,
             Kind.TRANSFER_HALF_LOST,
             Kind.CALL_GIVEN_UP,
             Kind.CALL_REPEATED_FOR_REPLY,

@@ -2,7 +2,6 @@ package dev.casty.tests.guarantees.execution;
 
 import dev.casty.ActorSpec;
 import dev.casty.ActorSystem;
-import dev.casty.AskException;
 import dev.casty.Mailbox;
 import dev.casty.Supervision;
 import dev.casty.cluster.ClusterScope;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** The code that a user would write around the actors: it spawns them and sends them requests. */
 final class Application {
@@ -25,11 +25,13 @@ final class Application {
     private static final int READ_ONLY_IDLE_MILLIS = 1_000;
 
     private final Deployment deployment;
+    private final World world;
     private final Program program;
     private final Recorder recorder;
 
     Application(Deployment deployment, World world) {
         this.deployment = deployment;
+        this.world = world;
         program = world.program();
         recorder = world.recorder();
     }
@@ -45,20 +47,25 @@ final class Application {
         spawnReceivers(node, commands, workers);
         var peers = new Peers(workers, gateway(node));
         int request = recorder.create(0, "application", name, new Command.Deliver(name, commands));
-        try {
-            return actor.askAsync(new Worker.Request(request, peers), ASK_TIMEOUT)
-                    .thenAccept(attempt -> recorder.add(new Released(recorder.now(), attempt)));
-        } catch (AskException e) {
-            return CompletableFuture.failedFuture(e);
+        return submit(node, name, () -> actor.askAsync(new Worker.Request(request, peers), ASK_TIMEOUT))
+                .thenAccept(attempt -> recorder.add(new Released(recorder.now(), attempt)));
+    }
+
+    /** Starts an ask without blocking the main thread, which must stay free to end the fault that fills a mailbox. */
+    <T> CompletableFuture<T> submit(ActorSystem node, String name, Supplier<CompletableFuture<T>> ask) {
+        var start = new CompletableFuture<Void>();
+        var reply = start.thenCompose(any -> ask.get());
+        if (program.setup(name).mailbox() == Setup.Queue.BLOCK) {
+            world.fork(node, () -> start.complete(null));
+        } else {
+            start.complete(null);
         }
+        return reply;
     }
 
     void query(ActorSystem node) {
-        try {
-            var unused = worker(node, Program.READ_ONLY).askAsync(new Worker.Read(), ASK_TIMEOUT);
-        } catch (AskException e) {
-            // A query may fail during a fault.
-        }
+        var actor = worker(node, Program.READ_ONLY);
+        var unused = submit(node, Program.READ_ONLY, () -> actor.askAsync(new Worker.Read(), ASK_TIMEOUT));
     }
 
     private void spawnReceivers(ActorSystem node, List<Command> commands, Map<String, WorkerRef> workers) {

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
@@ -58,12 +57,7 @@ final class Cluster implements Deployment {
 
     @Override
     public void advance(long millis) {
-        simulation.advance(Duration.ofMillis(millis));
-    }
-
-    @Override
-    public <T> T await(CompletionStage<T> stage) {
-        return simulation.await(stage);
+        world.recorder().advance(millis, simulation::advance);
     }
 
     @Override

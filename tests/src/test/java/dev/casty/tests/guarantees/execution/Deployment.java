@@ -5,7 +5,6 @@ import dev.casty.tests.guarantees.program.Action;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletionStage;
 
 /** The simulated nodes that a program runs on. */
 interface Deployment {
@@ -16,9 +15,6 @@ interface Deployment {
     int version();
 
     void advance(long millis);
-
-    /** Advances time until the stage completes, and returns its result. */
-    <T> T await(CompletionStage<T> stage);
 
     void moveClock(long byMillis);
 

@@ -2,7 +2,6 @@ package dev.casty.tests.guarantees.execution;
 
 import static java.util.stream.Collectors.toSet;
 
-import dev.casty.AskException;
 import dev.casty.inspect.PendingWork;
 import dev.casty.tests.guarantees.program.Command;
 import dev.casty.tests.guarantees.program.Program;
@@ -14,8 +13,11 @@ import dev.casty.tests.guarantees.trace.Trace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
 /** Visits all actors at the end of a run, to remove whatever blocks their effects and to read their state. */
 final class Prober {
@@ -43,14 +45,14 @@ final class Prober {
                     .map(each -> new Command.Cancel(each.name()))
                     .distinct()
                     .forEach(commands::add);
-            deployment.await(application.ask(application.node(0), name, actor, commands));
+            await(application.ask(application.node(0), name, actor, commands));
         });
     }
 
     /** Records the state of each actor that responds, and what the inspector lists for it. */
     void read(Trace trace) {
         visit(trace, (name, actor) -> {
-            var state = deployment.await(actor.askAsync(new Worker.Read(), Application.ASK_TIMEOUT));
+            var state = ask(name, () -> actor.askAsync(new Worker.Read(), Application.ASK_TIMEOUT));
             boolean current = !name.equals(Program.topLevel(name)) || state.version() == deployment.version();
             recorder.add(new Snapshot(state.at(), name, state.head(), state.changes(), current));
             inspect(name, actor);
@@ -61,14 +63,14 @@ final class Prober {
     boolean deleteAll(Trace trace) {
         return visit(
                 trace,
-                (name, actor) -> deployment.await(
-                        application.ask(application.node(0), name, actor, List.of(new Command.Delete()))));
+                (name, actor) ->
+                        await(application.ask(application.node(0), name, actor, List.of(new Command.Delete()))));
     }
 
     /** Asks the nodes in turn, because only the actor's owner is sure to know its history. */
     private void inspect(String name, WorkerRef actor) {
         for (var node : deployment.nodes()) {
-            deployment.await(node.inspector().history(actor.path())).ifPresent(history -> {
+            await(node.inspector().history(actor.path())).ifPresent(history -> {
                 var pending = history.pending();
                 var reminders = pending.reminders().stream()
                         .map(PendingWork.Reminder::name)
@@ -88,7 +90,7 @@ final class Prober {
         for (var name : names.descendingSet()) {
             try {
                 task.accept(name, find(name));
-            } catch (AskException | CompletionException e) {
+            } catch (CompletionException e) {
                 allResponded = false;
             }
         }
@@ -99,6 +101,19 @@ final class Prober {
         var top = application.worker(application.node(0), Program.topLevel(name));
         return name.equals(Program.topLevel(name))
                 ? top
-                : deployment.await(top.askAsync(new Worker.FindChild(), Application.ASK_TIMEOUT));
+                : ask(Program.topLevel(name), () -> top.askAsync(new Worker.FindChild(), Application.ASK_TIMEOUT));
+    }
+
+    private <T> T ask(String name, Supplier<CompletableFuture<T>> ask) {
+        return await(application.submit(application.node(0), name, ask));
+    }
+
+    /** Has a timeout of its own, because that of an ask doesn't cover the wait for room in the mailbox. */
+    private <T> T await(CompletableFuture<T> reply) {
+        for (long pause = 1; !reply.isDone() && pause < Application.ASK_TIMEOUT.toMillis(); pause *= 2) {
+            deployment.advance(pause);
+        }
+        reply.completeExceptionally(new TimeoutException());
+        return reply.join();
     }
 }

@@ -6,10 +6,12 @@ import dev.casty.tests.guarantees.trace.Moment;
 import dev.casty.tests.guarantees.trace.Observation;
 import dev.casty.tests.guarantees.trace.Observation.Effect;
 import dev.casty.tests.guarantees.trace.Trace;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -18,6 +20,8 @@ import java.util.function.LongSupplier;
  */
 final class Recorder {
     private static final int MAX_OBSERVATIONS = 20_000;
+    private static final long MIN_SLICE_MILLIS = 250;
+    private static final int MAX_SLICES = 32;
 
     private final Program program;
     private final LongSupplier millis;
@@ -63,11 +67,26 @@ final class Recorder {
         return effects.get(id);
     }
 
-    Trace trace() {
+    /** Advances time in slices, so that a runaway program is abandoned before it has consumed much real time. */
+    void advance(long totalMillis, Consumer<Duration> simulation) {
+        long slice = Math.max(MIN_SLICE_MILLIS, totalMillis / MAX_SLICES);
+        long left = totalMillis;
+        do {
+            simulation.accept(Duration.ofMillis(Math.min(slice, left)));
+            requireRoom();
+            left -= slice;
+        } while (left > 0);
+    }
+
+    private void requireRoom() {
         if (isFull()) {
             var last = observations.subList(MAX_OBSERVATIONS - 4, MAX_OBSERVATIONS);
             throw new RunawayException("the run has " + MAX_OBSERVATIONS + " observations, which end in " + last);
         }
+    }
+
+    Trace trace() {
+        requireRoom();
         return new Trace(program, List.copyOf(observations), now());
     }
 }

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletionStage;
 
 /** One simulated process with a journal of its own. */
 final class SingleNode implements Deployment {
@@ -44,14 +43,14 @@ final class SingleNode implements Deployment {
     public void advance(long millis) {
         if (millis == 0) {
             simulation.runPartly();
-        } else {
-            simulation.advance(Duration.ofMillis(millis));
+            return;
         }
-    }
-
-    @Override
-    public <T> T await(CompletionStage<T> stage) {
-        return simulation.await(stage);
+        try {
+            world.recorder().advance(millis, simulation::advance);
+        } catch (RunawayException e) {
+            simulation.crash(); // A graceful shutdown would let the loop continue.
+            throw e;
+        }
     }
 
     @Override

@@ -56,6 +56,9 @@ final class Worker {
     @OnStart
     void start(WorkerContext ctx) {
         world.attach(ctx.system());
+        if (world.recorder().isFull()) {
+            world.block(ctx.system(), Integer.MAX_VALUE); // Ends a restart loop; the run has failed already.
+        }
         world.recorder().add(new Started(world.recorder().now(), name, head));
         if (hasChild) {
             child(ctx);

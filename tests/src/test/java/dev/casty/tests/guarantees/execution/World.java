@@ -4,8 +4,10 @@ import dev.casty.ActorSystem;
 import dev.casty.AskTimeoutException;
 import dev.casty.tests.guarantees.program.Program;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Everything outside the actors: the program, the recorder and the external system. All nodes share one instance. */
@@ -15,6 +17,7 @@ final class World {
     private final Map<ActorSystem, WitnessRef> witnesses = new IdentityHashMap<>();
     private final Map<Integer, Integer> handlerFailures = new HashMap<>();
     private final Map<Integer, Integer> callFailures = new HashMap<>();
+    private final List<Runnable> tasks = new ArrayList<>();
     private boolean externalOutage;
 
     World(Program program, Recorder recorder) {
@@ -50,6 +53,16 @@ final class World {
         } catch (AskTimeoutException expected) {
             // The witness never replies.
         }
+    }
+
+    /** Runs a task on a simulated thread of its own. */
+    void fork(ActorSystem system, Runnable task) {
+        tasks.add(task);
+        system.actor(CallerRef.spec()).send(new Caller.Run(tasks.size() - 1));
+    }
+
+    Runnable task(int number) {
+        return tasks.get(number);
     }
 
     /** Whether the handler of an effect has yet to fail the given number of times. Counts the failure. */

@@ -37,7 +37,9 @@ final class Lifecycle {
                 .filter(each -> !each.currentArguments())
                 .forEach(each -> violations.add(Violation.of(Kind.OLD_ARGUMENTS_WIN, "%s", each)));
         for (var leftover : trace.all(Leftover.class)) {
-            var kind = leftover.actor().equals(Program.READ_ONLY) ? Kind.READ_LEAVES_RECORD : Kind.RECORD_REMAINS;
+            boolean wasUsed =
+                    history.effects().stream().anyMatch(each -> each.handler().equals(leftover.actor()));
+            var kind = wasUsed ? Kind.RECORD_REMAINS : Kind.READ_LEAVES_RECORD;
             violations.add(Violation.of(kind, "the journal still has a record of %s", leftover.actor()));
         }
         return violations;
