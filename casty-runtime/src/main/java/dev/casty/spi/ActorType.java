@@ -111,6 +111,15 @@ public abstract class ActorType<A, R extends ActorRef> {
         return Supervision.DEFAULT;
     }
 
+    /**
+     * The {@code @Retry} settings of the handlers for a message.
+     *
+     * @param message the number of the message's class, as in {@link MessageSet#indexOf}
+     */
+    public RetrySettings retry(int message) {
+        return RetrySettings.NONE;
+    }
+
     /** The names of fields, and of components of messages, whose values are shown to nobody: see {@code @Sensitive}. */
     public Set<String> sensitive() {
         return Set.of();
