@@ -19,13 +19,18 @@ final class ActorRefs {
             if (each.getLeaf() instanceof ClassTree
                     && trees.getElement(each) instanceof TypeElement element
                     && Names.isAnnotated(element, ACTOR)) {
-                return of(element);
+                return prefix(element) + "Ref";
             }
         }
         return "";
     }
 
-    private static String of(TypeElement actor) {
+    /** The qualified name of an actor's generated context. */
+    static String contextOf(TypeElement actor) {
+        return prefix(actor) + "Context";
+    }
+
+    private static String prefix(TypeElement actor) {
         var prefix = actor.getAnnotationMirrors().stream()
                 .filter(each -> Names.isNamed(each.getAnnotationType().asElement(), PREFIX))
                 .flatMap(each -> each.getElementValues().values().stream())
@@ -37,7 +42,7 @@ final class ActorRefs {
             around = outer;
         }
         var packageName = String.valueOf(around.getEnclosingElement());
-        return (packageName.contains("unnamed") ? "" : packageName + ".") + prefix + "Ref";
+        return (packageName.contains("unnamed") ? "" : packageName + ".") + prefix;
     }
 
     private static String nested(TypeElement type) {

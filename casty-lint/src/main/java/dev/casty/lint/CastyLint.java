@@ -26,8 +26,14 @@ public final class CastyLint implements Plugin {
     public void init(JavacTask task, String... options) {
         var trees = Trees.instance(task);
         // Of this compilation: one of them remembers what it has seen.
-        var checks =
-                List.of(new AskCircle(), new MutableMessage(), new OffThread(), new MissingReply(), new RealTime());
+        var checks = List.of(
+                new AskCircle(),
+                new MutableMessage(),
+                new OffThread(),
+                new MissingReply(),
+                new RealTime(),
+                new DeliveryAsk(),
+                new NonDurableDelivery());
         task.addTaskListener(new TaskListener() {
             @Override
             public void finished(TaskEvent event) {

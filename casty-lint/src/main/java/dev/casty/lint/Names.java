@@ -7,6 +7,7 @@ import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
+import org.jspecify.annotations.Nullable;
 
 /** Looks up classes by their names: the plugin does not depend on what it looks for. */
 final class Names {
@@ -24,6 +25,13 @@ final class Names {
     /** Whether something is a member of this class, or of one that extends or implements it. */
     static boolean isMemberOf(Element member, String type) {
         return member.getEnclosingElement() instanceof TypeElement owner && is(owner.asType(), type);
+    }
+
+    /** Whether an element is one of the {@code deliverTo} methods of an actor's context. */
+    static boolean isDeliverTo(@Nullable Element element) {
+        return element != null
+                && element.getSimpleName().contentEquals("deliverTo")
+                && isMemberOf(element, "dev.casty.ActorContext");
     }
 
     /** Whether a type is this class, or extends or implements it. */
