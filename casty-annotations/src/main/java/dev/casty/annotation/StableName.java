@@ -15,6 +15,10 @@ import java.lang.annotation.Target;
  * <p>It applies to an actor, a behaviour, a message, an exception, a type that a sealed one permits, a constant of an enum, a
  * component of a record, a persisted field, and a codec. Without it an actor, a message, an exception and a codec have their
  * binary name, {@code "demo.Cart$Add"}, and a behaviour and a permitted type have their simple name.
+ *
+ * <p>When an actor is renamed and given its old name, stored reminders and deliveries of the messages nested in it remain
+ * readable. Cluster nodes identify a message only by its own stable name, so for a rolling upgrade, give each nested
+ * message its old binary name as well.
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

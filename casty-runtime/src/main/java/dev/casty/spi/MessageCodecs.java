@@ -49,6 +49,36 @@ public final class MessageCodecs {
     }
 
     /**
+     * Returns the number of the message that a journal stored under this name, or -1 if the actor has no such message.
+     *
+     * <p>Renaming an actor also changes the binary names of the messages nested in it. If no message has the stored name
+     * as its stable name, a message nested in an actor with a {@code @StableName} is therefore matched by two aliases:
+     * its binary name ({@code shop.Basket$Expire}), and the same name with the actor's stable name in place of the
+     * actor's class ({@code shop.Cart$Expire}). Aliases are only read, never written. The processor's schema check
+     * applies the same rule.
+     */
+    public static int numberOfStored(ActorType<?, ?> type, String storedName) {
+        int number = type.codecs().numberOf(storedName);
+        return number >= 0 ? number : numberOfAlias(type.standsFor(), storedName);
+    }
+
+    private static int numberOfAlias(ActorType<?, ?> type, String storedName) {
+        var className = type.actorClass().getName();
+        if (className.equals(type.stableName())) {
+            return -1;
+        }
+        for (int number = 0; number < type.codecs().entries.size(); number++) {
+            var binaryName = type.messages().classOf(number).getName();
+            if (binaryName.startsWith(className + "$")
+                    && (storedName.equals(binaryName)
+                            || storedName.equals(type.stableName() + binaryName.substring(className.length())))) {
+                return number;
+            }
+        }
+        return -1;
+    }
+
+    /**
      * The codec of a message. If the message can't be written, the codec throws a {@link CodecException} that says why.
      */
     @SuppressWarnings("unchecked") // who has a message's number has a message of this class

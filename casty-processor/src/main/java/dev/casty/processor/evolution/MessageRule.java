@@ -28,12 +28,29 @@ final class MessageRule {
 
     private Stream<Violation> check(Fact known) {
         var subject = evolution.subject();
-        var taken = evolution.now().part(subject, Verb.TAKES, known.name());
+        var name = currentName(known);
+        var taken = evolution.now().part(subject, Verb.TAKES, name);
         if (taken.isEmpty()) {
             return Stream.of(gone(known));
         }
-        taken.forEach(now -> types.compare(known, now.type(), label(known), origin(known.name()), use));
+        taken.forEach(now -> types.compare(known, now.type(), label(known), origin(name), use));
         return evolution.isClustered() ? reply(known) : Stream.empty();
+    }
+
+    /** Aliases only apply to journals. Nodes identify a message by its stable name, so in a cluster it must not change. */
+    private String currentName(Fact known) {
+        var actor = evolution.actor();
+        var messages = actor.protocol().messages();
+        if (evolution.isClustered()
+                || messages.stream()
+                        .anyMatch(each -> Fact.escaped(each.stableName()).equals(known.name()))) {
+            return known.name();
+        }
+        return messages.stream()
+                .filter(each -> actor.aliases(each).stream().map(Fact::escaped).anyMatch(known.name()::equals))
+                .map(each -> Fact.escaped(each.stableName()))
+                .findFirst()
+                .orElse(known.name());
     }
 
     private Violation gone(Fact known) {
