@@ -18,7 +18,8 @@ import java.lang.annotation.Target;
  * with a {@code ReplyTo<R>} parameter returns {@code void}, and replies whenever something is sent to that parameter,
  * from any thread.
  *
- * <p>The method may block and may throw anything. An exception goes to the asker and to supervision.
+ * <p>The method may block and may throw anything. An exception goes to the asker and to supervision. A delivery
+ * or a reminder whose handler fails is retried; see {@link Retry}.
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

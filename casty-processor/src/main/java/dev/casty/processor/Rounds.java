@@ -90,10 +90,13 @@ final class Rounds {
         unions.forEach(names::addUnion);
 
         var compilation = new Compilation(environment.getElementUtils(), environment.getTypeUtils(), names, sources);
-        var strays = strayValidator.validate(
-                Stream.of(StrayReader.read(round.getRootElements()), StrayReader.readProvided(provided(present, round)))
-                        .flatMap(List::stream)
-                        .toList());
+        var strays = strayValidator.validate(Stream.of(
+                        StrayReader.read(round.getRootElements()),
+                        StrayReader.readProvided(annotated(present, round, "dev.casty.annotation.Provided")),
+                        StrayReader.readRetries(
+                                compilation.elements(), annotated(present, round, "dev.casty.annotation.Retry")))
+                .flatMap(List::stream)
+                .toList());
         var results = Stream.of(waiting.stream().flatMap(this::find), actors.stream(), unions.stream())
                 .flatMap(each -> each)
                 .distinct()
@@ -114,9 +117,10 @@ final class Rounds {
     }
 
     /** Only where there are any: to look for them takes time. */
-    private static Set<? extends Element> provided(Set<? extends TypeElement> present, RoundEnvironment round) {
+    private static Set<? extends Element> annotated(
+            Set<? extends TypeElement> present, RoundEnvironment round, String annotation) {
         return present.stream()
-                .filter(each -> each.getQualifiedName().contentEquals("dev.casty.annotation.Provided"))
+                .filter(each -> each.getQualifiedName().contentEquals(annotation))
                 .findFirst()
                 .map(round::getElementsAnnotatedWith)
                 .orElse(Set.of());

@@ -24,6 +24,7 @@ final class DispatchWriter {
             DispatchWriter::addFactories,
             ProvisionsWriter::emit,
             DispatchWriter::addSupervision,
+            RetryWriter::emit,
             DispatchWriter::addState,
             DispatchWriter::addSensitive,
             DispatchWriter::addMessageCodecs,

@@ -49,6 +49,7 @@ final class Library {
     static final ClassName RECORDER = spi("Recorder");
     static final ClassName REF_CODECS = spi("RefCodecs");
     static final ClassName RESTORED = spi("Restored");
+    static final ClassName RETRY_SETTINGS = spi("RetrySettings");
     static final ClassName STATE_TYPE = spi("StateType");
     static final ClassName TARGET = spi("Target");
 
@@ -59,6 +60,7 @@ final class Library {
     static final ClassName LIST = ClassName.get("java.util", "List");
     static final ClassName OBJECTS = ClassName.get("java.util", "Objects");
     static final ClassName THROWABLE = ClassName.get("java.lang", "Throwable");
+    static final ClassName UNARY_OPERATOR = ClassName.get("java.util.function", "UnaryOperator");
     static final ClassName VOID = ClassName.get("java.lang", "Void");
 
     /** {@code GeneratedContext<?>}. */

@@ -36,11 +36,16 @@ final class SupervisionWriter {
         return code.add("$<$<").build();
     }
 
-    private static CodeBlock duration(Span span) {
+    // Duration.ofSeconds(60)
+    static CodeBlock duration(Span span) {
         var duration = of(span);
         return duration.toMillisPart() == 0
-                ? CodeBlock.of("$T.ofSeconds($L)", Library.DURATION, duration.toSeconds())
-                : CodeBlock.of("$T.ofMillis($L)", Library.DURATION, duration.toMillis());
+                ? CodeBlock.of("$T.ofSeconds($L)", Library.DURATION, literal(duration.toSeconds()))
+                : CodeBlock.of("$T.ofMillis($L)", Library.DURATION, literal(duration.toMillis()));
+    }
+
+    private static String literal(long number) {
+        return number > Integer.MAX_VALUE ? number + "L" : Long.toString(number);
     }
 
     private static Duration of(Span span) {

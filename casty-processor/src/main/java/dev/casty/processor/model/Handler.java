@@ -3,6 +3,7 @@ package dev.casty.processor.model;
 import com.palantir.javapoet.ClassName;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An {@code @On} method of an actor or a behaviour.
@@ -11,8 +12,13 @@ import java.util.stream.Collectors;
  * @param reply how it answers
  * @param takes which messages of the actor are instances of its parameter's type, whoever handles them; empty if it takes
  *     none, or if the method has not exactly one message parameter
+ * @param retry its {@code @Retry} annotation, declared or inherited; null if it has none
  */
-public record Handler(Method method, Reply reply, List<ClassName> takes) {
+public record Handler(
+        Method method,
+        Reply reply,
+        List<ClassName> takes,
+        @Nullable RetryModel retry) {
     public Handler {
         takes = List.copyOf(takes);
     }

@@ -57,6 +57,15 @@ public sealed interface Stray {
     record LostAnnotation(String annotation, Declaration holder, Origin origin) implements Stray {}
 
     /**
+     * A {@code @Retry} annotation on a method that neither has {@code @On} nor overrides a handler.
+     *
+     * @param method the name of the method
+     * @param holder the class that declares the method
+     * @param origin the annotation
+     */
+    record MisplacedRetry(String method, Declaration holder, Origin origin) implements Stray {}
+
+    /**
      * A behaviour that is not nested in an actor.
      *
      * @param holder the behaviour

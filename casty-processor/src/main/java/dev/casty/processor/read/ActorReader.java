@@ -25,6 +25,7 @@ public final class ActorReader {
     private final Lineage lineage;
     private final List<TypeElement> behaviors;
     private final TypeTableReader table;
+    private final RetryReader retries;
 
     private ActorReader(Compilation compilation, TypeElement actor) {
         this.compilation = compilation;
@@ -35,6 +36,7 @@ public final class ActorReader {
         this.lineage = Lineage.of(actor);
         this.behaviors = NestedBehaviors.of(actor);
         this.table = new TypeTableReader(compilation, types, actor);
+        this.retries = new RetryReader(compilation, types, actor);
     }
 
     /** Whether a type is annotated as an actor. */
@@ -92,7 +94,7 @@ public final class ActorReader {
 
     private List<Sketch> sketches(MethodReader methods, List<Members.Member> members) {
         var sketches = new ArrayList<Sketch>();
-        var handlers = new Handlers(compilation, types, methods).read(members);
+        var handlers = new Handlers(compilation, types, methods, retries).read(members);
         sketches.add(new Sketch(Declarations.read(actor, types.origin(actor)), handlers));
         behaviors.forEach(each -> sketches.add(behavior(each)));
         return sketches;
@@ -106,7 +108,7 @@ public final class ActorReader {
         types.uses(type);
         var methods = new MethodReader(compilation, types, type, context);
         var members = Members.of(compilation.elements(), type, ancestors);
-        var handlers = new Handlers(compilation, types, methods).read(members);
+        var handlers = new Handlers(compilation, types, methods, retries).read(members);
         return new Sketch(Declarations.read(type, types.origin(type)), handlers);
     }
 

@@ -79,7 +79,8 @@ final class Assembly {
         return new Handler(
                 written.method(),
                 written.reply(),
-                written.message().map(each -> messages.below(each.name())).orElse(List.of()));
+                written.message().map(each -> messages.below(each.name())).orElse(List.of()),
+                written.retry());
     }
 
     private Choice choice(Sketch sketch, List<Handler> handlers, Numbered message) {

@@ -7,6 +7,7 @@ import dev.casty.processor.model.Origin;
 import dev.casty.processor.model.Parameter;
 import dev.casty.processor.model.Parameter.Role;
 import dev.casty.processor.model.Reply;
+import dev.casty.processor.model.RetryModel;
 import dev.casty.processor.model.Visibility;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,17 +18,20 @@ import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.type.WildcardType;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the {@code @On} methods of one class, before it is known which messages there are. */
 final class Handlers {
     private final Compilation compilation;
     private final TypeReader types;
     private final MethodReader methods;
+    private final RetryReader retries;
 
-    Handlers(Compilation compilation, TypeReader types, MethodReader methods) {
+    Handlers(Compilation compilation, TypeReader types, MethodReader methods, RetryReader retries) {
         this.compilation = compilation;
         this.types = types;
         this.methods = methods;
+        this.retries = retries;
     }
 
     /**
@@ -38,8 +42,15 @@ final class Handlers {
      * @param replyReach who can name what it answers with
      * @param replied the type of what it answers with
      * @param message the class of its one message parameter; empty if it hasn't one, or if that is none
+     * @param retry its {@code @Retry} annotation; null if it has none
      */
-    record Written(Method method, Reply reply, Visibility replyReach, TypeMirror replied, Optional<Subject> message) {}
+    record Written(
+            Method method,
+            Reply reply,
+            Visibility replyReach,
+            TypeMirror replied,
+            Optional<Subject> message,
+            @Nullable RetryModel retry) {}
 
     /** The class of messages that a handler takes, as its parameter says it. */
     record Subject(TypeElement element, TypeMirror mirror, TypeName type, Origin origin) {
@@ -53,13 +64,13 @@ final class Handlers {
         var handlers = new ArrayList<Written>();
         for (var each : members) {
             if (each.annotations().contains(Names.ON)) {
-                handlers.add(read(each.method()));
+                handlers.add(read(each.method(), retries.read(each).orElse(null)));
             }
         }
         return handlers;
     }
 
-    private Written read(ExecutableElement element) {
+    private Written read(ExecutableElement element, @Nullable RetryModel retry) {
         var method =
                 methods.read(element, (type, erased) -> erased.equals(Names.REPLY_TO) ? Role.REPLY_TO : Role.MESSAGE);
         var seen = methods.typeOf(element);
@@ -71,15 +82,17 @@ final class Handlers {
                         new Reply.Later(reply.use().name()),
                         reply.use().reach(),
                         reply.type(),
-                        subject(method, seen.getParameterTypes()));
+                        subject(method, seen.getParameterTypes()),
+                        retry);
             }
         }
-        return returning(method, seen.getReturnType(), element, subject(method, seen.getParameterTypes()));
+        return returning(method, seen.getReturnType(), element, subject(method, seen.getParameterTypes()), retry);
     }
 
-    private Written returning(Method method, TypeMirror returned, Element where, Optional<Subject> subject) {
+    private Written returning(
+            Method method, TypeMirror returned, Element where, Optional<Subject> subject, @Nullable RetryModel retry) {
         if (returned.getKind() == TypeKind.VOID || method.returnType().equals(Names.VOID)) {
-            return new Written(method, new Reply.Acknowledgement(), Visibility.PUBLIC, returned, subject);
+            return new Written(method, new Reply.Acknowledgement(), Visibility.PUBLIC, returned, subject, retry);
         }
         if (compilation
                 .classOf(returned)
@@ -87,10 +100,10 @@ final class Handlers {
                 .isPresent()) {
             var reply = argument(returned, Names.COMPLETION_STAGE, where);
             return new Written(
-                    method, new Reply.Stage(reply.use().name()), reply.use().reach(), reply.type(), subject);
+                    method, new Reply.Stage(reply.use().name()), reply.use().reach(), reply.type(), subject, retry);
         }
         var reply = types.read(returned, where);
-        return new Written(method, new Reply.Value(reply.name()), reply.reach(), returned, subject);
+        return new Written(method, new Reply.Value(reply.name()), reply.reach(), returned, subject, retry);
     }
 
     /** A type argument that is a reply. */

@@ -27,8 +27,12 @@ final class Members {
         this.type = type;
     }
 
-    /** A method, and the annotations of Casty on it and on what it overrides. */
-    record Member(ExecutableElement method, Set<ClassName> annotations) {}
+    /**
+     * A method, and the annotations of Casty on it and on what it overrides.
+     *
+     * @param declarations the method itself, followed by the methods it overrides, nearest first
+     */
+    record Member(ExecutableElement method, Set<ClassName> annotations, List<ExecutableElement> declarations) {}
 
     /** All methods; own ones first, in the order of the source. */
     static List<Member> of(Elements elements, TypeElement type, Lineage lineage) {
@@ -46,10 +50,11 @@ final class Members {
         for (var each : sameName) {
             if (elements.overrides(each.method(), method, type)) {
                 each.annotations().addAll(annotations(method));
+                each.declarations().add(method);
                 return;
             }
         }
-        var member = new Member(method, annotations(method));
+        var member = new Member(method, annotations(method), new ArrayList<>(List.of(method)));
         members.add(member);
         sameName.add(member);
     }

@@ -8,6 +8,7 @@ final class Names {
     static final ClassName UNION = annotation("Union");
     static final ClassName PREFIX = annotation("Prefix");
     static final ClassName ON = annotation("On");
+    static final ClassName RETRY = annotation("Retry");
     static final ClassName SUPERVISED = annotation("Supervised");
     static final ClassName DURABLE = annotation("Durable");
     static final ClassName STABLE_NAME = annotation("StableName");

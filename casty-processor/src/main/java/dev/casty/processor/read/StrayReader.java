@@ -10,6 +10,7 @@ import dev.casty.processor.model.Stray.LostBehavior;
 import dev.casty.processor.model.Stray.LostMethod;
 import dev.casty.processor.model.Stray.LostProvision;
 import dev.casty.processor.model.Stray.LostQuery;
+import dev.casty.processor.model.Stray.MisplacedRetry;
 import dev.casty.processor.model.Stray.NoCodec;
 import dev.casty.processor.model.Stray.UnsavedState;
 import java.util.Arrays;
@@ -24,6 +25,7 @@ import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.util.ElementFilter;
+import javax.lang.model.util.Elements;
 
 /**
  * Finds what stands where no other reader looks: handlers and hooks, annotations and behaviours outside of actors. A class
@@ -56,6 +58,36 @@ public final class StrayReader {
     /** Those among the parameters with {@code @Provided}. */
     public static List<Stray> readProvided(Collection<? extends Element> parameters) {
         return parameters.stream().flatMap(StrayReader::provided).toList();
+    }
+
+    /** Returns the misplaced annotations among the methods with {@code @Retry}. */
+    public static List<Stray> readRetries(Elements elements, Collection<? extends Element> methods) {
+        return methods.stream().flatMap(each -> retry(elements, each)).toList();
+    }
+
+    private static Stream<Stray> retry(Elements elements, Element method) {
+        if (method.getKind() != ElementKind.METHOD
+                || !(method.getEnclosingElement() instanceof TypeElement holder)
+                || mayBeHandler(elements, holder, method)) {
+            return Stream.empty();
+        }
+        return Annotations.find(method, Names.RETRY).stream()
+                .map(each -> new MisplacedRetry(
+                        method.getSimpleName().toString(),
+                        Declarations.read(holder, Origin.of(holder)),
+                        Origin.of(method, each)));
+    }
+
+    /** An unresolved annotation may be a misspelled {@code @On}, and an unresolved supertype may declare the handler. */
+    private static boolean mayBeHandler(Elements elements, TypeElement holder, Element method) {
+        if (Annotations.has(method, Names.ON) || Annotations.anyUnknown(method)) {
+            return true;
+        }
+        var lineage = Lineage.of(holder);
+        return !lineage.isResolved()
+                || Members.of(elements, holder, lineage).stream()
+                        .anyMatch(each -> each.method().equals(method)
+                                && each.annotations().contains(Names.ON));
     }
 
     private static Stream<Stray> provided(Element parameter) {

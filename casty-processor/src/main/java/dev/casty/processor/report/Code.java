@@ -22,6 +22,7 @@ public enum Code {
     UNTYPED_REPLY("0114", "The type of a reply is not said"),
     GENERIC_HANDLER("0115", "A handler has type parameters"),
     SAME_ERASURE("0116", "Two messages are one class at run time"),
+    RETRY_CONFLICT("0117", "Handlers of one message declare different retry policies"),
 
     UNENCODABLE_STATE("0201", "A durable field cannot be written and read back"),
     PRIVATE_STATE("0202", "A durable field is private"),
@@ -71,7 +72,8 @@ public enum Code {
     AMBIGUOUS_NAME("0508", "A generated name means several types"),
     PRIVATE_TYPE("0509", "A type that generated code must name is private"),
     INDEX_NOT_PROVIDED("0510", "A named module does not provide the index of its actors"),
-    UNFIT_PREFIX("0511", "The prefix of generated names is no Java name");
+    UNFIT_PREFIX("0511", "The prefix of generated names is no Java name"),
+    RETRY_OUT_OF_RANGE("0512", "A value of @Retry is out of range");
 
     /** Where the pages are published; {@code docs/errors} of the sources. */
     private static final String PAGES = "https://casty.dev/errors/";

@@ -34,6 +34,8 @@ public final class ActorValidator {
             new HookReturns(),
             new SupervisionDurations(),
             new SupervisionRanges(),
+            new RetryValues(),
+            new RetryConflicts(),
             new Excludes(),
             new DurableFields(),
             new StateMethods(),

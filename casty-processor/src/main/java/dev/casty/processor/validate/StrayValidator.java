@@ -8,6 +8,7 @@ import dev.casty.processor.model.Stray.LostBehavior;
 import dev.casty.processor.model.Stray.LostMethod;
 import dev.casty.processor.model.Stray.LostProvision;
 import dev.casty.processor.model.Stray.LostQuery;
+import dev.casty.processor.model.Stray.MisplacedRetry;
 import dev.casty.processor.model.Stray.NoCodec;
 import dev.casty.processor.model.Stray.UnsavedState;
 import dev.casty.processor.report.Code;
@@ -44,6 +45,7 @@ public final class StrayValidator {
             case LostBehavior lost -> behavior(lost);
             case NoCodec none -> codec(none);
             case LostProvision lost -> provision(lost);
+            case MisplacedRetry misplaced -> retry(misplaced);
         };
     }
 
@@ -104,6 +106,16 @@ public final class StrayValidator {
                         "@" + lost.annotation() + " has no effect on " + holder + ", which is no actor")
                 .because("it is read on the actor's own class, and not inherited")
                 .help("annotate " + holder + " with @Actor too, or move @" + lost.annotation() + " to the actor");
+    }
+
+    private static Violation retry(MisplacedRetry misplaced) {
+        var method = misplaced.holder().name().simpleName() + "." + misplaced.method();
+        return Violation.of(
+                        Code.MISPLACED_ANNOTATION,
+                        misplaced.origin(),
+                        "@Retry has no effect on " + method + ", which is not a handler")
+                .because("only handlers are retried, not hooks or the methods that a handler calls")
+                .help("move @Retry to a method with @On, or remove it");
     }
 
     private static Violation behavior(LostBehavior lost) {

@@ -28,7 +28,8 @@ final class SupervisionDurations implements Rule<ActorModel> {
                 : Stream.empty();
     }
 
-    private static Optional<Violation> malformed(Value<Span> value, String name) {
+    /** Returns the error for a malformed duration in the annotation element with this name. */
+    static Optional<Violation> malformed(Value<Span> value, String name) {
         return value.value() instanceof Malformed(var text)
                 ? Optional.of(Violation.of(
                                 Code.BAD_DURATION, value.origin(), name + " = \"" + text + "\" is no duration")

@@ -1,0 +1,108 @@
+package dev.casty.processor.generate;
+
+import static java.util.stream.Collectors.joining;
+
+import com.palantir.javapoet.CodeBlock;
+import com.palantir.javapoet.FieldSpec;
+import com.palantir.javapoet.MethodSpec;
+import com.palantir.javapoet.NameAllocator;
+import com.palantir.javapoet.TypeSpec;
+import dev.casty.processor.model.ActorModel;
+import dev.casty.processor.model.Handler;
+import dev.casty.processor.model.RetriedMessage;
+import dev.casty.processor.model.RetryModel;
+import dev.casty.processor.model.RetryModel.AbortOn;
+import dev.casty.processor.model.RetryModel.MaxAttempts;
+import dev.casty.processor.model.RetryModel.Multiplier;
+import dev.casty.processor.model.RetryModel.Setting;
+import dev.casty.processor.model.RetryModel.Time;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.TreeMap;
+import javax.lang.model.element.Modifier;
+
+/** Writes the {@code @Retry} settings of an actor's handlers. Adds nothing to an actor without the annotation. */
+final class RetryWriter {
+    private RetryWriter() {}
+
+    // private static final RetrySettings CHARGE_RETRY = ...;
+    //
+    // @Override
+    // public RetrySettings retry(int message) {
+    //     return switch (message) {
+    //         case 0, 2 -> CHARGE_RETRY;
+    //         default -> RetrySettings.NONE;
+    //     };
+    // }
+    static void emit(ActorModel actor, TypeSpec.Builder dispatch) {
+        var groups = groupedByHandler(actor);
+        if (groups.isEmpty()) {
+            return;
+        }
+        var names = constantNames(actor);
+        var body = CodeBlock.builder().add("return switch (message) {\n$>");
+        for (var messages : groups) {
+            var first = messages.getFirst();
+            var constant =
+                    names.newName(CodecNames.constant(first.handler().method().name()) + "_RETRY");
+            dispatch.addField(FieldSpec.builder(
+                            Library.RETRY_SETTINGS, constant, Modifier.PRIVATE, Modifier.STATIC, Modifier.FINAL)
+                    .initializer(settings(first.retry()))
+                    .build());
+            var numbers =
+                    messages.stream().map(each -> String.valueOf(each.number())).collect(joining(", "));
+            body.add("case $L -> $L;\n", numbers, constant);
+        }
+        dispatch.addMethod(MethodSpec.methodBuilder("retry")
+                .addAnnotation(Override.class)
+                .addModifiers(Modifier.PUBLIC)
+                .returns(Library.RETRY_SETTINGS)
+                .addParameter(int.class, "message")
+                .addCode(body.add("default -> $T.NONE;\n$<};\n", Library.RETRY_SETTINGS)
+                        .build())
+                .build());
+    }
+
+    /** Assigns each message to its first annotated handler; the others agree with it, or an error was reported. */
+    private static Collection<List<RetriedMessage>> groupedByHandler(ActorModel actor) {
+        var byNumber = new TreeMap<Integer, RetriedMessage>();
+        RetriedMessage.of(actor).forEach(each -> byNumber.putIfAbsent(each.number(), each));
+        var groups = new LinkedHashMap<Handler, List<RetriedMessage>>();
+        for (var each : byNumber.values()) {
+            groups.computeIfAbsent(each.handler(), any -> new ArrayList<>()).add(each);
+        }
+        return groups.values();
+    }
+
+    private static NameAllocator constantNames(ActorModel actor) {
+        var names = new NameAllocator();
+        BehaviorNames.of(actor).forEach(each -> names.newName(each.constant()));
+        ProvisionNames.of(actor).all().keySet().forEach(names::newName);
+        return names;
+    }
+
+    // RetrySettings.builder()
+    //         .maxAttempts(5)
+    //         .initialBackoff(Duration.ofSeconds(1))
+    //         .abortOn(CardDeclined.class)
+    //         .build()
+    private static CodeBlock settings(RetryModel retry) {
+        var code = CodeBlock.builder().add("$T.builder()$>$>", Library.RETRY_SETTINGS);
+        retry.settings().forEach(each -> code.add("\n.$L", call(each.value())));
+        return code.add("\n.build()$<$<").build();
+    }
+
+    private static CodeBlock call(Setting setting) {
+        return switch (setting) {
+            case MaxAttempts(var count) ->
+                count == Integer.MAX_VALUE
+                        ? CodeBlock.of("maxAttempts($T.MAX_VALUE)", Integer.class)
+                        : CodeBlock.of("maxAttempts($L)", count);
+            case Time(var element, var span) -> CodeBlock.of("$L($L)", element, SupervisionWriter.duration(span));
+            case Multiplier(var factor) -> CodeBlock.of("multiplier($L)", factor);
+            case AbortOn abort -> CodeBlock.of("abortOn($T.class)", abort.type());
+        };
+    }
+}
