@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import v.Counter;
 import v.CounterRef;
 
@@ -43,6 +44,11 @@ public final class Observers_OpenRef extends GeneratedUnion {
     @Override
     public List<ActorRef> members() {
         return List.of(logger, counter);
+    }
+
+    @Override
+    protected Observers_OpenRef withMembers(UnaryOperator<ActorRef> mapper) {
+        return new Observers_OpenRef((Observers_LoggerRef) mapper.apply(this.logger), (CounterRef) mapper.apply(this.counter));
     }
 
     public void send(Observers.Event message) {

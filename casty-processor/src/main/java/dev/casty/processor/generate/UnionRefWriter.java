@@ -34,6 +34,7 @@ final class UnionRefWriter {
             (writer, type) -> writer.addFactory(type),
             (writer, type) -> writer.addCodec(type),
             (writer, type) -> writer.addMembers(type),
+            (writer, type) -> writer.addWithMembers(type),
             (writer, type) -> writer.addMessages(type));
 
     private final UnionModel union;
@@ -192,6 +193,25 @@ final class UnionRefWriter {
             method.addStatement(each.isUnion() ? "members.addAll($L.members())" : "members.add($L)", each.name());
         }
         return method.addStatement("return $T.copyOf(members)", Library.LIST);
+    }
+
+    // @Override
+    // protected ObserverRef withMembers(UnaryOperator<ActorRef> mapper) {
+    //     return new ObserverRef((LoggerRef) mapper.apply(this.logger), mapMembers(this.nestedUnion, mapper));
+    // }
+    private void addWithMembers(TypeSpec.Builder type) {
+        var arguments = fields.stream()
+                .map(each -> each.isUnion()
+                        ? CodeBlock.of("mapMembers(this.$L, mapper)", each.name())
+                        : CodeBlock.of("($T) mapper.apply(this.$L)", each.type(), each.name()))
+                .collect(CodeBlock.joining(", "));
+        type.addMethod(MethodSpec.methodBuilder("withMembers")
+                .addAnnotation(Override.class)
+                .addModifiers(Modifier.PROTECTED)
+                .returns(union.ref().name())
+                .addParameter(ParameterizedTypeName.get(Library.UNARY_OPERATOR, Library.ACTOR_REF), "mapper")
+                .addStatement("return new $T($L)", union.ref().name(), arguments)
+                .build());
     }
 
     /** A message that two members take is a mistake; it goes to the first. */
