@@ -1,6 +1,7 @@
 package dev.casty.cluster.ownership;
 
 import dev.casty.cluster.authority.Register;
+import dev.casty.cluster.replication.Baseline;
 import dev.casty.cluster.replication.Shard;
 import dev.casty.cluster.wire.Primitives;
 import io.netty.buffer.ByteBuf;
@@ -18,9 +19,18 @@ import java.util.List;
  * @param replicas between which stores it is copied
  * @param former the stores that count until {@code opened}; none for a new shard
  * @param opened whether a quorum of the replicas has all that the former ones had
+ * @param baseline that quorum, for the last epoch that was opened. It is stored last: earlier versions don't read it, and
+ *     omit it from the grants they write, so it never describes the wrong epoch
  */
-record Grant(long epoch, long owner, long tenure, List<Long> replicas, List<Long> former, boolean opened) {
-    static final Grant NONE = new Grant(0, 0, 0, List.of(), List.of(), true);
+record Grant(
+        long epoch,
+        long owner,
+        long tenure,
+        List<Long> replicas,
+        List<Long> former,
+        boolean opened,
+        Baseline baseline) {
+    static final Grant NONE = new Grant(0, 0, 0, List.of(), List.of(), true, Baseline.NONE);
 
     Grant {
         replicas = List.copyOf(replicas);
@@ -38,7 +48,7 @@ record Grant(long epoch, long owner, long tenure, List<Long> replicas, List<Long
 
     /** Of another owner, who has to open it first. */
     Grant to(long newOwner, long newTenure, List<Long> newReplicas) {
-        return new Grant(epoch + 1, newOwner, newTenure, newReplicas, active(), false);
+        return new Grant(epoch + 1, newOwner, newTenure, newReplicas, active(), false, baseline);
     }
 
     /** Of another owner, who finds the states in a journal that all nodes share. */
@@ -52,17 +62,17 @@ record Grant(long epoch, long owner, long tenure, List<Long> replicas, List<Long
     }
 
     private static Grant shared(long epoch, long owner, long tenure) {
-        return new Grant(epoch, owner, tenure, List.of(owner), List.of(), true);
+        return new Grant(epoch, owner, tenure, List.of(owner), List.of(), true, Baseline.NONE);
     }
 
-    /** The new replicas have all. */
-    Grant open() {
-        return new Grant(epoch, owner, tenure, replicas, former, true);
+    /** Returns the grant that opens this epoch, once a quorum of its replicas is up to date. */
+    Grant open(Baseline upToDate) {
+        return new Grant(epoch, owner, tenure, replicas, former, true, upToDate);
     }
 
     /** Nobody's. */
     Grant released() {
-        return new Grant(epoch, 0, 0, replicas, former, opened);
+        return new Grant(epoch, 0, 0, replicas, former, opened, baseline);
     }
 
     byte[] toBytes() {
@@ -73,6 +83,10 @@ record Grant(long epoch, long owner, long tenure, List<Long> replicas, List<Long
         writeStores(out, replicas);
         writeStores(out, former);
         out.writeBoolean(opened);
+        if (!baseline.equals(Baseline.NONE)) {
+            Primitives.writeNumber(out, baseline.epoch());
+            writeStores(out, baseline.stores());
+        }
         return ByteBufUtil.getBytes(out);
     }
 
@@ -87,7 +101,8 @@ record Grant(long epoch, long owner, long tenure, List<Long> replicas, List<Long
                 Primitives.readNumber(in),
                 readStores(in),
                 readStores(in),
-                Primitives.readByte(in) != 0);
+                Primitives.readByte(in) != 0,
+                in.isReadable() ? new Baseline(Primitives.readNumber(in), readStores(in)) : Baseline.NONE);
     }
 
     private static void writeStores(ByteBuf out, List<Long> stores) {

@@ -111,7 +111,7 @@ final class OwnedShards implements Primary.Effects, FencedPrimary.Effects {
     }
 
     private Primary replicated(Shard shard, Grant grant, @Nullable Primary heirOf) {
-        var terms = new Primary.Terms(self, grant.replicas(), grant.former());
+        var terms = new Primary.Terms(self, grant.replicas(), grant.former(), grant.baseline());
         var primary = new Primary(shard, grant.epoch(), terms, store, this);
         if (heirOf != null) {
             primary.forward(heirOf);
@@ -125,7 +125,7 @@ final class OwnedShards implements Primary.Effects, FencedPrimary.Effects {
         if (holding == null) {
             return;
         }
-        var next = holding.grant.open();
+        var next = holding.grant.open(primary.baseline());
         registers.change(Grant.register(primary.ofShard()), holding.version, next.toBytes(), register -> {
             if (!holdings.has(holding) || primary.isClosed()) {
                 return;

@@ -1,6 +1,7 @@
 package dev.casty.cluster.ownership;
 
 import dev.casty.cluster.authority.Register;
+import dev.casty.cluster.replication.Baseline;
 import dev.casty.cluster.replication.Shard;
 import java.util.List;
 
@@ -20,6 +21,6 @@ public final class SoleCopies {
 
     /** What it says: nobody owns the shard, and whoever is next begins with what this store has. */
     public static byte[] grant(long epoch, long store) {
-        return new Grant(epoch, 0, 0, List.of(store), List.of(), true).toBytes();
+        return new Grant(epoch, 0, 0, List.of(store), List.of(), true, Baseline.NONE).toBytes();
     }
 }

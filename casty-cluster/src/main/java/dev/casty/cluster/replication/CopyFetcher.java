@@ -2,11 +2,12 @@ package dev.casty.cluster.replication;
 
 import dev.casty.cluster.replication.Message.Fetch;
 import dev.casty.cluster.replication.Message.Fetched;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 
 /**
@@ -23,13 +24,14 @@ final class CopyFetcher {
     private final Primary.Effects effects;
     private final Runnable fetched;
     private final Consumer<String> failed;
-    private final Map<String, Fetching> newest = new TreeMap<>();
     private final Map<String, Fetching> fetching = new HashMap<>();
+    /** The number of stale local copies whose removal is not durable yet. */
+    private int dropping;
 
     /**
      * For the owner of a shard.
      *
-     * @param fetched told whenever a copy is whole
+     * @param fetched called whenever a copy has been stored or dropped
      * @param failed told why it can't go on
      */
     CopyFetcher(
@@ -60,39 +62,54 @@ final class CopyFetcher {
         }
     }
 
-    /** The own store is one of the former ones, and has these copies. */
-    void isHere(Map<String, Head> heads) {
-        heads.forEach((key, head) -> newest.merge(key, new Fetching(head, List.of()), CopyFetcher::newer));
-    }
-
-    /** Another of the former stores has these. */
-    void isAt(long holder, Map<String, Head> heads) {
-        heads.forEach((key, head) -> newest.merge(key, new Fetching(head, List.of(holder)), CopyFetcher::newer));
-    }
-
-    private static Fetching newer(Fetching one, Fetching other) {
-        int order = one.wanted.compareTo(other.wanted);
-        if (order != 0) {
-            return order > 0 ? one : other;
-        }
-        var both = new ArrayList<>(one.holders);
-        both.addAll(other.holders);
-        return new Fetching(one.wanted, both);
-    }
-
-    /** Fetches what the own store lacks. All that the former ones have was said before. */
-    void begin(Map<String, Head> mine) {
-        newest.forEach((key, fetch) -> {
-            if (!fetch.wanted.equals(mine.getOrDefault(key, Head.NONE))) {
-                fetching.put(key, fetch);
+    /**
+     * Fetches the current copies that the local store lacks, and drops its stale ones.
+     *
+     * @param mine the copies in the local store
+     * @param reported the copies in a read quorum of the former stores, which may include the local one
+     */
+    void begin(Map<String, Head> mine, Map<Long, Map<String, Head>> reported, Baseline baseline) {
+        var current = current(reported, baseline);
+        current.forEach((key, head) -> {
+            if (!head.equals(mine.get(key))) {
+                fetching.put(key, new Fetching(head, holders(reported, key, head)));
             }
         });
-        // A store that was none of the former ones may have old copies of what nobody else knows.
-        mine.keySet().stream()
-                .filter(each -> !newest.containsKey(each))
-                .forEach(each -> store.drop(shard, each, safe -> {}));
-        newest.clear();
+        var stale = mine.keySet().stream()
+                .filter(each -> !current.containsKey(each))
+                .toList();
+        dropping = stale.size();
+        stale.forEach(this::drop);
         fetching.forEach(this::fetch);
+    }
+
+    private static Map<String, Head> current(Map<Long, Map<String, Head>> reported, Baseline baseline) {
+        var current = new TreeMap<String, Head>();
+        reported.forEach((holder, heads) -> heads.forEach((key, head) -> {
+            if (baseline.accepts(holder, head)) {
+                current.merge(key, head, BinaryOperator.maxBy(Comparator.naturalOrder()));
+            }
+        }));
+        return current;
+    }
+
+    private static List<Long> holders(Map<Long, Map<String, Head>> reported, String key, Head head) {
+        return reported.entrySet().stream()
+                .filter(each -> head.equals(each.getValue().get(key)))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** The epoch must not open before the drop is durable: if it failed, the stale copy would become current. */
+    private void drop(String key) {
+        store.drop(shard, key, safe -> {
+            if (safe) {
+                dropping--;
+                fetched.run();
+            } else {
+                failed.accept("its own store can't write");
+            }
+        });
     }
 
     private void fetch(String key, Fetching fetch) {
@@ -137,8 +154,8 @@ final class CopyFetcher {
         });
     }
 
-    /** Whether the own store has all. */
+    /** Returns whether the local store holds exactly the current copies. */
     boolean isDone() {
-        return fetching.isEmpty();
+        return fetching.isEmpty() && dropping == 0;
     }
 }

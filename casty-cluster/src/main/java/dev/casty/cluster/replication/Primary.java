@@ -10,6 +10,7 @@ import dev.casty.journal.Entry;
 import dev.casty.journal.Receipt;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -27,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  *  CLOSED    a newer owner was heard of, or too few replicas answer
  * </pre>
  *
- * <p>A replica that comes later, or has lost something, is brought up to date beside the changes; it counts from then on.
+ * <p>A replica that comes later, or has lost something, is brought up to date beside the changes; it counts from then on. Until
+ * then it may hold stale copies, which the next owner recognizes by the {@link Baseline}.
  *
  * <p>On the loop.
  */
@@ -45,6 +47,7 @@ public final class Primary implements EpochOwner {
     private volatile Phase phase = Phase.READING;
 
     private final CopyFetcher fetcher;
+    private Baseline baseline = Baseline.NONE;
     private long position;
     /** Whether it goes on where another epoch of the same owner has ended, and that one had all there was. */
     private volatile boolean heir;
@@ -72,11 +75,17 @@ public final class Primary implements EpochOwner {
      * @param self the owner's own store, one of the replicas
      * @param replicas the stores of this epoch
      * @param former the stores of the last epoch that was opened; none if there was none
+     * @param baseline the former stores that were up to date when their epoch was opened
      */
-    public record Terms(long self, List<Long> replicas, List<Long> former) {
+    public record Terms(long self, List<Long> replicas, List<Long> former, Baseline baseline) {
         public Terms {
             replicas = List.copyOf(replicas);
             former = List.copyOf(former);
+        }
+
+        /** Creates terms without a baseline. */
+        public Terms(long self, List<Long> replicas, List<Long> former) {
+            this(self, replicas, former, Baseline.NONE);
         }
     }
 
@@ -162,6 +171,11 @@ public final class Primary implements EpochOwner {
     @Override
     public Map<Long, Long> behind() {
         return streams.behind(position);
+    }
+
+    /** Returns this epoch's baseline, which is fixed when {@link Effects#synced} is called. */
+    public Baseline baseline() {
+        return baseline;
     }
 
     // ---- opening
@@ -260,14 +274,15 @@ public final class Primary implements EpochOwner {
             return;
         }
         phase = Phase.FETCHING;
+        var reported = new LinkedHashMap<Long, Map<String, Head>>();
         for (long each : terms.former()) {
             if (each == terms.self()) {
-                fetcher.isHere(mine);
+                reported.put(each, mine);
             } else if (streams.to(each).hasHeard()) {
-                fetcher.isAt(each, streams.to(each).heads());
+                reported.put(each, streams.to(each).heads());
             }
         }
-        fetcher.begin(mine);
+        fetcher.begin(mine, reported, terms.baseline());
         fetched();
     }
 
@@ -428,6 +443,7 @@ public final class Primary implements EpochOwner {
     private void progress() {
         if (phase == Phase.SYNCING && streams.safeAt(shard.quorum()) >= 0) {
             phase = Phase.SYNCED;
+            baseline = new Baseline(epoch, streams.upToDate());
             effects.synced(this);
         }
         if (phase == Phase.OPEN) {

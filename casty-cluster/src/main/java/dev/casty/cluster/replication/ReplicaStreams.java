@@ -70,6 +70,13 @@ final class ReplicaStreams {
         return terms.replicas().stream().allMatch(this::isSynced);
     }
 
+    /** Returns the replicas that have durably stored everything the epoch began with, and nothing older. */
+    List<Long> upToDate() {
+        return terms.replicas().stream()
+                .filter(each -> each == terms.self() || to(each).acknowledged() >= 0)
+                .toList();
+    }
+
     /** How many of the changes up to this one each other replica has not confirmed. */
     Map<Long, Long> behind(long position) {
         var behind = new TreeMap<Long, Long>();

@@ -2,6 +2,7 @@ package dev.casty.cluster.ownership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.cluster.replication.Baseline;
 import dev.casty.cluster.replication.ReplicaName;
 import dev.casty.cluster.replication.Shard;
 import java.util.HashSet;
@@ -25,7 +26,7 @@ class SuccessionTest {
 
     /** What is agreed on when the node of this store has opened the shard with these replicas. */
     private static Grant opened(long owner, List<Long> replicas) {
-        return Grant.NONE.to(owner, 1, replicas).open();
+        return Grant.NONE.to(owner, 1, replicas).open(Baseline.NONE);
     }
 
     @Test

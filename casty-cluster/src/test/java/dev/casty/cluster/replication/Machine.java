@@ -74,7 +74,11 @@ final class Machine implements Primary.Effects {
                 primary.close("it owns another epoch");
             }
             primary = new Primary(
-                    world.shard, grant.epoch(), new Primary.Terms(id(), grant.replicas(), grant.former()), store, this);
+                    world.shard,
+                    grant.epoch(),
+                    new Primary.Terms(id(), grant.replicas(), grant.former(), grant.baseline()),
+                    store,
+                    this);
             primary.begin();
         });
     }
@@ -88,7 +92,7 @@ final class Machine implements Primary.Effects {
     public void synced(Primary synced) {
         var mine = loop;
         world.askToOpen(
-                synced.epoch(),
+                synced.baseline(),
                 () -> mine.execute(() -> {
                     if (primary == synced && !synced.isClosed()) {
                         synced.open();

@@ -32,11 +32,12 @@ final class World {
 
     private final int[] sessions;
     private long ids;
-    private Grant grant = new Grant(0, 0, List.of(), List.of());
+    private Grant grant = new Grant(0, 0, List.of(), List.of(), Baseline.NONE);
     private List<Long> opened = List.of();
+    private Baseline baseline = Baseline.NONE;
 
     /** Who owns the shard. */
-    record Grant(long epoch, int owner, List<Long> replicas, List<Long> former) {}
+    record Grant(long epoch, int owner, List<Long> replicas, List<Long> former, Baseline baseline) {}
 
     World(long seed, int nodes, Consistency consistency) {
         keys = keysOfOneShard(consistency);
@@ -115,7 +116,7 @@ final class World {
             replicas.add(owner.id());
             replicas.addAll(others.subList(0, Math.min(shard.replicas() - 1, others.size())));
         }
-        grant = new Grant(grant.epoch() + 1, owner.number, List.copyOf(replicas), opened);
+        grant = new Grant(grant.epoch() + 1, owner.number, List.copyOf(replicas), opened, baseline);
         var granted = grant;
         agenda.after(random.nextLong(MAX_DELAY_NANOS), () -> {
             if (owner.up) {
@@ -124,10 +125,11 @@ final class World {
         });
     }
 
-    void askToOpen(long epoch, Runnable agreed) {
+    void askToOpen(Baseline upToDate, Runnable agreed) {
         agenda.after(random.nextLong(MAX_DELAY_NANOS), () -> {
-            if (grant.epoch() == epoch) {
+            if (grant.epoch() == upToDate.epoch()) {
                 opened = grant.replicas();
+                baseline = upToDate;
                 agenda.after(random.nextLong(MAX_DELAY_NANOS), agreed);
             }
         });

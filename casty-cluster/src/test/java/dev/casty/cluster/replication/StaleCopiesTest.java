@@ -1,0 +1,115 @@
+package dev.casty.cluster.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.casty.cluster.Consistency;
+import dev.casty.cluster.replication.Message.Fetch;
+import dev.casty.cluster.replication.Message.Heads;
+import dev.casty.cluster.replication.Message.Mark;
+import dev.casty.cluster.simulated.Agenda;
+import dev.casty.cluster.simulated.CrashJournal;
+import dev.casty.cluster.simulated.SimulatedLoop;
+import dev.casty.journal.Entry;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Which copies a new owner takes as current. */
+class StaleCopiesTest implements Primary.Effects {
+    private static final String KEY = new ReplicaName(Consistency.QUORUM, 3, "cart").key();
+    private static final Shard SHARD = ReplicaName.parse(KEY).shard();
+    private static final long SELF = 1;
+    private static final long UP_TO_DATE = 2;
+    private static final long LATE = 3;
+    private static final long DEAD = 4;
+    private static final long EPOCH = 6;
+
+    private final Agenda agenda = new Agenda();
+    private final CrashJournal journal = new CrashJournal(agenda, new SplittableRandom(1));
+    private final Store store = Store.open(journal, new SimulatedLoop(agenda));
+    private final List<Long> fetchedFrom = new ArrayList<>();
+    private final Primary primary = new Primary(
+            SHARD,
+            EPOCH,
+            new Primary.Terms(
+                    SELF,
+                    List.of(SELF, UP_TO_DATE, LATE),
+                    List.of(UP_TO_DATE, LATE, DEAD),
+                    new Baseline(5, List.of(UP_TO_DATE, DEAD))),
+            store,
+            this);
+
+    @Test
+    void anOldCopyThatOnlyALateReplicaHasIsIgnored() {
+        begin();
+        report(UP_TO_DATE);
+        report(LATE, new Head(4, 9));
+
+        assertThat(fetchedFrom).isEmpty();
+    }
+
+    @Test
+    void aLateReplicaDoesNotOverruleTheBaselineWithAnOldCopy() {
+        begin();
+        report(UP_TO_DATE, new Head(3, 2));
+        report(LATE, new Head(4, 9));
+
+        assertThat(fetchedFrom).containsExactly(UP_TO_DATE);
+    }
+
+    @Test
+    void aCopyFromTheLastEpochCountsOnAnyReplica() {
+        begin();
+        report(UP_TO_DATE, new Head(3, 2));
+        report(LATE, new Head(5, 3));
+
+        assertThat(fetchedFrom).containsExactly(LATE);
+    }
+
+    @Test
+    void anOwnerThatCannotDropItsStaleCopyDoesNotOpen() {
+        var state = List.of(new Entry(Entry.Kind.SNAPSHOT, new byte[] {1}));
+        store.install(SHARD, KEY, new Head(4, 9), true, true, state, safe -> {});
+        begin();
+        journal.refuse(1);
+        report(UP_TO_DATE);
+        report(LATE);
+        settle();
+
+        assertThat(primary.isClosed()).isTrue();
+    }
+
+    private void begin() {
+        primary.begin();
+        settle();
+    }
+
+    private void settle() {
+        agenda.runUntil(agenda.now() + 1_000_000_000);
+    }
+
+    private void report(long from, Head... heads) {
+        var marks = Stream.of(heads).map(each -> new Mark(KEY, each)).toList();
+        primary.received(from, new Heads(SHARD, EPOCH, 1, true, marks));
+    }
+
+    @Override
+    public void send(long to, Message message) {
+        if (message instanceof Fetch) {
+            fetchedFrom.add(to);
+        }
+    }
+
+    @Override
+    public void synced(Primary synced) {}
+
+    @Override
+    public void closed(Primary closed, String why) {}
+
+    @Override
+    public long nanoTime() {
+        return agenda.now();
+    }
+}
