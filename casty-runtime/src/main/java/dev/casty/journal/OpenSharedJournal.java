@@ -13,6 +13,30 @@ import java.util.concurrent.CompletableFuture;
  */
 public interface OpenSharedJournal extends OpenJournal {
     /**
+     * Returns the generation of the storage, as this node last saw it. A generation is a period in which the storage has
+     * lost no commits. It ends when the storage may have gone back in time, as in a failover to a lagging standby or a
+     * restore from a backup. Each node then logs a warning, discards the state of its actors and recovers them from the
+     * storage. Safe to call from any thread, and must not block, because it is called for every message.
+     *
+     * <p>An implementation must meet these requirements:
+     *
+     * <ul>
+     *   <li>All nodes report the same number for the same generation. A node starts a new generation whenever it can't
+     *       rule out a loss, including a loss of other nodes' commits. A false alarm costs a short outage and no data.
+     *   <li>The number is greater than all earlier generations and fencing tokens, including those that were lost. The
+     *       storage's clock in microseconds is a good choice. Fencing tokens continue from this number.
+     *   <li>The number changes before this node completes any operation in the new generation. Entries that were
+     *       appended before the change and are not written yet must fail.
+     *   <li>An entry whose token is less than the generation fails with a {@link SupersededException}.
+     * </ul>
+     *
+     * @return the generation, which is never negative. The default is always 0, for storage that never loses commits
+     */
+    default long generation() {
+        return 0;
+    }
+
+    /**
      * Gives a range a token. From then on the journal refuses each entry of the range that has another token. A new owner calls this before it reads.
      *
      * <p>When the future completes, no entry with an older token is written any more, not even one that was on its way; and whoever reads afterwards sees all that were

@@ -468,26 +468,32 @@ public final class ClusterSimulation implements AutoCloseable {
     }
 
     /**
-     * Takes a backup of the journal that all nodes share, replacing any earlier one. Nodes may be running; the backup has
-     * the writes that the database has committed so far.
+     * Keeps a copy of the shared journal, like a backup or a standby that stops following. Replaces the previous copy.
      *
-     * @throws IllegalStateException if the simulation has no database
+     * @throws IllegalStateException if the nodes don't share a journal
      */
     public void keepSharedJournal() {
-        run.note("the shared journal is backed up");
-        database().backUp();
+        run.note("the shared journal is copied");
+        sharedJournal().keep();
     }
 
     /**
-     * Resets the journal that all nodes share to the {@linkplain #keepSharedJournal backup}. If no node is running, this
-     * simulates a restore. Otherwise it simulates a failover to a standby that lacks the latest commits, and requests
-     * and responses in flight are lost.
+     * Makes the shared journal lose all commits since {@link #keepSharedJournal}, including leases and fencing tokens, as
+     * in a failover to a lagging standby. Nodes may be running: each one notices the loss at its next request.
      *
-     * @throws IllegalStateException if there is no backup
+     * @throws IllegalStateException if no copy was kept
      */
     public void restoreSharedJournal() {
-        run.note("the shared journal goes back to its backup");
-        database().restore();
+        run.note("the shared journal loses its last commits");
+        sharedJournal().restore();
+    }
+
+    private SimulatedDatabase sharedJournal() {
+        if (storage != Storage.SHARED_JOURNAL) {
+            throw new IllegalStateException(
+                    "the nodes don't share a journal: use ClusterSimulation.runWithSharedJournal");
+        }
+        return database();
     }
 
     private SimulatedDatabase database() {

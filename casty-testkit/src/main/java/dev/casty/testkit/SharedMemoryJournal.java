@@ -31,8 +31,12 @@ public final class SharedMemoryJournal implements SharedJournal {
     /** Of entries that are written without a claim. */
     private static final int NO_RANGE = -1;
 
+    /** The distance between a new generation and the greatest token before it. */
+    private static final long GENERATION_GAP = 1_000_000;
+
     private final Map<String, Row> rows = new TreeMap<>();
     private final Map<Integer, Long> tokens = new HashMap<>();
+    private volatile long generation;
     private int nodes;
     private boolean alone;
 
@@ -96,18 +100,24 @@ public final class SharedMemoryJournal implements SharedJournal {
         return new Opened(() -> nodes--);
     }
 
-    /** Copies the contents, and returns a task that restores them. */
-    synchronized Runnable backUp() {
-        var savedRows = rows.values().stream().map(Row::copy).toList();
-        var savedTokens = Map.copyOf(tokens);
-        return () -> restore(savedRows, savedTokens);
+    /** Returns a journal with the present contents of this one. */
+    synchronized SharedMemoryJournal copy() {
+        var copy = new SharedMemoryJournal();
+        copy.replaceContents(this);
+        return copy;
     }
 
-    private synchronized void restore(List<Row> savedRows, Map<Integer, Long> savedTokens) {
+    /** Goes back to the contents of a {@linkplain #copy copy}, which starts a new generation. */
+    synchronized void restore(SharedMemoryJournal copy) {
+        generation = tokens.values().stream().reduce(generation, Math::max) + GENERATION_GAP;
+        replaceContents(copy);
+    }
+
+    private void replaceContents(SharedMemoryJournal source) {
         rows.clear();
-        savedRows.forEach(each -> rows.put(each.key, each.copy()));
+        source.rows.forEach((key, row) -> rows.put(key, row.copy()));
         tokens.clear();
-        tokens.putAll(savedTokens);
+        tokens.putAll(source.tokens);
     }
 
     private synchronized Stored read(String key) {
@@ -125,6 +135,10 @@ public final class SharedMemoryJournal implements SharedJournal {
         if (claim != null && claim.token() != tokens.getOrDefault(claim.range(), Long.MIN_VALUE)) {
             return new SupersededException("entry " + sequence + " of " + key + " has the token " + claim.token()
                     + ", and its range " + claim.range() + " was given " + tokens.get(claim.range()));
+        }
+        if (claim != null && claim.token() < generation) {
+            return new SupersededException("entry " + sequence + " of " + key + " has the token " + claim.token()
+                    + ", which is from before generation " + generation);
         }
         var row = rows.computeIfAbsent(key, Row::new);
         if (!row.isNext(sequence)) {
@@ -172,6 +186,11 @@ public final class SharedMemoryJournal implements SharedJournal {
         @Override
         public CompletableFuture<Stored> readAsync(String key) {
             return CompletableFuture.completedFuture(SharedMemoryJournal.this.read(key));
+        }
+
+        @Override
+        public long generation() {
+            return generation;
         }
 
         @Override

@@ -37,10 +37,7 @@ final class SimulatedDatabase {
     /** When the last request of each node arrives, or the last answer. */
     private final Map<Integer, Long> arrivals = new HashMap<>();
 
-    private @Nullable Runnable backup;
-    /** The number of restores. Each one breaks all connections. */
-    private int restores;
-
+    private @Nullable SharedMemoryJournal kept;
     private boolean away;
     private double heldUp;
     /** How long a request keeps those behind it waiting. */
@@ -75,16 +72,17 @@ final class SimulatedDatabase {
         }
     }
 
-    void backUp() {
-        backup = journal.backUp();
+    /** Keeps a copy of the present contents. */
+    void keep() {
+        kept = journal.copy();
     }
 
+    /** Loses every commit since the copy was kept. */
     void restore() {
-        if (backup == null) {
-            throw new IllegalStateException("there is no backup to restore: call keepSharedJournal() first");
+        if (kept == null) {
+            throw new IllegalStateException("there is no copy to restore: call keepSharedJournal() first");
         }
-        backup.run();
-        restores++;
+        journal.restore(kept);
     }
 
     /** The journal as a node is configured with it. */
@@ -112,9 +110,8 @@ final class SimulatedDatabase {
             delay += random.nextLong(MAX_HELD_UP_NANOS);
         }
         long arrival = arrivals.merge(node, scheduler.now() + delay, (last, next) -> Math.max(last + 1, next) + work);
-        int restoresAtStart = restores;
         scheduler.schedule(arrival - scheduler.now(), () -> {
-            if (!isCut(node) && restores == restoresAtStart) {
+            if (!isCut(node)) {
                 arrived.run();
             }
         });
@@ -124,18 +121,28 @@ final class SimulatedDatabase {
     private final class Connection implements OpenSharedJournal {
         private final int node;
         private final OpenSharedJournal opened;
+        /** A node learns of a new generation from the first answer in it, as if it had to reconnect. */
+        private long generation;
 
         Connection(int node, OpenSharedJournal opened) {
             this.node = node;
             this.opened = opened;
+            generation = opened.generation();
         }
 
         private <T> CompletableFuture<T> ask(Consumer<CompletableFuture<T>> request) {
             var answer = new CompletableFuture<T>();
+            long sentIn = generation;
             travel(node, workNanos, () -> {
                 var result = new CompletableFuture<T>();
-                request.accept(result);
+                long answeredIn = opened.generation();
+                if (sentIn == answeredIn) {
+                    request.accept(result);
+                } else {
+                    result.completeExceptionally(new JournalUnavailableException("the database was restored", null));
+                }
                 var unused = result.whenComplete((value, failure) -> travel(node, 0, () -> {
+                    generation = answeredIn;
                     if (failure == null) {
                         answer.complete(value);
                     } else {
@@ -184,6 +191,11 @@ final class SimulatedDatabase {
         @Override
         public CompletableFuture<Stored> readAsync(String key) {
             return ask(result -> pass(opened.readAsync(key), result));
+        }
+
+        @Override
+        public long generation() {
+            return generation;
         }
 
         @Override

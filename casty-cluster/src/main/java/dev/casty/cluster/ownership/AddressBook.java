@@ -14,7 +14,8 @@ public final class AddressBook {
     private final long self;
     private final NodeAddress address;
     private final Registers registers;
-    private boolean entered;
+    /** The journal generation in which the address was written; -1 before that. */
+    private long enteredIn = -1;
 
     /** As the node of this store uses it, which others reach at the address. */
     public AddressBook(long self, NodeAddress address, Authority authority, Loop loop) {
@@ -27,19 +28,21 @@ public final class AddressBook {
         return "address/" + Long.toHexString(store);
     }
 
-    /** Enters this node, unless that is done. If the authority does not answer, it is to be tried again. */
-    public void enter() {
-        if (entered) {
+    /** Enters this node, once in each generation of the journal. Must be called again if the authority doesn't answer. */
+    public void enter(long generation) {
+        if (enteredIn == generation) {
             return;
         }
         var written = address.toString().getBytes(StandardCharsets.UTF_8);
         registers.read(register(self), register -> {
-            if (register != null && !register.holds(written)) {
+            if (register != null && register.holds(written)) {
+                enteredIn = generation;
+            } else if (register != null) {
                 registers.change(
                         register(self),
                         register.version(),
                         written,
-                        result -> entered = result != null && result.holds(written));
+                        result -> enteredIn = result != null && result.holds(written) ? generation : -1);
             }
         });
     }

@@ -51,9 +51,9 @@ record Grant(
         return new Grant(epoch + 1, newOwner, newTenure, newReplicas, active(), false, baseline);
     }
 
-    /** Of another owner, who finds the states in a journal that all nodes share. */
-    Grant sharedTo(long newOwner, long newTenure) {
-        return shared(epoch + 1, newOwner, newTenure);
+    /** Returns the grant for a new owner of a shard in a shared journal. Its epoch is at least the journal's generation. */
+    Grant sharedTo(long newOwner, long newTenure, long generation) {
+        return shared(Math.max(epoch + 1, generation), newOwner, newTenure);
     }
 
     /** The same owner's, after an epoch of which nothing is agreed on. */

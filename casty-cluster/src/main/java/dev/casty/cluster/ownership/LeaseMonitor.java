@@ -35,13 +35,19 @@ final class LeaseMonitor {
      * @param seen what its register held
      * @param since when that was seen first
      * @param renewed whether it was renewed meanwhile
+     * @param generation the generation in which the register was read
      */
-    private record Watch(Subject subject, Register seen, long since, boolean renewed) {}
+    private record Watch(Subject subject, Register seen, long since, boolean renewed, long generation) {}
 
     LeaseMonitor(Registers registers, Loop loop, long leaseNanos) {
         this.registers = registers;
         this.loop = loop;
         this.leaseNanos = leaseNanos;
+    }
+
+    /** Returns how long other nodes must wait to be sure that a lease has expired. */
+    static long expiryNanos(long leaseNanos) {
+        return (long) (leaseNanos * MARGIN);
     }
 
     /** Ends a tenure if it is not renewed, and says what became of it. */
@@ -72,15 +78,17 @@ final class LeaseMonitor {
             } else if (isOver(subject, register)) {
                 tell(subject, Verdict.OVER);
             } else {
-                watch(new Watch(subject, register, loop.nanoTime(), false));
+                watch(new Watch(subject, register, loop.nanoTime(), false, registers.generation()));
             }
         });
     }
 
     /** Waits until a lease is over that is not renewed, and looks now and then whether it was: then it counts from there. */
     private void watch(Watch watch) {
-        long left = watch.since() + (long) (leaseNanos * MARGIN) - loop.nanoTime();
-        if (left <= 0) {
+        long left = watch.since() + expiryNanos(leaseNanos) - loop.nanoTime();
+        if (watch.generation() != registers.generation()) {
+            tell(watch.subject(), Verdict.UNKNOWN);
+        } else if (left <= 0) {
             end(watch.subject(), watch.seen());
         } else {
             loop.schedule(
@@ -98,7 +106,7 @@ final class LeaseMonitor {
             tell(watch.subject(), Verdict.HELD);
         } else {
             // One renewal may have been under way when its node died; who renews twice lives.
-            watch(new Watch(watch.subject(), register, loop.nanoTime(), true));
+            watch(new Watch(watch.subject(), register, loop.nanoTime(), true, registers.generation()));
         }
     }
 

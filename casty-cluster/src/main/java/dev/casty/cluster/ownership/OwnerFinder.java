@@ -17,6 +17,7 @@ final class OwnerFinder {
     private final Registers registers;
     private final OwnLease lease;
     private final LeaseMonitor monitor;
+    private final GenerationMonitor generations;
     private final Succession succession;
     private final StoreNetwork network;
     private final OwnedShards owned;
@@ -29,6 +30,7 @@ final class OwnerFinder {
             Registers registers,
             OwnLease lease,
             LeaseMonitor monitor,
+            GenerationMonitor generations,
             Succession succession,
             StoreNetwork network,
             OwnedShards owned,
@@ -37,6 +39,7 @@ final class OwnerFinder {
         this.registers = registers;
         this.lease = lease;
         this.monitor = monitor;
+        this.generations = generations;
         this.succession = succession;
         this.network = network;
         this.owned = owned;
@@ -120,8 +123,12 @@ final class OwnerFinder {
             nobody(shard, undecided());
             return;
         }
+        if (shard.isShared() && generations.mayHaveLostOwner(grant)) {
+            nobody(shard, "the shared journal may have lost commits, and earlier leases have not expired yet");
+            return;
+        }
         var next = shard.isShared()
-                ? grant.sharedTo(self, lease.number())
+                ? grant.sharedTo(self, lease.number(), generations.generation())
                 : grant.to(self, lease.number(), succession.replicasOf(shard, grant));
         registers.change(Grant.register(shard), version, next.toBytes(), register -> {
             if (register == null) {

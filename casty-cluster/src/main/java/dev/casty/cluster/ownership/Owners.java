@@ -36,6 +36,8 @@ public final class Owners implements OwnLease.Listener {
     private final StoreNetwork network;
     private final OwnLease lease;
     private final LeaseMonitor monitor;
+    private final GenerationMonitor generations;
+    private final Runnable commitsLost;
     private final AgreedStores agreed;
     private final OwnedShards owned;
     private final OwnerFinder finder;
@@ -57,6 +59,7 @@ public final class Owners implements OwnLease.Listener {
      * The owners, as the node of this store sees them.
      *
      * @param shared the states in the journal that all nodes share; null if each has one of its own
+     * @param commitsLost called on the loop when the shared journal may have lost commits
      */
     public Owners(
             long self,
@@ -67,13 +70,18 @@ public final class Owners implements OwnLease.Listener {
             OwnershipSettings settings,
             StoreNetwork network,
             ShardActors actors,
-            @Nullable SharedStates shared) {
+            @Nullable SharedStates shared,
+            Runnable commitsLost) {
+        this.commitsLost = commitsLost;
         this.loop = loop;
         this.store = store;
         this.settings = settings;
         this.network = network;
         backup = new Backup(store);
-        var registers = new Registers(authority, loop);
+        generations = shared == null
+                ? GenerationMonitor.constant(loop)
+                : new GenerationMonitor(shared::generation, loop, settings.leaseNanos());
+        var registers = new Registers(authority, loop, generations);
         lease = new OwnLease(self, registers, loop, settings.leaseNanos(), age, this);
         monitor = new LeaseMonitor(registers, loop, settings.leaseNanos());
         agreed = new AgreedStores(self, registers, loop, settings, network);
@@ -85,7 +93,7 @@ public final class Owners implements OwnLease.Listener {
         owned = new OwnedShards(
                 self, registers, loop, store, settings, network, actors, lease, agreed, shared, inquiries, log,
                 progress);
-        finder = new OwnerFinder(self, registers, lease, monitor, succession, network, owned, inquiries);
+        finder = new OwnerFinder(self, registers, lease, monitor, generations, succession, network, owned, inquiries);
         rebalancer = new Rebalancer(self, owned, agreed, network, actors);
         var holdings = owned.holdings();
         departure = new Departure(
@@ -126,8 +134,30 @@ public final class Owners implements OwnLease.Listener {
 
     private void tick() {
         if (!owned.hasEnded()) {
+            if (generations.advance()) {
+                recoverFromLostCommits();
+            }
             owned.tick();
             loop.schedule(TICK_NANOS, this::tick);
+        }
+    }
+
+    /** The actors are already unable to write or answer. This ends them, and starts over with a new lease. */
+    private void recoverFromLostCommits() {
+        LOG.warn(
+                "{}: the shared journal may have lost commits, as after a failover to a lagging standby or a restore."
+                        + " Actors in the {} shards of this node discard their state and recover from the journal"
+                        + " (generation {})",
+                network.ownName(),
+                ownedShards(),
+                generations.generation());
+        owned.holdings().closeAll("the shared journal may have lost commits");
+        commitsLost.run();
+        lease.begin();
+        if (sharedShards != null) {
+            // By then every node can take shards again, also those that notice the loss one lease renewal later.
+            long delay = LeaseMonitor.expiryNanos(settings.leaseNanos()) + settings.leaseNanos() / 2;
+            loop.schedule(delay, sharedShards::checkAllSoon);
         }
     }
 

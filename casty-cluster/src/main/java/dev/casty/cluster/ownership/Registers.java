@@ -5,27 +5,50 @@ import dev.casty.cluster.authority.Register;
 import dev.casty.cluster.transport.Loop;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The authority's registers, with answers on the loop: null where it is not known in time what they hold. */
+/**
+ * The authority's registers, with answers on the loop. The answer is null if the outcome is not known in time, or if the
+ * journal's generation has changed: a version read before a loss of commits may denote a different value afterwards.
+ */
 final class Registers {
     private final Authority authority;
     private final Loop loop;
+    private final GenerationMonitor generations;
 
     Registers(Authority authority, Loop loop) {
+        this(authority, loop, GenerationMonitor.constant(loop));
+    }
+
+    Registers(Authority authority, Loop loop, GenerationMonitor generations) {
+        this.generations = generations;
         this.authority = authority;
         this.loop = loop;
     }
 
+    /** Returns the generation that the versions of registers belong to. */
+    long generation() {
+        return generations.generation();
+    }
+
     void read(String name, Consumer<@Nullable Register> answer) {
-        tell(authority.read(name), answer);
+        tell(() -> authority.read(name), answer);
     }
 
     void change(String name, long version, byte[] value, Consumer<@Nullable Register> answer) {
-        tell(authority.change(name, version, value), answer);
+        tell(() -> authority.change(name, version, value), answer);
     }
 
-    private void tell(CompletableFuture<Register> result, Consumer<@Nullable Register> answer) {
-        var unused = result.whenComplete((register, failure) -> loop.execute(() -> answer.accept(register)));
+    private void tell(Supplier<CompletableFuture<Register>> operation, Consumer<@Nullable Register> answer) {
+        long generation = generation();
+        if (!generations.isCurrent(generation)) {
+            loop.execute(() -> answer.accept(null));
+            return;
+        }
+        var unused = operation
+                .get()
+                .whenComplete((register, failure) ->
+                        loop.execute(() -> answer.accept(generations.isCurrent(generation) ? register : null)));
     }
 }

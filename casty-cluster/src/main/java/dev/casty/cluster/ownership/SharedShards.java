@@ -79,6 +79,11 @@ final class SharedShards {
         goOn();
     }
 
+    /** Makes the next check start a new round. */
+    void checkAllSoon() {
+        checks = CHECKS_BETWEEN_ROUNDS - 1;
+    }
+
     private void goOn() {
         while (looking < AT_ONCE && !left.isEmpty()) {
             var shard = left.remove();

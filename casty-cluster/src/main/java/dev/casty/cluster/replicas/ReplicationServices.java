@@ -190,7 +190,13 @@ public final class ReplicationServices {
     }
 
     private Owners owners(Authority registers) {
-        return new Owners(store, registers, loop, copies, journal, settings, network, cells, shared);
+        return new Owners(
+                store, registers, loop, copies, journal, settings, network, cells, shared, this::forgetLocations);
+    }
+
+    /** Spawning sends no spec to an actor whose location is known, so it would not recreate one whose creation was lost. */
+    private void forgetLocations() {
+        view.others().forEach(each -> targets.forget(links.to(each)));
     }
 
     private void begin(Owners owners) {
@@ -210,7 +216,7 @@ public final class ReplicationServices {
         if (addressBook == null) {
             found.accept(List.of());
         } else {
-            addressBook.enter();
+            addressBook.enter(shared == null ? 0 : shared.generation());
             addressBook.find(each -> stores.liveWith(each) != null, found);
         }
     }

@@ -145,9 +145,10 @@ public final class FencedPrimary implements EpochOwner {
         return "the journal does not answer";
     }
 
+    /** Ownership ends the moment the journal reports a new generation, without waiting for the loop to close this epoch. */
     @Override
     public @Nullable Object ownership() {
-        return phase == Phase.OPEN ? this : null;
+        return phase == Phase.OPEN && epoch >= states.generation() ? this : null;
     }
 
     /** All nodes have the journal. */

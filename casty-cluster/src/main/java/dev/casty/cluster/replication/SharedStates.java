@@ -52,6 +52,11 @@ public final class SharedStates {
         return journal;
     }
 
+    /** Returns the journal's {@linkplain OpenSharedJournal#generation generation}. */
+    public long generation() {
+        return journal.generation();
+    }
+
     /** Has the journal refuse older tokens. Tells on the loop which is the greatest; null if that is not certain. */
     void fence(Claim claim, Consumer<@Nullable Long> fenced) {
         tell(journal.fence(claim.range(), claim.token()), fenced);
