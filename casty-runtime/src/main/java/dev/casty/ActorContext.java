@@ -1,5 +1,7 @@
 package dev.casty;
 
+import dev.casty.spi.GeneratedUnion;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -56,12 +58,15 @@ public interface ActorContext<R extends ActorRef> {
 
     /**
      * Deletes the state of this durable actor, and stops the actor as {@link #stop()} does, when the current handler or
-     * hook has ended normally. If that fails, nothing is deleted and the actor goes on.
+     * hook has ended normally. If the handler fails, nothing is deleted.
      *
-     * <p>The replies and messages of the handler wait until the deletion is on disk. If the deletion can't be written,
-     * the asker gets an exception, and the state is still there. Later changes, also those of {@code @OnStop}, are not
-     * written. The next actor of this name begins with the values of its constructor. Children have their own states,
-     * which stay.
+     * <p>The fields, behaviors and reminders are removed, and stashed messages become dead letters. Pending deliveries,
+     * including those of this handler, are still completed, and a delivery that this actor has processed never reaches a
+     * later actor of the same name. For that purpose a small tombstone may stay in the journal for a while.
+     *
+     * <p>The handler's replies and messages wait until the deletion is durable. If it can't be written, the asker gets an
+     * exception, and the state is still there. Later changes, including those of {@code @OnStop}, are not written. The
+     * next actor of this name starts with the values from its constructor. Children keep their own states.
      *
      * <p>An actor that was spawned with {@code durable(false)} has nothing to delete, and only stops.
      *
@@ -89,6 +94,9 @@ public interface ActorContext<R extends ActorRef> {
      * Puts the current message aside, with its asker if it has one. {@link #unstash} or {@link #unstashAll} brings it
      * back to be handled again. The return value of the current handler is ignored.
      *
+     * <p>In a durable actor, a stashed delivery, reply or reminder survives a restart, after which its handler is called
+     * again before any message from the mailbox.
+     *
      * @throws IllegalStateException if the stash is full, or no message is being handled
      */
     void stash();
@@ -110,35 +118,45 @@ public interface ActorContext<R extends ActorRef> {
     void unstashAll();
 
     /**
-     * Returns a ref with which a durable actor sends messages that are not lost:
+     * Returns a ref through which a durable actor sends messages reliably:
      *
      * <pre>{@code
      * ctx.deliverTo(stock).send(new Stock.Reserve(article, ctx.self()));
      * }</pre>
      *
-     * <p>Such a message is a part of what the handler changes. If the handler fails, it is never sent. Otherwise it is
-     * sent again until the receiver has handled it, also after a restart of the process. A durable receiver handles it
-     * exactly once. Another receiver may handle it more than once: after a crash, say, or if it has failed.
+     * <p>The message is committed with the handler's state change, and is never sent if the handler fails. It is then
+     * retried until the receiver has handled it, across restarts, failover and {@link #deleteState()}. A durable receiver
+     * processes it exactly once, and any other receiver at least once. Deliveries to one receiver are handled in order,
+     * so one that fails holds up those behind it.
      *
-     * <p>Messages to one receiver are handled in their order, so one that fails holds up those behind it. After as many
-     * failures as the receiver may have restarts, less one, the message is put aside: it stays in the sender's state, and
-     * {@link SystemEvent.DeadLetter} tells of it.
+     * <p>A failed attempt is retried with exponential backoff. By default a durable receiver gets three attempts, after
+     * which the message stays in the sender's state as a dead letter and {@link SystemEvent.DeadLetter} reports it. A
+     * non-durable receiver is retried until it succeeds. {@link dev.casty.annotation.Retry} changes both.
      *
-     * <p>An actor that has more than 10,000 messages to deliver takes no more mail until they are half as many. If none
-     * of them is handled for a second, its receivers may be waiting for the actor itself. Then it handles what is in its
-     * mailbox, and has room for 1,000 more; the next time it waits twice as long, up to 17 minutes. With
-     * {@link #deleteState()} an actor also gives up what it has yet to deliver.
+     * <p>If a non-durable receiver returns a message that this actor accepts, directly or as a {@code CompletionStage},
+     * this actor handles it exactly once, before its mailbox. That is the way to call an external system; see {@link
+     * #deliveryId()}. The return value of a durable receiver is discarded.
      *
-     * <p>What the handler of a receiver that is not durable returns, at once or with a {@code CompletionStage}, comes back as
-     * a message, before other mail, if this actor takes messages of that class. The delivery ends with what its handler
-     * changes. So a call to the world outside is an actor that is not durable: see {@link #deliveryId()}.
+     * <p>An actor takes no messages while it has more than 10,000 pending deliveries. If none of them completes for a
+     * second, it processes the messages that are then in its mailbox, so that actors that deliver to each other can't
+     * deadlock.
      *
-     * @return a ref for handlers and hooks of this actor; only {@code send} works with it
+     * @return a ref for the handlers and hooks of this actor; it supports only {@code send}
      * @throws IllegalStateException if the actor is not durable
      */
     default <C extends ActorRef> C deliverTo(C receiver) {
         throw new UnsupportedOperationException(
                 "this context delivers nothing: " + getClass().getName());
+    }
+
+    /** As {@link #deliverTo}, for a generated union. Each member is a receiver of its own. */
+    default <U extends GeneratedUnion> U deliverToUnion(U union) {
+        return GeneratedUnion.mapMembers(union, this::deliverTo);
+    }
+
+    /** As {@link #deliverTo}, for an untyped union. Each member is a receiver of its own. */
+    default UnionRef deliverToUnion(UnionRef union) {
+        return UnionRef.of(union.members().stream().map(this::deliverTo).toList());
     }
 
     /**
@@ -159,6 +177,31 @@ public interface ActorContext<R extends ActorRef> {
     default boolean cancelReminder(String name) {
         throw new UnsupportedOperationException(
                 "this context knows no reminders: " + getClass().getName());
+    }
+
+    /**
+     * Returns whether a reminder of this name is set. A reminder that fires once is no longer set while its own handler
+     * runs.
+     *
+     * @throws IllegalStateException if the actor is not durable
+     */
+    default boolean hasReminder(String name) {
+        return false;
+    }
+
+    /** Returns the time for which the current message was scheduled, if it comes from a reminder. */
+    default Optional<Instant> reminderTime() {
+        return Optional.empty();
+    }
+
+    /**
+     * Collapses the missed ticks of a repeating reminder into the current one. Call it in the reminder's handler; the
+     * next tick is then the first one in the future. By default, every missed tick is delivered.
+     *
+     * @return the number of ticks that are skipped; 0 if the current message does not come from a repeating reminder
+     */
+    default long skipMissedTicks() {
+        return 0;
     }
 
     /** Ends the time-out that {@code receiveTimeout} has set. */
@@ -188,7 +231,7 @@ public interface ActorContext<R extends ActorRef> {
     /**
      * Refuses the current message, in a {@code void} handler: its ask fails with an {@link ActorFailedException} that has
      * this cause, whatever its reply type is. The actor itself does not fail. If the message was sent and not asked,
-     * nothing happens.
+     * nothing happens. A refused delivery, reply or reminder is not retried, and is reported as a dead letter.
      *
      * @throws IllegalStateException if the message has been answered, or no message is being handled
      */

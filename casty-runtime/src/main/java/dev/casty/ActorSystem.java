@@ -61,6 +61,12 @@ public interface ActorSystem extends AutoCloseable {
     Events events();
 
     /**
+     * Starts reminders and redelivery in a system that was built with {@link Builder#holdBackgroundWork}. Call it when
+     * the application has spawned the actors that this work depends on. Returns at once; further calls do nothing.
+     */
+    default void startBackgroundWork() {}
+
+    /**
      * The time of day in this system, for whatever an actor notes or compares. It is the machine's, and in a test in virtual
      * time the test's. {@code Instant.now()} is the machine's in both.
      */
@@ -122,6 +128,7 @@ public interface ActorSystem extends AutoCloseable {
         private @Nullable Journal journal;
         private final List<SystemListener> listeners = new ArrayList<>();
         private Provisions provisions = Provisions.none();
+        private boolean holdsBackgroundWork;
 
         private Builder() {}
 
@@ -192,6 +199,16 @@ public interface ActorSystem extends AutoCloseable {
         }
 
         /**
+         * Holds back all reminders, and the deliveries that an earlier run has left pending, until {@link
+         * ActorSystem#startBackgroundWork} is called. Actors can be spawned and used meanwhile. A new delivery waits only
+         * if an older one to the same receiver does.
+         */
+        public Builder holdBackgroundWork() {
+            holdsBackgroundWork = true;
+            return this;
+        }
+
+        /**
          * Starts the system. If there is a journal, this opens it, and blocks while it is read.
          *
          * @throws dev.casty.journal.JournalException if the journal can't be opened: another process has it, or it is
@@ -199,7 +216,8 @@ public interface ActorSystem extends AutoCloseable {
          * @throws IllegalStateException after {@link #requireProvided}, naming the actors that lack something, and what
          */
         public ActorSystem build() {
-            return LocalSystem.start(new SystemConfig(name, askTimeout, journal, List.copyOf(listeners), provisions));
+            return LocalSystem.start(new SystemConfig(
+                    name, askTimeout, journal, List.copyOf(listeners), provisions, holdsBackgroundWork));
         }
     }
 }

@@ -23,9 +23,9 @@ public record Health(List<Reason> reasons) {
         return reasons.stream().noneMatch(Reason::lasting);
     }
 
-    /** Whether the system can do all that it is there for. */
+    /** Whether the system can serve requests. {@linkplain Reason#isWarning Warnings} don't make it unready. */
     public boolean ready() {
-        return reasons.isEmpty();
+        return reasons.stream().allMatch(Reason::isWarning);
     }
 
     /**
@@ -36,9 +36,21 @@ public record Health(List<Reason> reasons) {
      * @param lasting whether it stays until the process is started again
      */
     public record Reason(String text, Instant since, boolean lasting) {
+        private static final String WARNING = "warning: ";
+
         public Reason {
             Objects.requireNonNull(text, "text");
             Objects.requireNonNull(since, "since");
+        }
+
+        /** Creates a reason that needs an operator's attention, but does not keep the system from serving. */
+        public static Reason warning(String text, Instant since) {
+            return new Reason(WARNING + text, since, false);
+        }
+
+        /** Whether this reason leaves the system ready. Its text then begins with {@code "warning: "}. */
+        public boolean isWarning() {
+            return !lasting && text.startsWith(WARNING);
         }
 
         @Override

@@ -26,12 +26,21 @@ public interface ClusterSystem extends ActorSystem {
      *     or number on the wire; the message names both
      */
     static ClusterSystem start(ClusterConfig config) {
-        return StartedNode.start(config, List.of());
+        return StartedNode.start(config, List.of(), false);
     }
 
     /** As {@link #start(ClusterConfig)}, with listeners that hear of all that happens, from the first actor on. See {@link ActorSystem#listen}. */
     static ClusterSystem start(ClusterConfig config, SystemListener... listeners) {
-        return StartedNode.start(config, List.of(listeners));
+        return StartedNode.start(config, List.of(listeners), false);
+    }
+
+    /**
+     * As {@link #start(ClusterConfig, SystemListener...)}, but this node fires no reminders and resumes no stored
+     * deliveries until {@link #startBackgroundWork} is called. That includes the actors that it takes over from other
+     * nodes meanwhile.
+     */
+    static ClusterSystem startHoldingBackgroundWork(ClusterConfig config, SystemListener... listeners) {
+        return StartedNode.start(config, List.of(listeners), true);
     }
 
     /**

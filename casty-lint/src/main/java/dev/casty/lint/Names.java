@@ -30,7 +30,7 @@ final class Names {
     /** Whether an element is one of the {@code deliverTo} methods of an actor's context. */
     static boolean isDeliverTo(@Nullable Element element) {
         return element != null
-                && element.getSimpleName().contentEquals("deliverTo")
+                && element.getSimpleName().toString().startsWith("deliverTo")
                 && isMemberOf(element, "dev.casty.ActorContext");
     }
 

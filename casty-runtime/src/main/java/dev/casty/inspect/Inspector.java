@@ -1,5 +1,6 @@
 package dev.casty.inspect;
 
+import dev.casty.telemetry.StuckEffect;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -28,6 +29,11 @@ public interface Inspector {
 
     /** The handlers that run at this moment, those that wait among them. The one that has run longest comes first. */
     List<RunningHandler> handlers();
+
+    /** Returns the deliveries, replies and reminders of this node's actors that are stuck, oldest first. */
+    default List<StuckEffect> stuckEffects() {
+        return List.of();
+    }
 
     /**
      * The steps in which a durable actor has come to its state, as far as the journal has them: those since the last snapshot. Empty if the

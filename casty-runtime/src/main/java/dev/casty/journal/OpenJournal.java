@@ -80,6 +80,14 @@ public interface OpenJournal extends AutoCloseable {
     }
 
     /**
+     * Returns the {@linkplain OpenSharedJournal#generation generation} in which the state of this key was read, or -1 if the
+     * journal isn't shared. A durable actor accepts deliveries only from senders of its own generation.
+     */
+    default long generation(String key) {
+        return -1;
+    }
+
+    /**
      * Says what keeps this journal from taking entries now, or will when little more is written; empty if there is room to spare. Any thread may
      * ask, also of a closed journal. Returns at once. Asking makes the journal look again soon, so the answer changes though nobody
      * writes. A journal that can't tell need not override this.

@@ -14,4 +14,10 @@ public record QueryableState(
         String type, @Nullable String behavior, @Nullable String json) {
     /** A larger state would take several times its size in the memory of both sides, with each change. */
     public static final int MAX_CHARS = 1 << 20;
+
+    /**
+     * Comes with an entry that deletes the actor's fields but keeps a tombstone. The journal removes the queryable
+     * state, as it does for a {@link Entry.Kind#DELETION}.
+     */
+    public static final QueryableState DELETED = new QueryableState("", null, null);
 }

@@ -2,6 +2,7 @@ package dev.casty.journal;
 
 import dev.casty.codec.CodecException;
 import dev.casty.runtime.host.TypeIndex;
+import dev.casty.runtime.insight.Parts;
 import dev.casty.runtime.insight.StoredState;
 import dev.casty.runtime.journal.StateForm;
 import dev.casty.runtime.json.JsonState;
@@ -40,7 +41,11 @@ public final class QueryableStates {
      */
     public @Nullable QueryableState of(String key, Stored stored) {
         var state = new StoredState();
-        for (var entry : entries(key, stored.entries())) {
+        var entries = entries(key, stored.entries());
+        if (Parts.isTombstone(entries)) {
+            return null;
+        }
+        for (var entry : entries) {
             state.add(entry.payload());
         }
         var type = state.type().isEmpty() ? null : types.require(state.type()).state();

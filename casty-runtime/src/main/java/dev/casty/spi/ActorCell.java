@@ -50,6 +50,12 @@ public interface ActorCell {
 
     boolean cancelReminder(String name);
 
+    boolean hasReminder(String name);
+
+    Optional<Instant> reminderTime();
+
+    long skipMissedTicks();
+
     <C extends ActorRef> C deliverTo(C receiver);
 
     Optional<String> deliveryId();

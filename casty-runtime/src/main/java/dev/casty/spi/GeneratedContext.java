@@ -116,6 +116,21 @@ public abstract class GeneratedContext<R extends ActorRef> implements ActorConte
     }
 
     @Override
+    public final boolean hasReminder(String name) {
+        return cell.hasReminder(name);
+    }
+
+    @Override
+    public final Optional<Instant> reminderTime() {
+        return cell.reminderTime();
+    }
+
+    @Override
+    public final long skipMissedTicks() {
+        return cell.skipMissedTicks();
+    }
+
+    @Override
     public final void cancelReceiveTimeout() {
         cell.cancelReceiveTimeout();
     }

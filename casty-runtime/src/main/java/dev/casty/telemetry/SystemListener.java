@@ -36,6 +36,12 @@ public interface SystemListener {
     /** An asker has stopped waiting for a reply. */
     default void askTimedOut(ActorInfo asked, Object message) {}
 
+    /**
+     * A delivery, reply or reminder has been failing or unanswered for a minute. Called again for the same effect at
+     * growing intervals, on the thread that also reports the journal and the links.
+     */
+    default void effectStuck(StuckEffect effect) {}
+
     /** The journal has made a batch of entries safe. */
     default void journalWritten(JournalWrite write) {}
 

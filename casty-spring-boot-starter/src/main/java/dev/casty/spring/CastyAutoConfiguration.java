@@ -58,6 +58,7 @@ public final class CastyAutoConfiguration {
                 ObjectProvider<SystemCustomizer> customizers,
                 ListableBeanFactory beans) {
             var settings = ActorSystem.builder()
+                    .holdBackgroundWork()
                     .name(properties.name())
                     .askTimeout(properties.askTimeout())
                     .provide(new BeanProvider(beans));
@@ -89,7 +90,7 @@ public final class CastyAutoConfiguration {
                 settings.requireProvided();
             }
             customizers.orderedStream().forEach(each -> each.customize(settings));
-            return listened(ClusterSystem.start(settings.build()), listeners);
+            return listened(ClusterSystem.startHoldingBackgroundWork(settings.build()), listeners);
         }
 
         private static ClusterConfig.Builder settings(CastyProperties.Cluster cluster) {

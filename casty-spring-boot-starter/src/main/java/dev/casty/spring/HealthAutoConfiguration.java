@@ -24,7 +24,7 @@ public final class HealthAutoConfiguration {
         return () -> {
             var health = system.health();
             var answer = health.ready() ? Health.up() : health.live() ? Health.outOfService() : Health.down();
-            return health.ready()
+            return health.reasons().isEmpty()
                     ? answer.build()
                     : answer.withDetail(
                                     "reasons",

@@ -5,7 +5,7 @@ import org.springframework.context.SmartLifecycle;
 
 /**
  * Ends the system when the web server has answered its last request, and before any bean is gone that actors still use. The system begins with its bean, so
- * that other beans can have actors from the start.
+ * that other beans can have actors from the start, but reminders and redelivery wait until all beans and listeners exist.
  */
 final class SystemLifecycle implements SmartLifecycle {
     /** Of lower phases than the web server's, which are at 1024 and 2048 below this constant: those end first. */
@@ -20,6 +20,7 @@ final class SystemLifecycle implements SmartLifecycle {
 
     @Override
     public void start() {
+        system.startBackgroundWork();
         running = true;
     }
 

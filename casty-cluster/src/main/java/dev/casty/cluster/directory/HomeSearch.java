@@ -99,7 +99,7 @@ public final class HomeSearch implements ActorSearch {
         var wanted = encoded == null ? null : new Wanted(encoded, spec, self);
         lookUp(target.name(), target.type().stableName(), wanted, known -> {
             switch (known) {
-                case Found found -> settle(target, found.registration());
+                case Found found -> settle(target, found.registration(), wanted);
                 case Refused refused -> searches.lose(target, refused.why());
                 case AskHome ask -> askHome(target, encoded, ask.home());
                 case Later later -> locateAgain(target);
@@ -107,9 +107,13 @@ public final class HomeSearch implements ActorSearch {
         });
     }
 
-    private void settle(NamedTarget target, Registration registration) {
+    private void settle(NamedTarget target, Registration registration, @Nullable Wanted wanted) {
         searches.end(target);
+        var spawn = registration.encoded().bound() ? wanted : null;
         if (registration.host().equals(self)) {
+            if (spawn != null) {
+                registrations.spawned(registration.name(), spawn.encoded(), spawn.spec());
+            }
             var cell = cells.hosted(registration.name());
             if (cell != null) {
                 target.found(cell);
@@ -120,7 +124,13 @@ public final class HomeSearch implements ActorSearch {
         } else {
             var link = links.to(registration.host());
             // Before the first message: it may not have heard of it.
-            link.say(out -> registration.write(out.writeByte(ItemKind.REGISTERED)));
+            // Older versions ignore the spec of a spawn that follows the registration.
+            link.say(out -> {
+                registration.write(out.writeByte(ItemKind.REGISTERED));
+                if (spawn != null) {
+                    spawn.encoded().write(out);
+                }
+            });
             target.found(link);
         }
     }
@@ -160,7 +170,7 @@ public final class HomeSearch implements ActorSearch {
             case FOUND -> {
                 var registration = Registration.read(item);
                 registrations.hear(registration);
-                settle(search.target(), directory.find(registration.name()).orElse(registration));
+                settle(search.target(), directory.find(registration.name()).orElse(registration), null);
             }
             case REFUSED -> searches.lose(search.target(), FailureCodec.read(item)::toException);
             default -> locateAgain(search.target());
@@ -325,7 +335,7 @@ public final class HomeSearch implements ActorSearch {
         registrations.decide(registration);
         try {
             if (made.host().equals(self)) {
-                cells.make(registration, made.spec());
+                cells.spawn(registration, made.spec());
             }
         } catch (UnknownTypeException e) {
             // Nobody else shall be sent here for it.

@@ -13,6 +13,7 @@ import dev.casty.cluster.messaging.Forwarder;
 import dev.casty.cluster.messaging.HostedActors;
 import dev.casty.cluster.routing.ActorFactory;
 import dev.casty.cluster.routing.ActorPaths;
+import dev.casty.cluster.routing.EncodedSpec;
 import dev.casty.cluster.routing.Handovers;
 import dev.casty.cluster.routing.NamedTargets;
 import dev.casty.cluster.wire.Primitives;
@@ -21,6 +22,7 @@ import dev.casty.runtime.host.HostedActor;
 import dev.casty.runtime.host.HostedSystem;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,7 +78,7 @@ public final class RegisteredCells implements HostedActors {
             return running == null ? null : running.cell();
         }
         try {
-            return make(registration, null);
+            return reactivate(registration);
         } catch (UnknownTypeException e) {
             events.publish(new SystemEvent.DeadLetter(
                     ActorPaths.pathOf(name), "the actor's state", String.valueOf(e.getMessage())));
@@ -84,20 +86,37 @@ public final class RegisteredCells implements HostedActors {
         }
     }
 
-    /** Lets an actor run. Throws {@link UnknownTypeException}, with the reason, if it can't be made on this node. */
-    HostedActor make(Registration registration, @Nullable ActorSpec<?> given) {
+    /** Whether the actor of a registration is running, and can serve a spawn with this spec. */
+    boolean serves(Registration registration, EncodedSpec wanted) {
+        var running = cells.get(registration.name());
+        return running != null && !running.cell().endsSoon() && factory.adopt(running.cell(), wanted);
+    }
+
+    /**
+     * Runs an actor at the application's request.
+     *
+     * @throws UnknownTypeException with the reason, if it can't be created on this node
+     */
+    HostedActor spawn(Registration registration, @Nullable ActorSpec<?> given) {
+        return begin(registration, path -> factory.make(path, registration.encoded(), given));
+    }
+
+    private HostedActor reactivate(Registration registration) {
+        return begin(registration, path -> factory.reactivate(path, registration.encoded()));
+    }
+
+    private HostedActor begin(Registration registration, Function<String, HostedActor> create) {
+        var path = ActorPaths.pathOf(registration.name());
         try {
-            return begin(registration, given);
+            return register(registration, create.apply(path));
         } catch (CodecException | IllegalArgumentException | IllegalStateException e) {
             // The class is not known here, say, or there is no journal for its state.
-            throw new UnknownTypeException(ActorPaths.pathOf(registration.name()) + " can't be made on "
-                    + self.address() + ": " + e.getMessage());
+            throw new UnknownTypeException(path + " can't be made on " + self.address() + ": " + e.getMessage());
         }
     }
 
-    private HostedActor begin(Registration registration, @Nullable ActorSpec<?> given) {
+    private HostedActor register(Registration registration, HostedActor cell) {
         var encoded = registration.encoded();
-        var cell = factory.make(ActorPaths.pathOf(registration.name()), encoded, given);
         cells.put(registration.name(), new Running(cell, registration.version()));
         var idle = factory.passivateAfter(encoded);
         if (!idle.isZero()) {
@@ -160,7 +179,7 @@ public final class RegisteredCells implements HostedActors {
         if (registration != null && registration.host().equals(self) && !has(name)) {
             // It is to run here, and could not be made: once more, for the reason.
             try {
-                make(registration, null);
+                reactivate(registration);
             } catch (UnknownTypeException e) {
                 return e;
             }

@@ -1,7 +1,10 @@
 package dev.casty.cluster.directory;
 
+import dev.casty.ActorSpec;
+import dev.casty.cluster.UnknownTypeException;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.membership.Peer;
+import dev.casty.cluster.routing.EncodedSpec;
 import dev.casty.cluster.routing.NamedTargets;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.cluster.view.MembershipView;
@@ -78,6 +81,26 @@ public final class Registrations {
         hear(heard);
         if (known != null && !heard.encoded().bound()) {
             reconcile(from.peer(), heard, known);
+        } else if (heard.encoded().bound() && item.isReadable()) {
+            spawned(heard.name(), EncodedSpec.read(item), null);
+        }
+    }
+
+    /** A spawn has found a durable actor of this node. It replaces one that is deleted, or was reactivated with another spec. */
+    void spawned(String name, EncodedSpec wanted, @Nullable ActorSpec<?> given) {
+        var registration = directory.find(name).filter(this::isHere).orElse(null);
+        if (registration == null || cells.serves(registration, wanted)) {
+            return;
+        }
+        var encoded = registration.encoded().replacedBy(wanted);
+        if (!encoded.equals(registration.encoded())) {
+            registration = registration.with(encoded).next(self, Registration.State.ACTIVE);
+            decide(registration);
+        }
+        try {
+            cells.spawn(registration, given);
+        } catch (UnknownTypeException e) {
+            // The first message tries again, and its sender is told why.
         }
     }
 
@@ -166,10 +189,10 @@ public final class Registrations {
         return doubtful.containsKey(name);
     }
 
-    /** An actor that ran here has stopped, and may have left a state. */
+    /** An actor that ran here has stopped. One that has left a tombstone stays registered, so that deliveries reach that. */
     public void stopped(HostedActor cell, boolean leavesState) {
         var registration = cells.stopped(cell);
-        if (registration != null && !cell.hasPassivated()) {
+        if (registration != null && !cell.hasPassivated() && !cell.leavesTombstone()) {
             decide(registration.next(
                     self,
                     registration.encoded().bound() && leavesState

@@ -3,6 +3,8 @@ package dev.casty.cluster.link;
 import dev.casty.codec.Unpacker;
 import dev.casty.runtime.host.DeliveryNumber;
 import io.netty.buffer.ByteBuf;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,11 +17,25 @@ public final class DeliveryTail {
 
     private static final int BYTES = 4 * Long.BYTES;
 
+    /** The tail has a fixed size, so the generation travels among the texts, where earlier versions ignore it. */
+    private static final String GENERATION = "casty-gen";
+
     private DeliveryTail() {}
+
+    /** Returns the texts to send with an ask, including the sender's journal generation if it is a delivery. */
+    public static Map<String, String> texts(Map<String, String> others, @Nullable DeliveryNumber delivery) {
+        if (delivery == null || delivery.generation() < 0) {
+            return others;
+        }
+        var texts = new LinkedHashMap<String, String>();
+        texts.put(GENERATION, Long.toString(delivery.generation()));
+        others.forEach(texts::putIfAbsent);
+        return texts;
+    }
 
     public static void write(ByteBuf out, @Nullable DeliveryNumber delivery) {
         if (delivery != null) {
-            out.writeLong(delivery.channel())
+            out.writeLong(delivery.sequence())
                     .writeLong(delivery.number())
                     .writeLong(delivery.previous())
                     .writeLong(SIGN);
@@ -33,14 +49,14 @@ public final class DeliveryTail {
         }
         int start = payload.writerIndex() - BYTES;
         if (isAt(start, payload)) {
-            return numberAt(start, payload);
+            return numberAt(start, payload, -1);
         }
         if (!TypeExchange.hasType(payload)) {
             return null;
         }
         var value = payload.slice();
         int end = endOfValue(value);
-        return isAt(end, value) ? numberAt(end, value) : null;
+        return isAt(end, value) ? numberAt(end, value, generationOf(payload)) : null;
     }
 
     /** What stands behind the message, and behind this if it is there. */
@@ -61,8 +77,20 @@ public final class DeliveryTail {
         return start + BYTES <= bytes.writerIndex() && bytes.getLong(start + BYTES - Long.BYTES) == SIGN;
     }
 
-    private static DeliveryNumber numberAt(int start, ByteBuf bytes) {
+    private static long generationOf(ByteBuf payload) {
+        var text = TypeExchange.texts(payload).get(GENERATION);
+        try {
+            return text == null ? -1 : Long.parseLong(text);
+        } catch (NumberFormatException e) {
+            return Long.MAX_VALUE; // matches no receiver
+        }
+    }
+
+    private static DeliveryNumber numberAt(int start, ByteBuf bytes, long generation) {
         return new DeliveryNumber(
-                bytes.getLong(start), bytes.getLong(start + Long.BYTES), bytes.getLong(start + 2 * Long.BYTES));
+                bytes.getLong(start),
+                bytes.getLong(start + Long.BYTES),
+                bytes.getLong(start + 2 * Long.BYTES),
+                generation);
     }
 }

@@ -5,6 +5,7 @@ import dev.casty.AskException;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.codec.CodecException;
 import dev.casty.runtime.host.DistantAsker;
+import dev.casty.runtime.host.Failure;
 import dev.casty.runtime.host.PendingAsk;
 import dev.casty.runtime.host.Wording;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +56,7 @@ record InboundAsk(OutboundReplies replies, PeerLink asker, long number, SentCode
     }
 
     @Override
-    public void undelivered(AskException why, boolean isLate) {
-        replies.refuseDelivery(asker, number, why, isLate);
+    public void undelivered(Failure why) {
+        replies.refuseDelivery(asker, number, why);
     }
 }

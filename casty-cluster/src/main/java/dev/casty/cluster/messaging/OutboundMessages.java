@@ -54,7 +54,7 @@ public final class OutboundMessages {
         long askNumber = pending.add(ask, link.peer(), to, table.reply(number));
         boolean said = false;
         try {
-            said = link.say(table.message(number).type(), ask.texts(), out -> {
+            said = link.say(table.message(number).type(), DeliveryTail.texts(ask.texts(), ask.delivery()), out -> {
                 Primitives.writeNumber(out.writeByte(ItemKind.ASK), askNumber);
                 Primitives.writeNumber(out, millis(ask));
                 to.write(out);

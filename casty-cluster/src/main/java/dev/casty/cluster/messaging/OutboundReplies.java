@@ -10,6 +10,7 @@ import dev.casty.cluster.transport.Loop;
 import dev.casty.cluster.wire.Primitives;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Packer;
+import dev.casty.runtime.host.Failure;
 import dev.casty.runtime.host.HostedSystem;
 import dev.casty.spi.Addresses;
 import org.jspecify.annotations.Nullable;
@@ -70,13 +71,13 @@ public final class OutboundReplies {
         fail(ItemKind.FAILURE, asker, number, failure);
     }
 
-    /** Tells who delivers something that it was not handled, and whether the handler had ended before. */
-    void refuseDelivery(PeerLink asker, long number, AskException failure, boolean isLate) {
-        var seen = failures.asSeenAnywhere(failure);
+    /** Tells the sender of a delivery that it was not handled, and what kind of failure that was. */
+    void refuseDelivery(PeerLink asker, long number, Failure failure) {
+        var seen = failures.asSeenAnywhere(failure.toException());
         asker.say(out -> {
             Primitives.writeNumber(out.writeByte(ItemKind.FAILURE), number);
             failures.write(out, seen);
-            FailureTail.write(out, isLate);
+            FailureTail.write(out, failure);
         });
     }
 

@@ -6,6 +6,7 @@ import dev.casty.cluster.failure.AskFailures;
 import dev.casty.cluster.replication.ReplicaName;
 import dev.casty.cluster.routing.ActorPaths;
 import dev.casty.cluster.routing.Handovers;
+import dev.casty.cluster.routing.NamedTargets;
 import dev.casty.cluster.routing.RefCodec;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Stored;
@@ -93,6 +94,24 @@ final class ActorEvents implements Host {
     @Override
     public void lost(HostedActor cell) {
         wiring.loop().execute(() -> wiring.replication().lost(cell));
+    }
+
+    @Override
+    public void release(HostedActor cell) {
+        cell.retire(wiring.targets().target(ActorPaths.nameOf(cell), cell.actorType()));
+    }
+
+    /** The other nodes forget their routes, so that their next spawn of the name reaches its owner. */
+    @Override
+    public void leavesTombstone(HostedActor cell) {
+        if (ActorPaths.isClustered(cell)) {
+            var name = ActorPaths.nameOf(cell);
+            wiring.loop()
+                    .execute(() -> wiring.view()
+                            .others()
+                            .forEach(each ->
+                                    NamedTargets.sayNowhere(wiring.links().to(each), name)));
+        }
     }
 
     @Override

@@ -16,6 +16,7 @@ import dev.casty.inspect.OtherNodes;
 import dev.casty.inspect.RunningHandler;
 import dev.casty.inspect.StateHistory;
 import dev.casty.inspect.SystemReport;
+import dev.casty.telemetry.StuckEffect;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -52,6 +53,11 @@ record NodeInspector(Wiring wiring, Inspector local, MemberEvents events) implem
     @Override
     public List<RunningHandler> handlers() {
         return local.handlers();
+    }
+
+    @Override
+    public List<StuckEffect> stuckEffects() {
+        return local.stuckEffects();
     }
 
     @Override

@@ -52,9 +52,19 @@ public final class StartedNode implements ClusterSystem {
     }
 
     /** As the other one, with listeners that hear of all that happens. */
-    @SuppressWarnings("this-escape") // nobody calls before that
     public StartedNode(
             ClusterConfig config, Transport transport, Seams seams, TypeIndex types, List<SystemListener> listeners) {
+        this(config, transport, seams, types, listeners, false);
+    }
+
+    @SuppressWarnings("this-escape") // nothing calls it before the constructor has ended
+    private StartedNode(
+            ClusterConfig config,
+            Transport transport,
+            Seams seams,
+            TypeIndex types,
+            List<SystemListener> listeners,
+            boolean holdsBackgroundWork) {
         this.config = config;
         events = new MemberEvents(seams.callbacks(), transport.loop()::nanoTime);
         var swim = new SwimSettings(
@@ -74,7 +84,8 @@ public final class StartedNode implements ClusterSystem {
                             config.askTimeout(),
                             journal,
                             listeners,
-                            config.provisions()),
+                            config.provisions(),
+                            holdsBackgroundWork),
                     swim,
                     ownershipOf(config),
                     new Limits(config.maxMessageBytes()),
@@ -93,7 +104,8 @@ public final class StartedNode implements ClusterSystem {
     }
 
     /** A node on this machine's network, threads and time. */
-    public static ClusterSystem start(ClusterConfig config, List<SystemListener> listeners) {
+    public static ClusterSystem start(
+            ClusterConfig config, List<SystemListener> listeners, boolean holdsBackgroundWork) {
         var bind = new NodeAddress(config.bindHost(), config.port());
         var settings = TransportSettings.builder(config.clusterId(), bind).advertised(config.advertisedAddress());
         var tls = config.tls();
@@ -108,7 +120,7 @@ public final class StartedNode implements ClusterSystem {
         var seams = Seams.ofThisMachine(transport.address().toString());
         StartedNode started;
         try {
-            started = new StartedNode(config, transport, seams, types, listeners);
+            started = new StartedNode(config, transport, seams, types, listeners, holdsBackgroundWork);
         } catch (RuntimeException | Error e) {
             // The journal can't be opened, say. What runs would keep the JVM alive.
             seams.shutdown();
@@ -271,6 +283,11 @@ public final class StartedNode implements ClusterSystem {
     @Override
     public Events events() {
         return node.local().events();
+    }
+
+    @Override
+    public void startBackgroundWork() {
+        node.local().startBackgroundWork();
     }
 
     @Override

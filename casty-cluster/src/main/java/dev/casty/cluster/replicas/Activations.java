@@ -11,6 +11,7 @@ import dev.casty.codec.CodecException;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
+import dev.casty.runtime.insight.Parts;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -89,12 +90,15 @@ final class Activations {
 
     /**
      * With the state that it has. Who spawns it now may have a newer program than who was first: if this one can't make it as it was made
-     * then, the state says from now on how it is made.
+     * then, the state says from now on how it is made. The same holds for the spawn that follows a deletion.
      */
     private void begin(OwnedCopies copies, ActivationRequest request, Stored state, EncodedSpec known) {
         var key = request.key();
         var wanted = request.encoded();
-        if (wanted == null || !known.type().equals(wanted.type()) || cells.canMake(known)) {
+        boolean startsIncarnation = wanted != null
+                && !wanted.equals(known)
+                && Parts.isTombstone(ReplicatedEntry.unwrap(state.entries().subList(0, 1)));
+        if (wanted == null || !startsIncarnation && (!known.type().equals(wanted.type()) || cells.canMake(known))) {
             begun(key, ofType(request, known, () -> run(copies, request, wanted == null ? known : wanted)));
             return;
         }
@@ -109,6 +113,10 @@ final class Activations {
     /** Whether there is nothing more to do: it runs, or begins, or ends. */
     private boolean isHereOrBegins(OwnedCopies copies, ActivationRequest request, Consumer<Outcome> asker) {
         var resident = cells.resident(request.key());
+        var wanted = request.encoded();
+        if (resident != null && wanted != null && !resident.cell().endsSoon()) {
+            cells.offerSpawn(resident, wanted);
+        }
         if (resident != null && !resident.cell().endsSoon()) {
             asker.accept(ofType(request, resident.encoded(), () -> new Outcome.Runs(resident.cell())));
             return true;
@@ -171,7 +179,7 @@ final class Activations {
             return new Outcome.NotNow("its owner changes");
         }
         try {
-            return new Outcome.Runs(cells.make(copies.shard(), request.key(), encoded, request.spec()));
+            return new Outcome.Runs(cells.make(copies.shard(), request, encoded));
         } catch (CodecException | IllegalArgumentException e) {
             return new Outcome.Refused(() ->
                     new UnknownTypeException(request.key() + " can't be made on " + self + ": " + e.getMessage()));
@@ -181,14 +189,14 @@ final class Activations {
         }
     }
 
-    /** If it can't be made as the first of those who wait has asked, or as it was made last, others may know better. */
+    /** Further spawns are repeated: their spec may work where the first one did not, or replace a stored one. */
     private void begun(String key, Outcome outcome) {
         var all = beginning.remove(key);
         if (all == null) {
             return;
         }
         for (var each : all) {
-            if (outcome instanceof Outcome.Refused && each != all.getFirst() && each.knowsHow()) {
+            if (!(outcome instanceof Outcome.NotNow) && each != all.getFirst() && each.knowsHow()) {
                 each.again().run();
             } else {
                 each.asker().accept(outcome);

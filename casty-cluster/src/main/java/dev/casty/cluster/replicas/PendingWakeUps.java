@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 
 /**
  * The replicated actors that are due, until this node has woken them or sees that they have changed. Each node with a copy looks who runs such an actor, and takes its shard
@@ -29,6 +30,7 @@ final class PendingWakeUps {
 
     private final Function<ReplicaName, Replicas> replicas;
     private final LongPredicate isLive;
+    private final Predicate<String> isPostponed;
     private final Loop loop;
     private final Map<String, WakeUp> pending = new LinkedHashMap<>();
     private boolean isLooking;
@@ -38,8 +40,11 @@ final class PendingWakeUps {
      *
      * @param replicas how those of an actor are kept
      * @param isLive whether the node of another store seems to live
+     * @param isPostponed whether an actor is known not to be spawned by its parent
      */
-    PendingWakeUps(Function<ReplicaName, Replicas> replicas, LongPredicate isLive, Loop loop) {
+    PendingWakeUps(
+            Function<ReplicaName, Replicas> replicas, LongPredicate isLive, Predicate<String> isPostponed, Loop loop) {
+        this.isPostponed = isPostponed;
         this.replicas = replicas;
         this.isLive = isLive;
         this.loop = loop;
@@ -47,6 +52,9 @@ final class PendingWakeUps {
 
     /** The actor of a key is due. */
     void add(String key) {
+        if (isPostponed.test(key)) {
+            return;
+        }
         var wakeUp = new WakeUp(key);
         if (pending.size() < MAX_PENDING || pending.containsKey(key)) {
             pending.put(key, wakeUp);

@@ -6,6 +6,7 @@ import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.journal.Entry;
 import dev.casty.journal.WakeTime;
+import dev.casty.runtime.insight.Parts;
 import dev.casty.runtime.insight.StoredReminders;
 import dev.casty.runtime.insight.StoredState;
 import io.netty.buffer.ByteBufUtil;
@@ -32,7 +33,7 @@ final class PlainEntries {
                 var type = in.unpackKey().equals(TYPE) ? in.unpackString() : null;
                 if (type == null) {
                     in.skip();
-                } else if (!type.equals(WakeTime.AUTHOR)) {
+                } else if (!Parts.isFormatMarker(type)) {
                     return type;
                 }
             }

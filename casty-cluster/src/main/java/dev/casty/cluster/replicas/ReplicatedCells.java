@@ -1,6 +1,5 @@
 package dev.casty.cluster.replicas;
 
-import dev.casty.ActorSpec;
 import dev.casty.AskException;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.OwnerUnavailableException;
@@ -108,14 +107,17 @@ final class ReplicatedCells implements ShardActors, HostedActors {
     // ---- who is here
 
     /** Lets an actor run. Throws {@link CodecException} or {@link IllegalArgumentException} if it can't be made on this node. */
-    HostedActor make(Shard shard, String key, EncodedSpec encoded, @Nullable ActorSpec<?> given) {
+    HostedActor make(Shard shard, ActivationRequest request, EncodedSpec encoded) {
+        var key = request.key();
         var type = factory.typeOf(encoded);
         var target = targets.target(key, type);
         remembered.put(key, type);
         specs.put(key, encoded);
         HostedActor cell;
         try {
-            cell = factory.make(key, encoded, given);
+            cell = request.encoded() == null
+                    ? factory.reactivate(key, encoded)
+                    : factory.make(key, encoded, request.spec());
         } catch (RuntimeException e) {
             specs.remove(key);
             throw e;
@@ -134,6 +136,13 @@ final class ReplicatedCells implements ShardActors, HostedActors {
     /** Whether this program has a constructor for these arguments. */
     boolean canMake(EncodedSpec encoded) {
         return factory.canMake(encoded);
+    }
+
+    /** Retires an actor that was reactivated from its stored spec, unless it can serve a spawn with this one. */
+    void offerSpawn(Resident resident, EncodedSpec wanted) {
+        if (!factory.adopt(resident.cell(), wanted)) {
+            resident.cell().retire(resident.target());
+        }
     }
 
     private void forgetPassivated(Shard shard, String key) {

@@ -111,7 +111,7 @@ public final class ReplicationServices {
         store = StoreNumber.of(kept, random);
         journal = new AgingJournal(kept, loop);
         stores = new StoreLocations(self, view);
-        var wakeUps = new PendingWakeUps(this::replicasOf, stores::takesPart, loop);
+        var wakeUps = new PendingWakeUps(this::replicasOf, stores::takesPart, context.local()::isWakeUpPostponed, loop);
         sleeping = new SleepingReplicas(context.local(), kept, wakeUps, loop);
         copies = Store.open(journal, loop, ReplicatedEntry::wakeMillis, sleeping::changed);
         authority = new EmbeddedAuthority(self, store, stores, transport, journal, own != null);

@@ -32,7 +32,7 @@ final class SharedStateJournal implements StateJournal {
     private final Map<String, Reading> readings = new ConcurrentHashMap<>();
 
     /** Under which owner a state was read: of another one it is an old state, whoever owns the shard now. */
-    private record Reading(ReplicaName name, FencedPrimary owner) {}
+    private record Reading(ReplicaName name, FencedPrimary owner, long generation) {}
 
     /**
      * Of one node.
@@ -65,7 +65,7 @@ final class SharedStateJournal implements StateJournal {
         if (!(ownership(key, name) instanceof FencedPrimary owner)) {
             return CompletableFuture.failedFuture(moved(key));
         }
-        readings.put(key, new Reading(name, owner));
+        readings.put(key, new Reading(name, owner, states.generation()));
         return states.find(key)
                 .thenApply(stored -> new Stored(stored.sequence(), ReplicatedEntry.unwrap(stored.entries())))
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
@@ -157,6 +157,13 @@ final class SharedStateJournal implements StateJournal {
             throw lost == null ? moved(key) : lost;
         }
         return reading.owner().epoch();
+    }
+
+    /** A key without a reading has lost its state, so it gets a generation that no live actor shares. */
+    @Override
+    public long generation(String key) {
+        var reading = readings.get(key);
+        return reading == null ? Long.MAX_VALUE : reading.generation();
     }
 
     @Override

@@ -48,6 +48,23 @@ public final class ActorFactory {
         return made;
     }
 
+    /** As {@link #make}, for a message or a wake-up rather than a spawn. A deleted actor is not started by it. */
+    public HostedActor reactivate(String path, EncodedSpec encoded) {
+        var spec = encoded.spec(typeOf(encoded), addresses);
+        var made = spec.durable() ? local.reactivate(path, spec) : local.spawn(path, spec);
+        match.made(encoded);
+        return made;
+    }
+
+    /** Whether a running actor can serve a spawn. If not, it was reactivated, and has to be replaced. */
+    public boolean adopt(HostedActor cell, EncodedSpec wanted) {
+        try {
+            return cell.adopt(wanted.spec(typeOf(wanted), addresses));
+        } catch (CodecException e) {
+            return true; // this node could not create the replacement
+        }
+    }
+
     /** What other nodes want to know of the actors that it makes. */
     public ProgramMatch match() {
         return match;

@@ -16,7 +16,7 @@ public final class Handovers {
 
     /** An actor has begun. */
     public void began(HostedActor cell, NamedTarget target) {
-        target.found(cell);
+        target.began(cell);
         if (target.hasOlderMail(cell)) {
             behindOthers.put(cell, target);
         }

@@ -51,6 +51,11 @@ public final class NamedTarget implements Target, Participant, Watchable, Forwar
     /** The one with which it could not be made, as long as nobody was told why: the first message tries again, and is. */
     private volatile @Nullable ActorSpec<?> unheard;
 
+    /** Whether the search in progress carries a spec. On the loop. */
+    private boolean isSearchForSpawn;
+    /** Whether the actor's owner has seen a spawn from this node since the route was opened. */
+    private volatile boolean hasPassedSpawn;
+
     private volatile boolean spawnedHere;
     private volatile boolean pinned;
 
@@ -184,7 +189,11 @@ public final class NamedTarget implements Target, Participant, Watchable, Forwar
     public void make(ActorSpec<?> given) {
         spawnedHere = true;
         pinned = EncodedSpec.isPinned(given);
-        if (!(route.open() instanceof PeerLink)) {
+        if (!hasPassedSpawn && given.durable() && route.place() != null) {
+            // A message has opened the route, so the actor may be a tombstone, or run with its stored arguments.
+            spec = spec == null ? given : spec;
+            route.confirm();
+        } else if (!(route.open() instanceof PeerLink)) {
             spec = spec == null ? given : spec;
             if (!route.locate()) {
                 spec = null;
@@ -214,11 +223,34 @@ public final class NamedTarget implements Target, Participant, Watchable, Forwar
         return given == null ? unheard : given;
     }
 
-    /** It is there: a {@link HostedActor} of this node, or a {@link PeerLink} to another. */
+    /** Returns the spec for a search that begins now, or null if only an existing actor is wanted. */
+    @Nullable
+    ActorSpec<?> beginSearch() {
+        var given = wanted();
+        isSearchForSpawn = given != null;
+        return given;
+    }
+
+    /** A search has found the actor: a {@link HostedActor} of this node, or a {@link PeerLink} to another. */
     public void found(Object place) {
+        if (!isSearchForSpawn && spec != null && type.durable()) {
+            locate(); // it was spawned while the search was in progress
+            return;
+        }
+        hasPassedSpawn = isSearchForSpawn;
         spec = null;
         unheard = null;
-        route.found(place);
+        route.found(place, true);
+    }
+
+    /** The actor has begun on this node. A spawn that is in progress here still has to reach it. */
+    void began(HostedActor cell) {
+        hasPassedSpawn = false;
+        if (!route.isLocating()) {
+            spec = null;
+            unheard = null;
+        }
+        route.found(cell, false);
     }
 
     /** It can't be found, or made. What waits is told. */

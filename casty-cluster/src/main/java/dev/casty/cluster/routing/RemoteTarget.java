@@ -92,6 +92,17 @@ public final class RemoteTarget implements Target, Participant, Watchable {
     }
 
     @Override
+    public boolean hasLastingPath() {
+        int belowScope = ActorPaths.isOfCluster(path) ? path.indexOf('/') + 1 : 0;
+        return path.indexOf("/$", belowScope) < 0;
+    }
+
+    @Override
+    public String location() {
+        return ActorPaths.isOfCluster(path) ? path : link.peer().address() + path;
+    }
+
+    @Override
     public ActorSystem system() {
         return context.system();
     }

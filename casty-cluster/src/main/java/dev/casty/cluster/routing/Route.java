@@ -53,6 +53,9 @@ final class Route {
     private int barriersHere;
 
     private boolean locating;
+    /** Whether messages wait for the search in progress, although the actor's place is known. */
+    private boolean confirming;
+
     private boolean forwarding;
     private boolean refusing;
 
@@ -259,10 +262,26 @@ final class Route {
         return place == null;
     }
 
+    /** Repeats the search, and holds back new messages until it has ended. Any thread. */
+    synchronized void confirm() {
+        open = null;
+        confirming = true;
+        if (!locating) {
+            locating = true;
+            context.loop().execute(target::locate);
+        }
+    }
+
+    synchronized boolean isLocating() {
+        return locating;
+    }
+
     /** It is there: a {@link HostedActor} of this node, or a {@link PeerLink}. */
-    synchronized void found(Object there) {
+    synchronized void found(Object there, boolean endsSearch) {
         locating = false;
+        confirming &= !endsSearch;
         if (place instanceof HostedActor here && !here.endsSoon() && there != here) {
+            forward();
             return; // who looked for it began before it was here
         }
         if (place != null && place != there) {
@@ -280,7 +299,8 @@ final class Route {
             leave(old);
             there = null;
         }
-        boolean isFree = there != null && forward(left, there) && barriers == 0 && forward(waiting, there);
+        boolean isFree =
+                there != null && forward(left, there) && barriers == 0 && !confirming && forward(waiting, there);
         open = isFree ? there : null;
         if (place == null && !(left.isEmpty() && waiting.isEmpty())) {
             locate();
@@ -340,6 +360,7 @@ final class Route {
     /** It could not be found. What waits is told why. */
     synchronized void notFound(Supplier<AskException> why) {
         locating = false;
+        confirming = false;
         for (var mail = left.isEmpty() ? waiting : left; !mail.isEmpty(); mail = left.isEmpty() ? waiting : left) {
             target.refuse(contentOf(mail.remove()), why);
         }

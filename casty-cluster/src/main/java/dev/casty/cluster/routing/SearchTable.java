@@ -91,7 +91,7 @@ public final class SearchTable<T> implements ActorSearch {
     @Override
     public void locate(NamedTarget target) {
         since.putIfAbsent(target, loop.nanoTime());
-        var spec = target.wanted();
+        var spec = target.beginSearch();
         if (spec == null) {
             onlyExisting.add(target);
         } else {

@@ -22,7 +22,7 @@ class PendingWakeUpsTest {
     private final OwnedElsewhere replicas = new OwnedElsewhere();
     private boolean ownerLives = true;
     private final PendingWakeUps wakeUps =
-            new PendingWakeUps(any -> replicas, any -> ownerLives, new SimulatedLoop(agenda));
+            new PendingWakeUps(any -> replicas, any -> ownerLives, any -> false, new SimulatedLoop(agenda));
 
     private static String key(int number) {
         return new ReplicaName(Consistency.QUORUM, 3, "cart-" + number).key();

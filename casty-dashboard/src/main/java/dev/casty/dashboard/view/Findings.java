@@ -39,9 +39,9 @@ final class Findings {
 
     Findings health(Health health) {
         for (var each : health.reasons()) {
-            var finding = finding("bad", each.text(), "health", "");
+            var finding = finding(each.isWarning() ? "doubtful" : "bad", each.text(), "health", "");
             finding.put("since", each.since());
-            bad.add(finding);
+            (each.isWarning() ? doubtful : bad).add(finding);
         }
         return this;
     }

@@ -35,11 +35,6 @@ final class ActorState {
         return state.type();
     }
 
-    /** When the actor is to be woken, in milliseconds since 1970; {@link dev.casty.journal.WakeTime#NEVER} if it is not. For what it has to deliver that is at once. */
-    long wakeMillis() {
-        return Math.min(deliveries().wakeMillis(), reminders.wakeMillis());
-    }
-
     /** How many reminders are to come. */
     int reminders() {
         return reminders.count();
@@ -104,7 +99,9 @@ final class ActorState {
         }
         var fields = new LinkedHashMap<>(state.fields());
         fields.remove(StoredDeliveries.KEY);
-        out.println(fields.isEmpty() ? "no fields" : "fields:");
+        fields.remove(Parts.TOMBSTONE);
+        out.println(
+                state.isTombstone() ? "deleted; this is its tombstone" : fields.isEmpty() ? "no fields" : "fields:");
         fields.forEach((name, whole) -> {
             var signature = state.signature(name);
             var label = signature.equals(Signatures.UNKNOWN) ? "" : " (" + Signatures.label(signature) + ")";

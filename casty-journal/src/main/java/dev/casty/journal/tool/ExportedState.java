@@ -3,7 +3,6 @@ package dev.casty.journal.tool;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Unpacker;
 import dev.casty.codec.ValueType;
-import dev.casty.journal.WakeTime;
 import dev.casty.journal.tool.Shown.Group;
 import dev.casty.journal.tool.Shown.Item;
 import dev.casty.journal.tool.Shown.Leaf;
@@ -74,11 +73,9 @@ record ExportedState(String path, byte[] snapshot) {
         return new ExportedState(path, state);
     }
 
-    /** The entry, with the time at which the actor is to be woken, if it has reminders. */
+    /** Returns the journal entry, with the actor's wake time if it has pending work. */
     byte[] payload() {
-        var state = new ActorState();
-        state.add(snapshot);
-        return state.wakeMillis() == WakeTime.NEVER ? snapshot : WakeTime.put(state.wakeMillis(), snapshot);
+        return Parts.withPrefix(snapshot);
     }
 
     private static void check(byte[] state) {

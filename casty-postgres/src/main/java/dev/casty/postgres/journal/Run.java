@@ -111,7 +111,7 @@ final class Run {
         }
         var state = entry.queryableState();
         if (state != null || entry.kind() == Kind.DELETION) {
-            queryableState = state;
+            queryableState = QueryableState.DELETED.equals(state) ? null : state;
             changesQueryableState = true;
         }
     }

@@ -10,6 +10,7 @@ import dev.casty.runtime.host.Failure;
 import dev.casty.runtime.host.LateFailure;
 import dev.casty.runtime.host.Participant;
 import dev.casty.runtime.host.PendingAsk;
+import dev.casty.runtime.host.PermanentFailure;
 import dev.casty.runtime.host.StateLostException;
 import dev.casty.runtime.host.Wording;
 import dev.casty.runtime.mailbox.Envelope;
@@ -259,6 +260,11 @@ public abstract class Ask extends Envelope implements PendingAsk, Effect {
     /** Whether it has failed, but not its handler. */
     public final boolean hasFailedLate() {
         return outcome instanceof LateFailure;
+    }
+
+    /** Whether another node has reported its failure as not worth retrying. */
+    final boolean hasFailedPermanently() {
+        return outcome instanceof PermanentFailure;
     }
 
     /** Whether the asker had left when the outcome was decided. */

@@ -1,35 +1,38 @@
 package dev.casty.runtime.ask;
 
+import dev.casty.MailboxFullException;
 import dev.casty.runtime.event.EventBus;
 import dev.casty.runtime.host.DeliveryNumber;
 import dev.casty.runtime.host.Participant;
+import dev.casty.runtime.retry.RetryPolicy;
+import dev.casty.spi.ActorType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message that a durable actor sends again until the receiver has handled it. The outcome says whether that is so: it comes once what the receiver has changed is safe.
- * By the numbers a durable receiver knows whether the message has come before, or comes before its turn.
+ * One attempt of a delivery, as it lies in the receiver's mailbox. It is answered once the receiver has handled the
+ * message and, if the receiver is durable, committed its change.
  */
 public final class DeliveredMessage extends Ask {
     private final DeliveryNumber delivery;
     private final EventBus events;
     private final Sender sender;
+    /** The type whose {@code @Retry} settings classify a failure. Written before the outcome, and read after it. */
+    private @Nullable ActorType<?, ?> handledBy;
 
-    /** Who waits for the outcome. */
+    private volatile boolean isRefused;
+
+    /** Receives the outcome. */
     @FunctionalInterface
     public interface Sender {
         /**
-         * The message was handled, or why not. Once, by any thread; must be short.
+         * Called once, on any thread; must be short.
          *
          * @param reply what the handler has returned, if anything
+         * @param failure null if the message was handled
          */
         void told(DeliveredMessage message, @Nullable Object reply, @Nullable Throwable failure);
     }
 
-    /**
-     * A message on its way.
-     *
-     * @param delivery by what the receiver knows it
-     */
     public DeliveredMessage(
             Object message, Participant receiver, DeliveryNumber delivery, EventBus events, Sender sender) {
         super(message, receiver);
@@ -43,22 +46,94 @@ public final class DeliveredMessage extends Ask {
         return delivery;
     }
 
-    /** The number of all that this sender delivers to this receiver. */
-    public long channel() {
-        return delivery.channel();
+    public long sequence() {
+        return delivery.sequence();
     }
 
-    /** The number of the message; 0 if the channel has ended. */
     public long number() {
         return delivery.number();
     }
 
-    /** The number of the message that has to be handled before. */
     public long previous() {
         return delivery.previous();
     }
 
-    /** The sender waits as long as it takes. */
+    /** Whether this is the request to close the sequence rather than a message to handle. */
+    public boolean isClosing() {
+        return delivery.number() == 0;
+    }
+
+    // ---- the sender's side
+
+    /** Sends the message. Any failure to do so becomes its outcome. */
+    public void transmit() {
+        var observed = observed();
+        if (observed != null) {
+            observed.arrives();
+        }
+        try {
+            asked().deliver(this);
+        } catch (RuntimeException e) { // a full mailbox, or a message that the receiver's node can't be sent
+            sender.told(this, null, e);
+        }
+    }
+
+    /** Ends the attempt without an outcome. A receiver in this process no longer handles it. */
+    public void withdraw() {
+        abandon();
+    }
+
+    /** Whether the attempt has failed in a way that is not worth retrying. Only when it is done. */
+    public boolean isPermanent() {
+        var failure = failure();
+        var type = handledBy;
+        return failure != null
+                && (isRefused
+                        || hasFailedPermanently()
+                        || type != null
+                                && RetryPolicy.EXTERNAL
+                                        .forHandlerOf(message(), type)
+                                        .aborts(failure));
+    }
+
+    // ---- the receiver's side
+
+    public void handledBy(ActorType<?, ?> type) {
+        handledBy = type;
+    }
+
+    /** Notes that the handler has refused the message on purpose. */
+    public void markRefused() {
+        isRefused = true;
+    }
+
+    public boolean hasSucceeded() {
+        return isDone() && !isAbandoned() && failure() == null;
+    }
+
+    public void rejectAsEarly() {
+        reject("has yet to handle an earlier delivery");
+    }
+
+    public void rejectAsLate() {
+        reject("has already handled a later delivery");
+    }
+
+    public void rejectAsOfOtherGeneration() {
+        reject("and its sender have read their states in different generations of the journal");
+    }
+
+    public void rejectAsAbandoned() {
+        reject("has restarted or stopped before it replied");
+    }
+
+    /** Every version of the sender retries this exception without counting it as a failure of the handler. */
+    private void reject(String reason) {
+        handledBy = null;
+        fail(() -> new MailboxFullException(asked().path() + " " + reason));
+    }
+
+    /** The sender waits for as long as it takes. */
     @Override
     public long nanosLeft() {
         return isDone() ? 0 : Long.MAX_VALUE;

@@ -8,8 +8,14 @@ import org.jspecify.annotations.Nullable;
 final class ActorFailure {
     private final Throwable cause;
     private final @Nullable Object message;
+    private final boolean isRetried;
 
     ActorFailure(Throwable cause, @Nullable Object message) {
+        this(cause, message, false);
+    }
+
+    ActorFailure(Throwable cause, @Nullable Object message, boolean isRetried) {
+        this.isRetried = isRetried;
         this.cause = cause;
         this.message = message;
     }
@@ -23,5 +29,10 @@ final class ActorFailure {
     @Nullable
     Object message() {
         return message;
+    }
+
+    /** Whether the message is a delivery, a reply or a reminder, whose attempts the retry policy limits. */
+    boolean isRetried() {
+        return isRetried;
     }
 }

@@ -4,6 +4,7 @@ import dev.casty.Mailbox;
 import dev.casty.MailboxFullException;
 import dev.casty.SystemEvent;
 import dev.casty.runtime.ask.Ask;
+import dev.casty.runtime.ask.DeliveredMessage;
 import dev.casty.runtime.dispatch.Dispatcher;
 import dev.casty.runtime.dispatch.Runner;
 import dev.casty.runtime.host.Wording;
@@ -28,6 +29,9 @@ final class Admission {
 
     /** Whether the element is in the queue now. If not, whoever sent it has been told. */
     boolean offer(Object element) {
+        if (element instanceof DeliveredMessage delivery && whenFull != Mailbox.WhenFull.FAIL) {
+            return offerDelivery(delivery);
+        }
         return switch (whenFull) {
             case FAIL -> {
                 if (!queue.offer(element)) {
@@ -46,9 +50,25 @@ final class Admission {
         };
     }
 
-    /** What the runtime itself delivers may not: nobody would send it again. */
+    /** A delivery never blocks its sender, and never evicts another delivery, which might be the one it has to follow. */
+    private boolean offerDelivery(DeliveredMessage delivery) {
+        if (whenFull == Mailbox.WhenFull.BLOCK) {
+            return queue.offerOrWait(delivery, () -> cell.deliver(delivery));
+        } else if (!queue.offer(delivery)) {
+            var dropped = queue.replaceOldest(delivery, Admission::mayBeDropped);
+            if (dropped == null) {
+                throw new MailboxFullException(fullMessage(delivery));
+            }
+            drop(dropped);
+        }
+        return true;
+    }
+
+    /** Deliveries and the runtime's own messages are never dropped. */
     private static boolean mayBeDropped(Object element) {
-        return element instanceof Ask || element instanceof ObservedMessage || !(element instanceof Envelope);
+        return element instanceof Ask && !(element instanceof DeliveredMessage)
+                || element instanceof ObservedMessage
+                || !(element instanceof Envelope);
     }
 
     private void drop(Object element) {

@@ -3,17 +3,22 @@ package dev.casty.runtime.cell;
 import dev.casty.ActorRef;
 import dev.casty.ActorSpec;
 import dev.casty.ActorSystem;
+import dev.casty.runtime.effects.ActorEffects;
 import dev.casty.runtime.host.Barrier;
 import dev.casty.runtime.host.ForwardingAddress;
 import dev.casty.runtime.host.HostedActor;
 import dev.casty.runtime.host.Reconciliation;
 import dev.casty.runtime.mailbox.Envelope;
 import dev.casty.spi.ActorType;
+import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.Target;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +52,19 @@ public final class Cell extends ParentCell implements HostedActor {
         if (!cell.hasWholePath()) {
             spec.passivateAfter().ifPresent(idle -> cell.leaveAfter(nanos(idle), null));
         }
+        return cell;
+    }
+
+    /** Creates a top-level cell from stored data. Nothing happens before {@link #start} or {@link #startAfter}. */
+    public static Cell topLevel(Environment environment, String name, Reactivation reactivation) {
+        var cell = topLevel(environment, name, reactivation.spec());
+        cell.extras().reactivation = reactivation;
+        return cell;
+    }
+
+    static Cell child(Cell parent, String name, Reactivation reactivation) {
+        var cell = new Cell(parent.environment(), parent, name, reactivation.spec());
+        cell.extras().reactivation = reactivation;
         return cell;
     }
 
@@ -91,6 +109,113 @@ public final class Cell extends ParentCell implements HostedActor {
         var all = extrasIfAny();
         if (all != null && all.passivation != null) {
             madeBy(spec);
+        }
+    }
+
+    // ---- reactivation; any thread
+
+    /** A passivated cell is always adopted, since its next activation uses the spec of the latest spawn. */
+    @Override
+    public boolean adopt(ActorSpec<?> spec) {
+        var all = extrasIfAny();
+        return all == null || all.reactivation == null || all.reactivation.adopt(spec, surroundings()) || isAsleep();
+    }
+
+    /** Whether the cell only does the bookkeeping of an actor that is not running. */
+    public boolean isPlaceholder() {
+        var all = extrasIfAny();
+        return all != null && all.reactivation != null && all.reactivation.isPlaceholder();
+    }
+
+    /** Stops this cell. Its messages and its refs lead to the successor, if that is of the same class. */
+    public void replaceBy(Cell successor) {
+        if (type().standsFor() == successor.type().standsFor()) {
+            retire(new Successor(successor));
+        } else {
+            requestStop();
+        }
+    }
+
+    /** Adds a placeholder for a descendant that is not running. {@code done} learns whether its parent was found. */
+    public void addPlaceholder(List<String> names, ActorType<?, ?> type, Consumer<Boolean> done) {
+        find(names.subList(0, names.size() - 1), parent -> {
+            if (parent == null) {
+                done.accept(false);
+            } else {
+                parent.tellSystem(new SystemMessage.Run(() -> {
+                    Dormancy.addPlaceholder(parent, names.getLast(), type);
+                    done.accept(true);
+                }));
+            }
+        });
+    }
+
+    /** Notes that another actor stores a ref of this one. */
+    public void referenced() {
+        var all = extrasIfAny();
+        if (all != null && all.passivation != null && all.passivation.referenced()) {
+            remind();
+        }
+    }
+
+    // ---- deliveries and reminders
+
+    @Override
+    @SuppressWarnings("unchecked") // a type's ref is of its class
+    public <C extends ActorRef> C deliverTo(C receiver) {
+        CellEffects.forDelivery(this);
+        var ref = GeneratedRef.of(Objects.requireNonNull(receiver, "receiver"));
+        return (C) ref.actorType().ref(new DeliveryTarget(this, ref));
+    }
+
+    @Override
+    public void remind(String name, Instant first, Duration interval, Object message) {
+        CellEffects.reminders(this, "remind").set(name, first, interval, Objects.requireNonNull(message, "message"));
+    }
+
+    @Override
+    public void remind(String name, Duration delay, Duration interval, Object message) {
+        CellEffects.reminders(this, "remind").set(name, delay, interval, Objects.requireNonNull(message, "message"));
+    }
+
+    @Override
+    public boolean cancelReminder(String name) {
+        return CellEffects.reminders(this, "cancelReminder").cancel(Objects.requireNonNull(name, "name"));
+    }
+
+    @Override
+    public boolean hasReminder(String name) {
+        return CellEffects.reminders(this, "hasReminder").isSet(Objects.requireNonNull(name, "name"));
+    }
+
+    @Override
+    public Optional<Instant> reminderTime() {
+        currentMessage("reminderTime");
+        return ActorEffects.scheduledTime(element());
+    }
+
+    @Override
+    public long skipMissedTicks() {
+        currentMessage("skipMissedTicks");
+        return ActorEffects.skipMissedTicks(element());
+    }
+
+    /** Has the actor do whatever is due. Any thread. */
+    void remind() {
+        tellSystem(SystemMessage.Remind.INSTANCE);
+    }
+
+    /** Runs an action in the actor's turn, if it has deliveries or reminders. Any thread. */
+    public void withEffects(Consumer<ActorEffects> action) {
+        if (persistence() != null) {
+            tellSystem(new SystemMessage.Run(() -> applyToEffects(action)));
+        }
+    }
+
+    private void applyToEffects(Consumer<ActorEffects> action) {
+        var all = extrasIfAny();
+        if (all != null && all.effects != null) {
+            action.accept(all.effects);
         }
     }
 
@@ -148,6 +273,12 @@ public final class Cell extends ParentCell implements HostedActor {
     }
 
     @Override
+    public boolean leavesTombstone() {
+        var all = extrasIfAny();
+        return all != null && all.leavesTombstone;
+    }
+
+    @Override
     public void deleteState() {
         checkOwnThread("deleteState");
         var persistence = persistence();
@@ -187,6 +318,8 @@ public final class Cell extends ParentCell implements HostedActor {
         find(names, found -> {
             if (found != null) {
                 found.remind();
+            } else {
+                environment().wakeMissing(this, names);
             }
         });
     }
@@ -199,6 +332,8 @@ public final class Cell extends ParentCell implements HostedActor {
     @Override
     void handleSystem(SystemMessage message) {
         switch (message) {
+            case SystemMessage.Run(var task) -> task.run();
+            case SystemMessage.Remind due -> applyToEffects(ActorEffects::wake);
             case SystemMessage.Look(var seen) -> seen.accept(this);
             case SystemMessage.Find(var names, var found) -> find(names, found);
             case SystemMessage.Empty(var drain) -> drain.visited(this);

@@ -1,8 +1,10 @@
 package dev.casty.runtime.cell;
 
 import dev.casty.annotation.MultiChildStrategy;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +17,9 @@ final class Children {
     private final Map<String, Cell> byName = new ConcurrentHashMap<>();
     /** All that have not stopped: those with a name, those without, and those whose name a successor has already. */
     private final Siblings living = new Siblings();
+
+    /** For a top-level actor, the paths of the descendants that have reminders or pending deliveries. */
+    private @Nullable Set<String> withPendingWork;
 
     @Nullable
     Cell named(String name) {
@@ -64,5 +69,24 @@ final class Children {
             case ONE_FOR_ALL -> all();
             case REST_FOR_ONE -> living.from(failed);
         };
+    }
+
+    /** Any thread. */
+    synchronized void setPendingWork(String descendant, boolean hasSome) {
+        var paths = withPendingWork;
+        if (paths == null && hasSome) {
+            paths = new HashSet<>();
+            withPendingWork = paths;
+        }
+        if (paths != null && hasSome) {
+            paths.add(descendant);
+        } else if (paths != null) {
+            paths.remove(descendant);
+        }
+    }
+
+    /** Whether a descendant, running or not, will have the top-level actor reactivated. */
+    synchronized boolean havePendingWork() {
+        return withPendingWork != null && !withPendingWork.isEmpty();
     }
 }

@@ -4,6 +4,7 @@ import dev.casty.ActorSystem;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.Target;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +20,11 @@ final class DeliveryTarget implements Target {
 
     @Override
     public void tell(Object message) {
-        sender.deliver(receiver, message);
+        var effects = CellEffects.forDelivery(sender);
+        if (!sender.isHolding()) {
+            throw new IllegalStateException(sender.path() + " can deliver something in its handlers and hooks only");
+        }
+        effects.deliver(receiver, Objects.requireNonNull(message, "message"));
     }
 
     @Override

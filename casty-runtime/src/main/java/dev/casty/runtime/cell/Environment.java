@@ -6,11 +6,14 @@ import dev.casty.codec.Surroundings;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.ask.AskerSystem;
 import dev.casty.runtime.dispatch.Dispatcher;
+import dev.casty.runtime.effects.SystemEffects;
 import dev.casty.runtime.event.EventBus;
 import dev.casty.runtime.telemetry.Listeners;
 import dev.casty.runtime.time.Scheduler;
+import dev.casty.spi.ActorType;
 import dev.casty.spi.Target;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -45,8 +48,28 @@ public interface Environment extends AskerSystem {
     /** An entry is on its way to this journal that says when its actor is to be woken, in milliseconds since 1970. Any thread. */
     default void wakeAt(long wakeMillis, OpenJournal journal) {}
 
-    /** Makes the topmost actor of a path, if nobody has it. The recipe is what a {@link dev.casty.runtime.host.WrittenSpec} writes. Any thread. */
-    default void make(String path, byte[] recipe) {}
+    /** Returns what the deliveries and reminders of all actors share. Used by durable actors only. */
+    SystemEffects effects();
+
+    /**
+     * Reactivates the receiver of a delivery, if it is not running. Any thread.
+     *
+     * @param names the names on its path
+     * @param recipe the encoded spec of its top-level ancestor, if the sender has one
+     * @param done called once, on any thread
+     */
+    default void reactivate(List<String> names, ActorType<?, ?> type, byte @Nullable [] recipe, Runnable done) {
+        done.run();
+    }
+
+    /** Called when a due actor is not found below its running ancestor. Any thread. */
+    default void wakeMissing(Cell ancestor, List<String> below) {}
+
+    /** Called by a clustered cell without an instance when it has finished its bookkeeping. */
+    default void release(Cell cell) {}
+
+    /** Called by a cell that is about to replace its state by a tombstone. */
+    default void leavesTombstone(Cell cell) {}
 
     /**
      * Makes the topmost actor of a path again that has left memory. {@code back} is told who has the name then, or null if nobody does, on any thread, now or soon.

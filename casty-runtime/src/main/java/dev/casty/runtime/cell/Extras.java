@@ -2,6 +2,8 @@ package dev.casty.runtime.cell;
 
 import dev.casty.runtime.ask.BlockingAsk;
 import dev.casty.runtime.durable.Persistence;
+import dev.casty.runtime.effects.ActorEffects;
+import dev.casty.runtime.effects.TransientReceiver;
 import dev.casty.runtime.host.ForwardingAddress;
 import dev.casty.runtime.mailbox.BoundedQueue;
 import org.jspecify.annotations.Nullable;
@@ -66,6 +68,9 @@ final class Extras {
     /** Whether it leaves memory, and has done so once it has stopped. */
     volatile boolean passivated;
 
+    /** Whether it ends with a tombstone in the journal. */
+    volatile boolean leavesTombstone;
+
     /** Kept for those that another one can take the place of: actors that are durable, and children. */
     @Nullable
     OwedReplies owed;
@@ -74,13 +79,17 @@ final class Extras {
     @Nullable
     Timers timers;
 
-    /** Made when the first reminder is set, or found. */
+    /** The deliveries and reminders of a durable actor's current activation. */
     @Nullable
-    Reminding reminding;
+    ActorEffects effects;
 
-    /** Made with the first delivery. */
+    /** Created when a non-durable actor receives its first delivery. */
     @Nullable
-    Delivering delivering;
+    TransientReceiver transientReceiver;
+
+    /** Set before the cell is published, if the runtime has created it. */
+    @Nullable
+    Reactivation reactivation;
 
     @Nullable
     Watches watches;
@@ -90,6 +99,7 @@ final class Extras {
         var left = new Extras();
         left.bounded = bounded;
         left.passivation = passivation;
+        left.reactivation = reactivation;
         return left;
     }
 

@@ -2,7 +2,6 @@ package dev.casty.runtime.cell;
 
 import dev.casty.ActorFailedException;
 import dev.casty.ActorSpec;
-import dev.casty.MailboxFullException;
 import dev.casty.NoReplyException;
 import dev.casty.SystemEvent;
 import dev.casty.UnhandledMessageException;
@@ -10,6 +9,8 @@ import dev.casty.runtime.ask.Ask;
 import dev.casty.runtime.ask.DeliveredMessage;
 import dev.casty.runtime.ask.FutureAsk;
 import dev.casty.runtime.durable.Persistence;
+import dev.casty.runtime.effects.EffectMessage;
+import dev.casty.runtime.effects.TransientReceiver;
 import dev.casty.runtime.host.Wording;
 import dev.casty.runtime.mailbox.Envelope;
 import dev.casty.runtime.telemetry.ObservedMessage;
@@ -38,6 +39,10 @@ abstract class HandlingCell extends ReplyingCell {
 
     @Override
     void handle(Object element) {
+        if (instanceIfAny() == null) {
+            Dormancy.handle(self(), element);
+            return;
+        }
         if (!(element instanceof Envelope envelope)) {
             process(element, null, 0);
             return;
@@ -45,17 +50,11 @@ abstract class HandlingCell extends ReplyingCell {
         switch (envelope) {
             case DeliveredMessage delivered -> receive(delivered);
             case Ask ask -> process(ask.message(), ask, 0, ask.observed());
+            case EffectMessage effect -> handleEffect(effect);
             case ObservedMessage observed -> process(observed.message(), null, 0, observed);
             case Continuation<?, ?> continuation -> runContinuation(continuation);
             default -> deliver(envelope);
         }
-    }
-
-    /** Handles a message that was in an envelope. False if the handler has failed. */
-    final boolean handles(Object element) {
-        extras().element = element;
-        var observed = element instanceof ObservedMessage inside ? inside : null;
-        return process(ObservedMessage.plain(element), null, 0, observed) == null;
     }
 
     /** Handles what is inside an envelope. */
@@ -99,11 +98,12 @@ abstract class HandlingCell extends ReplyingCell {
                 conclude(message, ask);
             } else {
                 persistence.begin();
-                conclude(message, ask);
-                if (isMarked(DELIVERED)) {
-                    concludeDelivery(persistence);
+                var outcome = conclude(message, ask);
+                if (isMarked(EFFECT)) {
+                    endEffect(persistence, outcome);
+                } else {
+                    persistence.end(instance());
                 }
-                persistence.end(instance());
             }
         } catch (Throwable e) {
             thrown = e;
@@ -144,7 +144,7 @@ abstract class HandlingCell extends ReplyingCell {
 
     // ---- what comes of it
 
-    private void conclude(Object message, @Nullable Ask ask) throws Throwable {
+    private @Nullable Object conclude(Object message, @Nullable Ask ask) throws Throwable {
         var now = currentHandlers();
         int number = now.numberOf(message);
         var outcome = number < 0 ? Outcome.UNHANDLED : now.handle(receiver(), number, message, context());
@@ -155,6 +155,7 @@ abstract class HandlingCell extends ReplyingCell {
         } else if (!isMarked(STASHED)) {
             concludeWith(outcome, now, message, ask);
         }
+        return outcome;
     }
 
     private void concludeWith(@Nullable Object outcome, Handlers<?> by, Object message, @Nullable Ask ask) {
@@ -173,9 +174,7 @@ abstract class HandlingCell extends ReplyingCell {
 
     private void unhandled(Handlers<?> by, Object message, @Nullable Ask ask) {
         publish(new SystemEvent.Unhandled(path(), message));
-        if (isMarked(DELIVERED)) {
-            mark(NOT_HANDLED);
-        }
+
         if (ask != null) {
             var text = ReplyErrors.unhandled(this, by, message);
             dismiss(ask, () -> new UnhandledMessageException(text));
@@ -183,84 +182,90 @@ abstract class HandlingCell extends ReplyingCell {
     }
 
     private void handlerFailed(Throwable thrown, Object message, @Nullable Ask ask, int after) {
-        if ((after & STASHED) != 0) {
+        if ((after & (STASHED | EFFECT)) == STASHED) {
             takeFromStash(message, ask, after);
         }
         undo(thrown);
         if (ask != null) {
             var text = path() + " failed while handling " + Wording.name(message) + ": " + Wording.describe(thrown);
             dismiss(ask, () -> new ActorFailedException(text, thrown));
-        } else if ((after & DELIVERED) != 0 && element() instanceof DeliveredMessage delivered) {
-            var text = path() + " failed while handling " + Wording.name(message) + ": " + Wording.describe(thrown);
-            delivered.fail(() -> new ActorFailedException(text, thrown));
         }
         enterHook();
         try {
-            fail(thrown, message);
+            if (element() instanceof EffectMessage effect) {
+                effect.failed(thrown);
+            }
+            fail(new ActorFailure(thrown, message, (after & EFFECT) != 0 || ask instanceof DeliveredMessage));
         } finally {
             leaveHook();
         }
     }
 
-    // ---- what is delivered until it is handled
+    // ---- deliveries, replies and reminders
 
-    /** Handles a message that its sender delivers until it is handled; not if that has been, or if another one comes first. */
     private void receive(DeliveredMessage delivered) {
+        delivered.handledBy(type());
         var persistence = plan().durable() ? persistence() : null;
-        if (persistence == null) {
-            if (delivered.number() == 0) {
-                delivered.answer(null);
-            } else {
-                process(delivered.message(), delivered, 0, delivered.observed());
+        if (persistence != null) {
+            var effect = CellEffects.of(self(), persistence).receive(delivered);
+            if (effect != null) {
+                handleEffect(effect);
             }
             return;
         }
-        long last = persistence.state().lastArrival(delivered.channel());
-        if (delivered.number() == 0 && last > 0) {
-            forget(delivered, persistence);
-        } else if (delivered.number() <= last) {
-            whenOwnIsSafe(delivered.toAnswer(null));
-        } else if (delivered.previous() > last) {
-            delivered.fail(() -> new MailboxFullException(path() + " has yet to handle an earlier message"));
-        } else {
-            process(delivered.message(), null, DELIVERED, delivered.observed());
+        var all = extras();
+        if (all.transientReceiver == null) {
+            all.transientReceiver = new TransientReceiver();
+        }
+        if (all.transientReceiver.accepts(delivered)) {
+            process(delivered.message(), delivered, 0, delivered.observed());
         }
     }
 
-    private void forget(DeliveredMessage end, Persistence persistence) {
-        enterHook();
-        try {
-            durably(instance(), () -> {
-                persistence.state().ended(end.channel(), environment().clock().wallMillis());
-                hold(end.toAnswer(null));
-            });
-        } catch (Throwable e) {
-            fail(e, null);
-        } finally {
-            leaveHook();
+    private void handleEffect(EffectMessage effect) {
+        if (effect.begin()) {
+            extras().element = effect;
+            process(effect.message(), null, EFFECT, effect.observed());
         }
     }
 
-    /** The handler has ended. That it has handled the message is written with what it has changed. */
-    private void concludeDelivery(Persistence persistence) {
-        if (isMarked(STASHED) || !(element() instanceof DeliveredMessage delivered)) {
+    /** Commits the handler's change together with the fact that the effect is handled. */
+    private void endEffect(Persistence persistence, @Nullable Object outcome) {
+        var effect = (EffectMessage) Objects.requireNonNull(element(), "element");
+        if (outcome == Outcome.UNHANDLED) {
+            persistence.state().parts().undo();
+            persistence.end(instance());
+            effect.failed(
+                    new UnhandledMessageException(ReplyErrors.unhandled(this, currentHandlers(), effect.message())));
             return;
         }
-        if (isMarked(NOT_HANDLED)) {
-            var text = path() + " has no handler for " + Wording.name(delivered.message());
-            delivered.fail(() -> new UnhandledMessageException(text));
-            return;
+        if (!isMarked(STASHED)) {
+            effect.complete(outcome instanceof Outcome ? null : outcome);
         }
-        persistence.state().arrived(delivered.channel(), delivered.number());
-        answer(delivered, null);
+        persistence.end(instance());
+        effect.afterCommit();
+    }
+
+    @Override
+    void reset() {
+        super.reset();
+        var all = extrasIfAny();
+        if (all != null && all.effects != null) {
+            all.effects.restarted();
+        }
+        if (all != null && all.transientReceiver != null) {
+            all.transientReceiver.instanceEnded();
+        }
     }
 
     @Override
     public Optional<String> deliveryId() {
         currentMessage("deliveryId");
-        return element() instanceof DeliveredMessage delivered
-                ? Optional.of(delivered.delivery().id())
-                : Optional.empty();
+        return switch (element()) {
+            case EffectMessage effect -> effect.deliveryId();
+            case DeliveredMessage delivered -> Optional.of(delivered.delivery().id());
+            case null, default -> Optional.empty();
+        };
     }
 
     // ---- going on

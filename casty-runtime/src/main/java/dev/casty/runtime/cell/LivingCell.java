@@ -11,6 +11,7 @@ import dev.casty.runtime.cell.Extras.Restart;
 import dev.casty.runtime.durable.NoState;
 import dev.casty.runtime.durable.Persistence;
 import dev.casty.runtime.durable.PersistentActor;
+import dev.casty.runtime.host.Waker;
 import dev.casty.runtime.host.Wording;
 import dev.casty.spi.GeneratedContext;
 import dev.casty.spi.StateType;
@@ -138,7 +139,11 @@ abstract class LivingCell extends ScheduledCell implements PersistentActor {
 
     /** Where it is in its life, as people call it. Any thread. */
     public final Phase phase() {
-        return Phase.valueOf(state.name());
+        return switch (state) {
+            case HELD_UP -> Phase.RUNNING;
+            case ASLEEP -> Phase.PASSIVATING;
+            case State other -> Phase.valueOf(other.name());
+        };
     }
 
     /** Whether it is there now. */
@@ -264,25 +269,28 @@ abstract class LivingCell extends ScheduledCell implements PersistentActor {
         }
     }
 
-    /** Writes what is known beside what handlers have changed. */
-    final void persistNow() {
-        if (state == State.RUNNING || state == State.HELD_UP) {
-            try {
-                durably(instance(), () -> {});
-            } catch (Throwable e) {
-                fail(e, null);
-            }
-        }
-    }
-
     @Override
     public final Surroundings surroundings() {
         return environment().surroundings(path());
     }
 
+    /** A running actor needs no wake-up for work that is merely pending, so its entries don't poll the journal. */
     @Override
     public final void wakeAt(long wakeMillis, OpenJournal journal) {
-        environment().wakeAt(wakeMillis, journal);
+        boolean isBusy = wakeMillis == 0 && extras().effects != null;
+        environment().wakeAt(isBusy ? environment().clock().wallMillis() + Waker.AGAIN_MILLIS : wakeMillis, journal);
+        CellEffects.notePendingWork(self());
+    }
+
+    @Override
+    public final Remains beforeDeletion() {
+        return CellEffects.beforeDeletion(self());
+    }
+
+    @Override
+    public final void beforeTombstone() {
+        extras().leavesTombstone = true;
+        environment().leavesTombstone(self());
     }
 
     @Override

@@ -256,10 +256,14 @@ abstract class MailboxCell extends DurableCell implements Task {
         if (!elsewhere || all.lent) {
             remove();
         }
+        boolean wasFromMailbox = !all.wasStashed;
         all.lent = false;
         all.wasStashed = false;
         if (all.element != null) {
             all.element = null;
+        }
+        if (all.effects != null) {
+            all.effects.afterMessage(wasFromMailbox);
         }
     }
 
@@ -269,7 +273,7 @@ abstract class MailboxCell extends DurableCell implements Task {
     public final Sight sight() {
         var all = extrasIfAny();
         var timers = all == null ? null : all.timers;
-        var delivering = all == null ? null : all.delivering;
+        var effects = all == null ? null : all.effects;
         int waiting = isResting() ? 0 : isBounded() ? boundedQueue().count(HIGH_WATER) : count(HIGH_WATER);
         var observed = waiting == 0 || isBounded() ? null : first(ObservedMessage.class, HIGH_WATER);
         long oldest = observed == null ? 0 : environment().clock().nanoTime() - observed.arrivedAt();
@@ -277,7 +281,7 @@ abstract class MailboxCell extends DurableCell implements Task {
                 waiting,
                 Math.max(0, oldest),
                 timers == null ? 0 : timers.size(),
-                delivering == null ? 0 : delivering.waiting());
+                effects == null ? 0 : effects.pendingDeliveries());
     }
 
     /** Tells that senders are too fast: not once a message, and the less often the longer they are. */

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The layer of a cell that makes its actor's children, and finds them. */
-abstract class ParentCell extends DeliveringCell {
+abstract class ParentCell extends WatchingCell {
     ParentCell(Environment environment, @Nullable Cell parent, @Nullable String name, ActorSpec<?> spec) {
         super(environment, parent, name, spec);
     }
@@ -21,6 +21,9 @@ abstract class ParentCell extends DeliveringCell {
         SpawnRules.checkSpec(spec, hasLastingPath(), path(), environment());
         checkAlive("actor");
         var existing = family().named(name);
+        if (existing != null && existing.isPlaceholder()) {
+            existing.requestStop();
+        }
         return existing != null && !existing.endsSoon()
                 ? SpawnRules.refOf(existing, spec)
                 : spawn(name, spec, existing);
@@ -48,13 +51,18 @@ abstract class ParentCell extends DeliveringCell {
 
     private <C extends ActorRef> C spawn(@Nullable String name, ActorSpec<C> spec, @Nullable Cell before) {
         var child = new Cell(environment(), self(), name, spec);
+        addChild(child, before);
+        return SpawnRules.refOf(child, spec);
+    }
+
+    /** Adds a child, which starts once its predecessor of the same name has stopped. */
+    final void addChild(Cell child, @Nullable Cell before) {
         family().add(child);
         if (before == null) {
             child.launch();
         } else {
             child.startAfter(before);
         }
-        return SpawnRules.refOf(child, spec);
     }
 
     @Override
@@ -72,7 +80,10 @@ abstract class ParentCell extends DeliveringCell {
     @Override
     public List<ActorRef> children() {
         checkOwnThread("children");
-        return livingChildren().stream().map(LivingCell::ref).toList();
+        return livingChildren().stream()
+                .filter(each -> !each.isPlaceholder())
+                .map(LivingCell::ref)
+                .toList();
     }
 
     // ---- any thread

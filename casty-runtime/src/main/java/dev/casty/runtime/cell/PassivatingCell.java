@@ -1,6 +1,7 @@
 package dev.casty.runtime.cell;
 
 import dev.casty.ActorSpec;
+import dev.casty.runtime.durable.Persistence;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,10 +22,18 @@ abstract class PassivatingCell extends StoppingCell {
             enter(State.PASSIVATING);
             all.forwarding = passivation.forwarding();
             if (all.forwarding == null && all.persistence != null) {
-                all.persistence.leave(Delivering.recipe(self(), false));
+                leave(all.persistence, passivation);
             }
             finishStop();
         }
+    }
+
+    /** The stored spec lets a ref in another actor's state reactivate this one. An actor that was only read stores nothing. */
+    private static void leave(Persistence persistence, Passivation passivation) {
+        if (passivation.needsStoredSpec(persistence.isStored() && !persistence.isTombstone())) {
+            persistence.state().parts().recipe().writeSoon();
+        }
+        persistence.leave();
     }
 
     @Override

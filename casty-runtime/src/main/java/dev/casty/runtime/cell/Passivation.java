@@ -13,6 +13,10 @@ final class Passivation {
     private final @Nullable ForwardingAddress forwarding;
     private @Nullable ReceiveTimeout quiet;
 
+    // Each side writes its flag before it reads the other, so at least one of them notices.
+    private volatile boolean isReferenced;
+    private volatile boolean hasLeftNothing;
+
     /**
      * Of an actor that does not leave before {@link #begin}.
      *
@@ -50,12 +54,27 @@ final class Passivation {
         }
     }
 
+    /** Decides, as the actor is passivated, whether its spec has to be stored. */
+    boolean needsStoredSpec(boolean hasState) {
+        hasLeftNothing = !hasState;
+        return hasState || isReferenced;
+    }
+
+    /** Notes that another actor stores a ref. Returns whether this one must be reactivated to store its spec. Any thread. */
+    boolean referenced() {
+        if (isReferenced) {
+            return false;
+        }
+        isReferenced = true;
+        return hasLeftNothing;
+    }
+
     /** Whether nothing keeps the actor of these extras in memory. */
     boolean allows(Extras all) {
         return (all.owed == null || all.owed.isEmpty())
                 && all.continuations == 0
                 && all.receiveTimeout == null
-                && (all.delivering == null || all.delivering.isIdle())
+                && (all.effects == null || all.effects.isIdle())
                 && (all.children == null || all.children.isEmpty())
                 && (all.timers == null || all.timers.isEmpty())
                 && (all.stash == null || all.stash.isEmpty())

@@ -50,6 +50,16 @@ public final class PathTarget implements HostedPath {
         return path;
     }
 
+    /** Returns the names on the path, that of the top-level actor first. */
+    List<String> names() {
+        return names;
+    }
+
+    @Override
+    public boolean hasLastingPath() {
+        return names.stream().noneMatch(NamedCell::isRuntimesOwn);
+    }
+
     @Override
     public ActorType<?, ?> actorType() {
         return type;

@@ -6,12 +6,15 @@ import dev.casty.SystemEvent;
 import dev.casty.runtime.ask.Answer;
 import dev.casty.runtime.ask.Ask;
 import dev.casty.runtime.ask.Deferral;
+import dev.casty.runtime.ask.DeliveredMessage;
 import dev.casty.runtime.ask.Rejection;
 import dev.casty.runtime.ask.Unanswered;
+import dev.casty.runtime.effects.TransientReceiver;
 import dev.casty.runtime.host.Failure;
 import dev.casty.runtime.host.Wording;
 import dev.casty.spi.Outcome;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -38,11 +41,16 @@ abstract class ReplyingCell extends StashingCell {
     @Override
     public void refuse(Throwable cause) {
         Objects.requireNonNull(cause, "cause");
-        unansweredMessage("refuse");
+        var message = unansweredMessage("refuse");
         mark(ANSWERED);
         var asker = asker();
+        if (asker instanceof DeliveredMessage delivered) {
+            delivered.markRefused();
+        }
         if (asker != null) {
             asker.fail(cause);
+        } else if (isMarked(EFFECT)) {
+            Objects.requireNonNull(extras().effects, "effects").refused(message, cause);
         }
     }
 
@@ -82,6 +90,9 @@ abstract class ReplyingCell extends StashingCell {
             return new NobodyAsked<>(
                     path(), currentMessage("replyTo"), environment().eventBus());
         }
+        if (asker instanceof DeliveredMessage delivered) {
+Objects.requireNonNull(extras().transientReceiver, "transientReceiver").defersReply(delivered);
+        }
         defer(asker);
         return (ReplyTo<R>) (ReplyTo<?>) asker;
     }
@@ -94,6 +105,9 @@ abstract class ReplyingCell extends StashingCell {
                     "the handler of " + Wording.name(message) + " returned null for a CompletionStage");
         }
         if (isMarked(STASHED)) {
+            return Outcome.LATER;
+        } else if (isMarked(EFFECT)) {
+            failIfFailed(stage, message);
             return Outcome.LATER;
         }
         var waiting = asker();
@@ -108,6 +122,21 @@ abstract class ReplyingCell extends StashingCell {
             }
         });
         return Outcome.LATER;
+    }
+
+    /**
+     * In a durable actor, a stage that has already failed fails the handler of an effect. A later failure can only be
+     * reported: the handler's change is committed by then, and a retry would apply it twice.
+     */
+    private void failIfFailed(CompletionStage<?> stage, Object message) {
+        var early = new CompletableFuture<@Nullable Void>();
+        stage.whenComplete((result, failure) -> {
+            if (failure != null && !early.completeExceptionally(unwrap(failure))) {
+                stageFailed(null, message, unwrap(failure));
+            }
+        });
+        early.complete(null);
+        early.join();
     }
 
     /** The failure of a stage fails the ask and not the actor; if nobody asked, somebody must still be told. */

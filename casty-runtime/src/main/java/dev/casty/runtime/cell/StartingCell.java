@@ -3,6 +3,7 @@ package dev.casty.runtime.cell;
 import dev.casty.ActorSpec;
 import dev.casty.SystemEvent;
 import dev.casty.runtime.cell.Extras.Restart;
+import dev.casty.runtime.durable.Persistence;
 import dev.casty.runtime.flight.Flight;
 import dev.casty.runtime.host.Watchable;
 import dev.casty.spi.Restored;
@@ -18,26 +19,25 @@ abstract class StartingCell extends PassivatingCell {
     /** The behaviours that the actor had before it was started again, the lowest first. */
     abstract void recovered(List<Restored<?>> behaviors);
 
-    /** Has the message of a reminder delivered, if one is due. */
-    abstract void lookForReminders();
-
-    /** Goes on with what the actor has yet to deliver. */
-    abstract void lookForDeliveries();
-
     /** Stops watching an actor. */
     abstract void forgetWatched(Watchable watched);
 
     @Override
     final void beforeMail() {
         if (is(State.STARTING)) {
-            enterHook();
-            try {
-                start(null);
-            } finally {
-                leaveHook();
-            }
-        } else if (hasExtras() && is(State.RUNNING)) {
+            startInstance();
+        } else if (hasExtras() && (is(State.RUNNING) || is(State.HELD_UP))) {
             checkOwner();
+        }
+    }
+
+    /** Starts the first instance of this activation. */
+    final void startInstance() {
+        enterHook();
+        try {
+            start(null);
+        } finally {
+            leaveHook();
         }
     }
 
@@ -56,6 +56,12 @@ abstract class StartingCell extends PassivatingCell {
     private void start(@Nullable Restart after) {
         enter(State.STARTING);
         try {
+            var reactivation = hasExtras() ? extras().reactivation : null;
+if (reactivation != null && reactivation.staysDormant(persistence())) {
+                enter(State.RUNNING);
+                Dormancy.begin(self());
+                return;
+            }
             var made = factory().create(environment().provisions());
             recover(made);
             // Not before: no hook is to save, or tell, what an instance has that never had its state.
@@ -79,8 +85,9 @@ abstract class StartingCell extends PassivatingCell {
         }
         // It has recovered: what stops it now is something else.
         lastFailure(null);
-        lookForReminders();
-        lookForDeliveries();
+        if (hasExtras()) {
+            CellEffects.start(self());
+        }
         if (after != null) {
             Flight.restarted(path(), after.failure().cause());
             publish(new SystemEvent.ActorRestarted(path(), after.failure().cause(), after.count()));
@@ -91,10 +98,25 @@ abstract class StartingCell extends PassivatingCell {
         var persistence = persistence();
         if (persistence != null) {
             recovered(persistence.recover(made));
-            var passivation = extras().passivation;
-            if (passivation != null && passivation.forwarding() == null) {
-                // With the first change: an actor that changes once and leaves memory is one entry, not three.
-                persistence.state().alwaysMadeBy(Delivering.recipe(self(), false));
+            updateRecipe(persistence);
+        }
+    }
+
+    /** A passivating actor's spec goes with its first change. A stored spec is replaced if the spawn has changed it. */
+    private void updateRecipe(Persistence persistence) {
+        var passivation = extras().passivation;
+        var parts = persistence.state().partsIfAny();
+        boolean isKept = passivation != null && passivation.forwarding() == null;
+        boolean isStored = parts != null && parts.recipe().bytes() != null && !parts.isDeleted();
+        var current = isKept || isStored ? TopmostParent.recipeIfEncodable(self()) : null;
+        if (current != null) {
+            var recipe = persistence.state().parts().recipe();
+            recipe.set(current);
+            if (isKept) {
+                recipe.keep();
+            }
+            if (isStored) {
+                recipe.writeSoon();
             }
         }
     }

@@ -1,6 +1,8 @@
 package dev.casty.runtime.cell;
 
+import dev.casty.runtime.effects.EffectMessage;
 import java.util.ArrayDeque;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,12 +99,12 @@ final class Stash {
         }
     }
 
-    /** Drops what only the instance that stashed it was to see. */
-    void dropTimerMessages() {
+    /** Drops timer messages, which end with their instance, and effects, which the next one gets from the state. */
+    void dropInstanceMessages() {
         moveFirst();
-        aside.removeIf(StashedTimerMessage.class::isInstance);
-        again().removeIf(StashedTimerMessage.class::isInstance);
-        back().removeIf(StashedTimerMessage.class::isInstance);
+        for (var queue : List.of(aside, again(), back())) {
+            queue.removeIf(each -> each instanceof StashedTimerMessage || each instanceof EffectMessage);
+        }
     }
 
     boolean isEmpty() {

@@ -5,7 +5,7 @@ import dev.casty.runtime.telemetry.ObservedMessage;
 import org.jspecify.annotations.Nullable;
 
 /** A timer's message that was stashed: it is brought back to the same instance, and no other. */
-class StashedTimerMessage extends Envelope {
+final class StashedTimerMessage extends Envelope {
     private final Object content;
 
     /** Of a message, or of an {@link ObservedMessage} with one. */

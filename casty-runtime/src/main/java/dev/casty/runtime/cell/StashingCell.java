@@ -2,11 +2,11 @@ package dev.casty.runtime.cell;
 
 import dev.casty.ActorSpec;
 import dev.casty.runtime.ask.Ask;
+import dev.casty.runtime.effects.EffectMessage;
 import dev.casty.runtime.host.Wording;
 import dev.casty.runtime.mailbox.Envelope;
 import dev.casty.runtime.mailbox.Node;
 import dev.casty.runtime.telemetry.ObservedMessage;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The layer of a cell that knows the message at hand, and puts it aside if its handler wants that. */
@@ -27,12 +27,11 @@ abstract class StashingCell extends BehavingCell {
     static final int STASHED = 1 << 2;
     /** It came from a timer of this instance, and is not for the next one. */
     static final int FROM_TIMER = 1 << 3;
-    /** Its sender delivers it until it is handled. */
-    static final int DELIVERED = 1 << 4;
-    /** There is no handler for it. */
-    static final int NOT_HANDLED = 1 << 5;
+    /** It is a delivery, a reply or a reminder of a durable actor: the element is an {@link EffectMessage}. */
+    static final int EFFECT = 1 << 4;
+
     /** The actor stops when its handler has ended. */
-    static final int STOPS = 1 << 6;
+    static final int STOPS = 1 << 5;
 
     StashingCell(Environment environment, @Nullable Cell parent, @Nullable String name, ActorSpec<?> spec) {
         super(environment, parent, name, spec);
@@ -85,12 +84,12 @@ abstract class StashingCell extends BehavingCell {
             throw new IllegalStateException(path() + ": there is no message to which " + what
                     + " could refer; it works in an @On method, not in a hook or a continuation");
         }
-        return element instanceof Ask ask ? ask.message() : ObservedMessage.plain(element);
+        return element instanceof Envelope envelope ? envelope.message() : element;
     }
 
     /** Who asked the message at hand, if anybody did. */
     final @Nullable Ask asker() {
-        return !isMarked(IN_HOOK | DELIVERED) && element() instanceof Ask ask ? ask : null;
+        return !isMarked(IN_HOOK) && element() instanceof Ask ask ? ask : null;
     }
 
     // ---- putting it aside
@@ -106,23 +105,18 @@ abstract class StashingCell extends BehavingCell {
             throw new IllegalStateException(path() + " can't stash " + Wording.name(message) + ": "
                     + plan().stashCapacity() + " messages are stashed, which is its spec's stashCapacity");
         }
+        aside.add(
+                element() instanceof EffectMessage effect ? effect.stash() : toStash(message, asker(), marks),
+                extras().wasStashed);
         mark(STASHED);
-        aside.add(toStash(message, asker(), marks), extras().wasStashed);
     }
 
     private Object toStash(Object message, @Nullable Ask asker, int marks) {
         if (asker != null) {
             return asker;
-        } else if ((marks & DELIVERED) != 0) {
-            return Objects.requireNonNull(element(), "element");
         }
         var content = element() instanceof ObservedMessage observed ? observed : message;
-        if ((marks & FROM_TIMER) == 0) {
-            return content;
-        }
-        var reminding = extras().reminding;
-        var reminded = reminding == null ? null : reminding.putAside();
-        return reminded == null ? new StashedTimerMessage(content) : reminded;
+        return (marks & FROM_TIMER) == 0 ? content : new StashedTimerMessage(content);
     }
 
     /** Forgets that it was put aside: its handler has failed. */
@@ -131,8 +125,8 @@ abstract class StashingCell extends BehavingCell {
     }
 
     /** Lets the actor handle something before what waits in its mailbox. */
-    final void bringBack(Envelope envelope) {
-        aside().bringBack(envelope);
+    final void bringBack(Object element) {
+        aside().bringBack(element);
     }
 
     @Override
@@ -185,7 +179,7 @@ abstract class StashingCell extends BehavingCell {
         super.reset();
         var stash = stashIfAny();
         if (stash != null) {
-            stash.dropTimerMessages();
+            stash.dropInstanceMessages();
             stash.bringBack();
         }
     }

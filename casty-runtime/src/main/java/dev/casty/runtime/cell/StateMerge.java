@@ -17,10 +17,12 @@ final class StateMerge {
                 boolean isMerged = versions.run(actor, other(cell, versions.base()), other(cell, versions.theirs()));
                 var persistence = cell.persistence();
                 if (isMerged && persistence != null) {
-                    persistence.state().uniteReminders(versions.base(), versions.theirs());
+                    CellEffects.close(cell.self(), false); // the channels are rebuilt from the merged outbox
+                    persistence.state().mergeParts(versions.base(), versions.theirs());
                 }
             });
             versions.done(null);
+            CellEffects.start(cell.self());
         } catch (Throwable e) {
             versions.done(e);
             cell.fail(e, null);

@@ -3,6 +3,7 @@ package dev.casty.runtime.cell;
 import dev.casty.ActorSpec;
 import dev.casty.runtime.host.ForwardingAddress;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The layer of a cell that ends its actor. First its children stop, then its last hook runs, then what it has changed is written, and then its name is free. */
@@ -16,9 +17,6 @@ abstract class StoppingCell extends LivingCell {
 
     /** Tells those who watch this actor that it has stopped, and those whom it watches that it watches no more. */
     abstract void endWatches();
-
-    /** The last hook is about to run: what is known is written with it. */
-    abstract void beforeEnd();
 
     // ---- children
 
@@ -75,6 +73,9 @@ abstract class StoppingCell extends LivingCell {
     private void retire(ForwardingAddress forwarding) {
         if (!isStopped()) {
             extras().forwarding = forwarding;
+            if (forwarding instanceof Successor) {
+                extras().passivated = true;
+            }
             stop();
         }
     }
@@ -83,9 +84,16 @@ abstract class StoppingCell extends LivingCell {
     final void finishStop() {
         var old = instanceIfAny();
         try {
+            boolean hadEffects = hasExtras() && extras().effects != null;
+            if (hadEffects) {
+                CellEffects.close(
+                        self(), extras().forwarding != null && !extras().passivated && !is(State.PASSIVATING));
+            }
             if (old != null) {
-                beforeEnd();
                 runHook("@OnStop", old, () -> type().stop(old, context()));
+            }
+            if (hadEffects) {
+                Objects.requireNonNull(persistence(), "persistence").commit(null, null); // the last confirmations
             }
         } finally {
             // One that passivates may be stopped as well: the hook runs once.

@@ -23,7 +23,11 @@ abstract class SupervisedCell extends StartingCell {
 
     @Override
     final void fail(Throwable cause, @Nullable Object message) {
-        var failure = new ActorFailure(cause, message);
+        fail(new ActorFailure(cause, message));
+    }
+
+    final void fail(ActorFailure failure) {
+        var cause = failure.cause();
         lastFailure(failure);
         undo(cause);
         enter(State.FAILED);
@@ -31,7 +35,7 @@ abstract class SupervisedCell extends StartingCell {
             loseState(failure);
             return;
         }
-        publish(new SystemEvent.ActorFailed(path(), cause, message));
+        publish(new SystemEvent.ActorFailed(path(), cause, failure.message()));
         decide(failure);
         if (cause instanceof VirtualMachineError error) {
             throw error;
@@ -43,6 +47,7 @@ abstract class SupervisedCell extends StartingCell {
      * and keeps its mail. If there is nothing to read for it any more, its parent's state has gone as well.
      */
     private void loseState(ActorFailure failure) {
+        CellEffects.close(self(), true);
         boolean hasRead = instanceIfAny() != null;
         if (parent() != null && hasRead) {
             beginRestart(new Restart(failure, 0, 0));
@@ -73,7 +78,9 @@ abstract class SupervisedCell extends StartingCell {
     private void decide(ActorFailure failure) {
         var own = strategy().own(failure);
         var parent = parent();
-        if (parent != null && (parent.hasSayInFailures() || own instanceof Decision.Escalate)) {
+        if (parent != null
+                && !self().isPlaceholder()
+                && (parent.hasSayInFailures() || own instanceof Decision.Escalate)) {
             parent.tellSystem(
                     new SystemMessage.ChildFailed(this, failure, own, strategy().ifRestarted(failure)));
         } else {

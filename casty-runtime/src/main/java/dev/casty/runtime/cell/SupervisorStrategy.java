@@ -39,13 +39,15 @@ final class SupervisorStrategy {
         if (isJournalBlocked(failure)) {
             // Or there would be none left when the journal goes on.
             return new Restart(failure, Math.max(delayNanos, BLOCKED_JOURNAL_PAUSE_NANOS), 0);
+        } else if (failure.isRetried()) {
+            return new Restart(failure, delayNanos, 0);
         }
         return new Restart(failure, delayNanos, history.restarted(supervision(failure), now(), delayNanos));
     }
 
     private Supervision supervision(ActorFailure failure) {
         var declared = cell.plan().supervision();
-        return isJournalBlocked(failure) ? declared.maxRestarts(Integer.MAX_VALUE) : declared;
+        return isJournalBlocked(failure) || failure.isRetried() ? declared.maxRestarts(Integer.MAX_VALUE) : declared;
     }
 
     private static boolean isJournalBlocked(ActorFailure failure) {

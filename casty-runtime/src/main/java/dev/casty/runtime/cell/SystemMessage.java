@@ -51,10 +51,10 @@ sealed interface SystemMessage {
     /** An actor that this one watches has stopped. */
     record WatchedStopped(Watchable watched) implements SystemMessage {}
 
-    /** It is known what came of something that this actor has delivered. */
-    record Delivered(DeliveryAttempt attempt) implements SystemMessage {}
+    /** Run a task between two messages. */
+    record Run(Runnable task) implements SystemMessage {}
 
-    /** A reminder may be due, or something is to be delivered once more. */
+    /** A reminder may be due, or background work has started. */
     record Remind() implements SystemMessage {
         static final Remind INSTANCE = new Remind();
     }

@@ -19,12 +19,11 @@
  * HandlingCell      the call of a handler for each message
  * TimedCell         timers
  * WatchingCell      whom it watches, and who watches it
- * DeliveringCell    deliveries and reminders, which outlive the process
  * ParentCell        its children
  * Cell              what its host wants of it
  * </pre>
  *
- * <p>What only some actors use (children, timers, a stash, watches) hangs on in objects of its own, made at first use.
+ * <p>What only some actors use (children, timers, a stash, watches, deliveries, reminders) hangs on in objects of its own, made at first use.
  */
 @NullMarked
 package dev.casty.runtime.cell;

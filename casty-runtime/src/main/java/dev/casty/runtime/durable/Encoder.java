@@ -8,6 +8,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,16 @@ final class Encoder {
     /** What {@code writing} writes. */
     byte[] encode(Consumer<Packer> writing) {
         return Objects.requireNonNull(encodeIfOther(writing, null), "encoding");
+    }
+
+    /** Encodes an array of elements. Returns null if there are none. */
+    byte @Nullable [] encodeAll(List<Consumer<Packer>> elements) {
+        return elements.isEmpty()
+                ? null
+                : encode(out -> {
+                    out.packArrayHeader(elements.size());
+                    elements.forEach(each -> each.accept(out));
+                });
     }
 
     /** As {@link #encode}; null if that is more than so many bytes. */

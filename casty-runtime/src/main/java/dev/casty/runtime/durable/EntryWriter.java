@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@value #EDITS}: a map from the names of fields to what was done to the collections in them
  *   <li>{@value #BEHAVIORS}: the stack of behaviours, the lowest first
  *   <li>{@value #REMINDERS}: the {@link Reminders}
- *   <li>{@value #DELIVERIES}: the {@link Deliveries}, and {@value #ARRIVALS}: the {@link Arrivals}
+ *   <li>{@value #OUTBOX}: the {@link Outbox}, and {@value #MARKS}: the {@link DeduplicationTable}
+ *   <li>{@value #INBOX}: the {@link Inbox}, and {@value #TOMBSTONE}: the {@link Tombstone}; both need the {@link FormatGuard}
  *   <li>{@value #RECIPE}: how the actor is made to be reminded
  * </ul>
  *
@@ -31,8 +32,10 @@ final class EntryWriter {
     static final String BEHAVIORS = "@behaviors";
     static final String RECIPE = "@recipe";
     static final String REMINDERS = "@reminders";
-    static final String DELIVERIES = "@deliveries";
-    static final String ARRIVALS = "@arrivals";
+    static final String OUTBOX = "@deliveries";
+    static final String MARKS = "@arrivals";
+    static final String INBOX = "@inbox";
+    static final String TOMBSTONE = "@tombstone";
 
     private static final Key TYPE_KEY = Key.of(TYPE);
     private static final Key SIGNATURES_KEY = Key.of(SIGNATURES);
@@ -55,7 +58,7 @@ final class EntryWriter {
                 + (parts == null ? 0 : parts.count());
         return encoder.encode(out -> {
             if (parts != null) {
-                parts.writeTime(out);
+                parts.writePrefix(out);
             }
             out.packMapHeader(count(changes, false) + others);
             if (difference.hasType()) {

@@ -117,33 +117,33 @@ final class ForeignEffects {
             // The actor can't look now, or not any more.
             var lost = lost();
             if (lost != null) {
-                effect.refuse(Outbox.UNWRITTEN, lost);
+                effect.refuse(EffectQueue.UNWRITTEN, lost);
             } else if (mine.step() >= firstStep && (allWasSafe || appends.changed() <= appends.safe())) {
                 effect.release();
             } else {
-                effect.refuse(Outbox.UNWRITTEN, cause());
+                effect.refuse(EffectQueue.UNWRITTEN, cause());
             }
         }
     }
 
-    /** Lets the actor's outbox have what was given, or refuses it. */
-    void admitTo(Outbox outbox) {
+    /** Lets the actor's queue have what was given, or refuses it. */
+    void admitTo(EffectQueue queue) {
         for (var each = given.poll(); each != null; each = given.poll()) {
-            admit(each, outbox);
+            admit(each, queue);
         }
     }
 
-    private void admit(GivenEffect each, Outbox outbox) {
+    private void admit(GivenEffect each, EffectQueue queue) {
         var failure = failedWith;
         var lost = lost();
         if (lost != null) {
-            each.effect().refuse(Outbox.UNWRITTEN, lost);
+            each.effect().refuse(EffectQueue.UNWRITTEN, lost);
         } else if (each.step() < firstStep) {
-            each.effect().refuse(Outbox.UNWRITTEN, cause());
+            each.effect().refuse(EffectQueue.UNWRITTEN, cause());
         } else if (each.step() == failedStep && failure != null) {
-            each.effect().refuse(Outbox.HANDLER_FAILED, failure);
+            each.effect().refuse(EffectQueue.HANDLER_FAILED, failure);
         } else {
-            outbox.add(appends.changed(), each.effect());
+            queue.add(appends.changed(), each.effect());
         }
     }
 

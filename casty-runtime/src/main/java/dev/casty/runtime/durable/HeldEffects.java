@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a durable actor does to the world, kept back until the changes before it are safe.
  *
- * <p>All that waits lies in the outbox and is released or refused on the actor's own thread. What other threads do in the
+ * <p>All that waits lies in the queue and is released or refused on the actor's own thread. What other threads do in the
  * actor's name (they use a {@code ReplyTo}, or complete a stage) is brought there through {@link ForeignEffects}.
  *
  * <p>For the actor's own thread, but for {@link #whenSafe}.
@@ -23,7 +23,7 @@ public final class HeldEffects {
 
     private final JournalAppender appends;
     private final SettleRequest request;
-    private final Outbox outbox = new Outbox();
+    private final EffectQueue queue = new EffectQueue();
     private final ForeignEffects foreign;
 
     HeldEffects(String key, OpenJournal journal, JournalAppender appends, SettleRequest request) {
@@ -46,7 +46,7 @@ public final class HeldEffects {
 
     /** Keeps an effect back. */
     public void hold(Effect effect) {
-        outbox.add(effect);
+        queue.add(effect);
     }
 
     /**
@@ -72,9 +72,9 @@ public final class HeldEffects {
             throw cause;
         }
         foreign.away(true);
-        foreign.admitTo(outbox);
-        outbox.release(appends.changed());
-        outbox.letOut();
+        foreign.admitTo(queue);
+        queue.release(appends.changed());
+        queue.letOut();
     }
 
     /** The reply is there, or will not come. */
@@ -84,9 +84,9 @@ public final class HeldEffects {
 
     // ---- its end
 
-    /** See {@link Outbox#takeSimple}. */
+    /** See {@link EffectQueue#takeSimple}. */
     List<Effect> takeSimple() {
-        return outbox.takeSimple();
+        return queue.takeSimple();
     }
 
     /**
@@ -101,20 +101,20 @@ public final class HeldEffects {
         }
         foreign.nextStep();
         // Also what was safe once must not be told when the state is somebody else's.
-        outbox.close(lost == null ? appends.changed() : NEVER, appends.safe());
+        queue.close(lost == null ? appends.changed() : NEVER, appends.safe());
         expectReceipts();
         var cause = isWritten ? null : appends.failure();
         if (cause != null) {
-            outbox.refuse(Outbox.UNWRITTEN, cause);
+            queue.refuse(EffectQueue.UNWRITTEN, cause);
         }
-        if (outbox.size() > MAX_HELD_EFFECTS) {
+        if (queue.size() > MAX_HELD_EFFECTS) {
             appends.await();
         }
     }
 
     /** What was done since the handler or hook has begun will not happen. */
     void discard(Throwable cause) {
-        outbox.discard(cause);
+        queue.discard(cause);
         if (isHolding()) {
             foreign.fail(cause);
         }
@@ -124,7 +124,7 @@ public final class HeldEffects {
     void endFailed() {
         if (isHolding()) {
             foreign.nextStep();
-            foreign.admitTo(outbox);
+            foreign.admitTo(queue);
             expectReceipts();
         }
     }
@@ -133,8 +133,8 @@ public final class HeldEffects {
 
     /** Has the actor told when what waits may happen. */
     private void expectReceipts() {
-        appends.expect(!outbox.isEmpty());
-        if (outbox.hasSafe(appends.safe())) {
+        appends.expect(!queue.isEmpty());
+        if (queue.hasSafe(appends.safe())) {
             request.run(); // it came before anybody expected it
         }
     }
@@ -145,11 +145,11 @@ public final class HeldEffects {
         request.taken();
         // In this order: a change that is safe before one that is refused has been acknowledged.
         var cause = appends.failure();
-        foreign.admitTo(outbox);
-        outbox.release(appends.safe());
+        foreign.admitTo(queue);
+        queue.release(appends.safe());
         expectReceipts();
         if (cause != null) {
-            outbox.refuse(Outbox.UNWRITTEN, cause);
+            queue.refuse(EffectQueue.UNWRITTEN, cause);
         }
         return cause;
     }
@@ -170,6 +170,6 @@ public final class HeldEffects {
     /** Whether nothing waits for the journal. If something does, the actor is told when that may have changed. */
     boolean areSettled() {
         appends.expect(true);
-        return outbox.isEmpty() && appends.areAnswered();
+        return queue.isEmpty() && appends.areAnswered();
     }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,6 +60,12 @@ final class JournalAppender {
         append(path, kind, payload, null, effects);
     }
 
+    /** Appends a snapshot that is itself a change, so that later effects wait for it. */
+    void replace(String path, byte[] snapshot, @Nullable Supplier<QueryableState> state) {
+        append(path, Entry.Kind.SNAPSHOT, snapshot, queryableState(state), List.of());
+        changed = last;
+    }
+
     private void append(
             String path, Entry.Kind kind, byte[] payload, @Nullable QueryableState state, List<Effect> effects) {
         latest = null;
@@ -71,7 +78,7 @@ final class JournalAppender {
 
     /** As {@link #append(String, Entry.Kind, byte[], List)}, of changes that later ones may {@link #join}. */
     void append(String path, ChangeEntry changes, List<Effect> effects) {
-        var state = queryableState(changes);
+        var state = queryableState(changes.queryable());
         if (!changes.isSmall()) {
             append(path, Entry.Kind.CHANGE, changes.payload(), state, effects);
             return;
@@ -88,8 +95,7 @@ final class JournalAppender {
     }
 
     /** Made here, where the actor pays for it, and not by the journal's thread, which all actors share. */
-    private @Nullable QueryableState queryableState(ChangeEntry changes) {
-        var state = changes.queryable();
+    private @Nullable QueryableState queryableState(@Nullable Supplier<QueryableState> state) {
         return state != null && journal.keepsQueryableStates() ? state.get() : null;
     }
 
@@ -106,7 +112,9 @@ final class JournalAppender {
 
     /** Puts changes in the place of those that are {@link #waiting}, which they contain. False if it is too late for that. */
     boolean join(ChangeEntry joint, List<Effect> effects) {
-        return latest != null && latest.changes() != null && latest.join(joint, queryableState(joint), effects);
+        return latest != null
+                && latest.changes() != null
+                && latest.join(joint, queryableState(joint.queryable()), effects);
     }
 
     // ---- receipts, on any thread
@@ -128,7 +136,7 @@ final class JournalAppender {
         // became of each.
         var why = cause instanceof StateLostException ? cause : first;
         try {
-            effects.forEach(each -> each.refuse(Outbox.UNWRITTEN, why));
+            effects.forEach(each -> each.refuse(EffectQueue.UNWRITTEN, why));
         } finally {
             received();
         }

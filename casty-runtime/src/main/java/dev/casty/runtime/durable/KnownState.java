@@ -5,7 +5,6 @@ import dev.casty.journal.Entry;
 import dev.casty.spi.StateType;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,86 +64,30 @@ public final class KnownState {
         of(entries).restore(other);
     }
 
-    // ---- what it is to do later
+    /** Whether SQL can query the state. */
+    boolean isQueryable() {
+        return type.queryable() != null;
+    }
 
-    private @Nullable StateParts partsIfAny() {
+    /** Returns the parts, or null if the state has none or is not known. */
+    public @Nullable StateParts partsIfAny() {
         return memory == null ? null : memory.partsIfAny();
     }
 
-    private StateParts parts() {
+    /** Returns the parts, to add to them. */
+    public StateParts parts() {
         return memory == null ? new StateParts() : memory.parts();
     }
 
-    /** How the actor is made by whoever knows its path, and keeps that as long as there is a state. It goes with the next entry. */
-    public void alwaysMadeBy(byte @Nullable [] recipe) {
-        parts().alwaysMadeBy(recipe);
-    }
-
-    /** The actor leaves memory, so there is no next entry to wait for. */
-    void writeRecipeSoon() {
-        parts().writeRecipeSoon();
-    }
-
-    /** The messages that the actor sends itself later; null if it never had any. */
-    public @Nullable Reminders remindersIfAny() {
-        var parts = partsIfAny();
-        return parts == null ? null : parts.remindersIfAny();
-    }
-
-    /**
-     * The same, to be added to.
-     *
-     * @param recipe how the actor is made by whoever wakes it; null if somebody else knows
-     */
-    public Reminders reminders(byte @Nullable [] recipe) {
-        var parts = parts();
-        parts.madeBy(recipe);
-        return parts.reminders();
-    }
-
-    /** Takes in the reminders of another version of the state, whose fields the actor has taken in. */
-    public void uniteReminders(List<Entry> base, List<Entry> theirs) {
-        var other = of(theirs);
-        var both = of(base);
-        if (memory != null && (memory.partsIfAny() != null || other.partsIfAny() != null)) {
-            parts().reminders().unite(both.parts().reminders(), other.parts().reminders());
+    /** Adds the effects of another version of the state, whose fields the actor has merged. */
+    public void mergeParts(List<Entry> base, List<Entry> theirs) {
+        var other = StateParts.read(theirs);
+        if (partsIfAny() != null || other.hasEffects()) {
+            parts().merge(StateParts.read(base), other);
         }
     }
 
-    /** What the actor has yet to deliver to others; null if it never had anything. */
-    public @Nullable Deliveries deliveriesIfAny() {
-        var parts = partsIfAny();
-        return parts == null ? null : parts.deliveriesIfAny();
-    }
-
-    /** The same, to be added to. See {@link #reminders}. */
-    public Deliveries deliveries(Supplier<byte @Nullable []> recipe) {
-        var parts = parts();
-        if (!parts.hasRecipe()) {
-            parts.madeBy(recipe.get());
-        }
-        return parts.deliveries();
-    }
-
-    // ---- what was delivered to it
-
-    /** Up to which message the actor has handled what was delivered to it in this channel; 0 if there is none. */
-    public long lastArrival(long channel) {
-        var parts = partsIfAny();
-        return parts == null ? 0 : parts.arrivals().last(channel);
-    }
-
-    /** This message is handled, if the handler that runs ends normally. */
-    public void arrived(long channel, long number) {
-        parts().arrivals().note(channel, number);
-    }
-
-    /** Nothing more will come in this channel, so it is to be forgotten. */
-    public void ended(long channel, long nowMillis) {
-        parts().arrivals().end(channel, nowMillis);
-    }
-
-    /** What the handler has added to these will not happen. */
+    /** Rolls back what the running handler has changed in the parts. */
     void undo() {
         var parts = partsIfAny();
         if (parts != null) {

@@ -1,138 +1,347 @@
 package dev.casty.runtime.durable;
 
-import dev.casty.runtime.host.Effect;
-import java.util.ArrayDeque;
+import dev.casty.codec.Key;
+import dev.casty.codec.Packer;
+import dev.casty.codec.Unpacker;
+import dev.casty.journal.WakeTime;
+import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Queue;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The effects of one actor that are not released yet, in order. For the actor's own thread.
+ * The deliveries that a durable actor has committed to, grouped into {@linkplain Sequence sequences}.
  *
- * <p>Those of the handler that runs are kept apart until it has ended, for if it fails they never happen. Then they wait, with
- * the number of the last change before them, until that is safe.
+ * <p>Additions belong to the running handler: they are written with its state change, or rolled back with it. Outcomes
+ * are facts that no rollback undoes. They wait for the next journal entry unless {@link #writeSoon} is called. For the
+ * actor's own thread.
  */
-final class Outbox {
-    /** Why the effects of a failed handler never happen. */
-    static final String HANDLER_FAILED = "the handler that sent it has failed";
+public final class Outbox implements StatePart {
+    static final Key KEY = Key.of(EntryWriter.OUTBOX);
 
-    /** Why what relies on a refused change never happens. */
-    static final String UNWRITTEN = "what it changed before could not be written";
+    private final Map<Long, Sequence> sequences = new LinkedHashMap<>();
+    private int pending;
+    /** The number of sequences that have pending deliveries or have yet to be closed. */
+    private int unfinished;
+    /** Zero, meaning at once, until the sender has resumed: the start hook may write an entry before that. */
+    private long wakeMillis;
 
-    /** Of what a handler does, more than this is for the actor's own thread: whoever brings a receipt has others to bring. */
-    private static final int MOST_SIMPLE = 64;
+    private final List<Consumer<Packer>> outcomes = new ArrayList<>();
+    private final List<Sequence> progressed = new ArrayList<>();
+    private final List<Edit> edits = new ArrayList<>();
+    private boolean isUrgent;
 
-    /** Small, as most actors are idle: it grows with what there is. */
-    private final Queue<Effect> current = new ArrayDeque<>(1);
+    /** One element of the running handler's change, and its inverse. */
+    private record Edit(Consumer<Packer> element, Runnable undo) {}
 
-    private final Queue<Waiting> waiting = new ArrayDeque<>(1);
+    Outbox() {}
 
-    /** An effect, and the change that must be safe first. */
-    private record Waiting(long change, Effect effect) {}
-
-    /** An effect of the handler that runs. */
-    void add(Effect effect) {
-        current.add(effect);
+    /** Rebuilds an outbox from an array of stored elements. */
+    public static Outbox read(byte[] elements) {
+        var outbox = new Outbox();
+        var in = new Unpacker(Unpooled.wrappedBuffer(elements));
+        for (int left = in.unpackArrayHeader(); left > 0; left--) {
+            outbox.load(in);
+        }
+        return outbox;
     }
 
-    /** An effect that waits for this change, which is the last one. */
-    void add(long change, Effect effect) {
-        waiting.add(new Waiting(change, effect));
+    /** Returns the open sequences, oldest first. */
+    public Collection<Sequence> sequences() {
+        return sequences.values();
+    }
+
+    /** Returns the number of unconfirmed deliveries. */
+    public int pending() {
+        return pending;
+    }
+
+    /** Whether a delivery is pending or a sequence has yet to be closed. */
+    public boolean hasUnfinishedWork() {
+        return unfinished > 0;
+    }
+
+    // ---- part of the handler's change
+
+    public Sequence open(long id, byte[] receiver, byte @Nullable [] recipe) {
+        var sequence = new Sequence(id, receiver, recipe);
+        sequences.put(id, sequence);
+        edits.add(new Edit(out -> OutboxFormat.writeOpened(sequence, out), () -> remove(id)));
+        return sequence;
+    }
+
+    public OutboxEntry add(Sequence sequence, StoredMessage message) {
+        return add(new OutboxEntry(sequence, sequence.lastNumber + 1, sequence.lastNumber + 1, message));
+    }
+
+    private OutboxEntry add(OutboxEntry entry) {
+        var sequence = entry.sequence();
+        long lastNumber = sequence.lastNumber;
+        entry.shareHeader(sequence.pending.isEmpty() ? sequence.lastConfirmed : sequence.pending.getLast());
+        sequence.pending.addLast(entry);
+        sequence.lastNumber = entry.number();
+        count(sequence);
+        edits.add(new Edit(entry::write, () -> {
+            entry.rollBack();
+            sequence.pending.removeLastOccurrence(entry);
+            sequence.lastNumber = lastNumber;
+            count(sequence);
+        }));
+        return entry;
+    }
+
+    /** Adds a message that is a dead letter from the start. */
+    public void addDeadLetter(Sequence sequence, StoredMessage message, String reason) {
+        deadLetterWithChange(add(sequence, message), reason);
+    }
+
+    private void deadLetterWithChange(OutboxEntry entry, String reason) {
+        var sequence = entry.sequence();
+        sequence.deadLetter(entry.number(), reason);
+        count(sequence);
+        edits.add(new Edit(out -> OutboxFormat.writeDeadLetter(entry, reason, out), sequence.deadLetters::removeLast));
+    }
+
+    /** Confirms the first pending delivery of its sequence, atomically with the handler of its reply. */
+    public void confirmWithChange(OutboxEntry entry) {
+        var sequence = entry.sequence();
+        sequence.confirmUpTo(entry.number());
+        count(sequence);
+        edits.add(new Edit(out -> OutboxFormat.writeConfirmed(sequence, entry.number(), out), () -> {
+            sequence.pending.addFirst(entry);
+            count(sequence);
+        }));
     }
 
     /**
-     * Takes out what the handler has done, if it {@linkplain Effect#needsNoTurn needs no turn} of the actor, is not much, and nothing waits before it: whoever has it
-     * may release it without coming back here.
+     * Adds the deliveries that only another version of the state has. At most one of the two versions has extended any
+     * given sequence, because only one activation could.
      */
-    List<Effect> takeSimple() {
-        if (!waiting.isEmpty() || current.isEmpty() || current.size() > MOST_SIMPLE) {
-            return List.of();
-        }
-        for (var effect : current) {
-            if (!effect.needsNoTurn()) {
-                return List.of();
+    void merge(Outbox base, Outbox theirs) {
+        for (var other : theirs.sequences()) {
+            var ours = sequences.get(other.id());
+            var known = ours != null ? ours : base.sequences.get(other.id());
+            long knownUpTo = known == null ? 0 : known.lastNumber;
+            if (other.lastNumber > knownUpTo) {
+                adopt(ours != null ? ours : open(other.id(), other.receiver(), other.recipe()), other, knownUpTo);
             }
         }
-        var simple = current.size() == 1 ? List.of(current.remove()) : repliesFirst();
-        current.clear();
-        return simple;
     }
 
-    /** An actor that is told that its message was handled, and gets another one, needs one turn for both. */
-    private List<Effect> repliesFirst() {
-        var all = new ArrayList<Effect>(current.size());
-        for (var effect : current) {
-            if (effect.isReply()) {
-                all.add(effect);
+    private void adopt(Sequence ours, Sequence theirs, long after) {
+        var reasons = new HashMap<OutboxEntry, String>();
+        theirs.deadLetters.forEach(each -> reasons.put(each.entry(), each.reason()));
+        // The last confirmed delivery comes along as pending, so that the sequence has a message to close it with.
+        var carrier = theirs.isDone() ? Stream.ofNullable(theirs.lastConfirmed) : Stream.<OutboxEntry>empty();
+        var entries = Stream.of(reasons.keySet().stream(), carrier, theirs.pending.stream())
+                .flatMap(each -> each)
+                .filter(each -> each.number() > after)
+                .sorted(Comparator.comparingLong(OutboxEntry::number))
+                .toList();
+        for (var each : entries) {
+            var copy = add(new OutboxEntry(ours, each.number(), each.firstNumber(), each.message()));
+            var reason = reasons.get(each);
+            if (reason != null) {
+                deadLetterWithChange(copy, reason);
+            } else if (each == theirs.lastConfirmed) {
+                confirmWithChange(copy);
             }
         }
-        for (var effect : current) {
-            if (!effect.isReply()) {
-                all.add(effect);
-            }
-        }
-        return all;
     }
 
-    /** The handler has ended: its effects wait for this change, which is at once if it is safe. */
-    void close(long change, long safe) {
-        boolean atOnce = waiting.isEmpty() && change <= safe;
-        for (var effect = current.poll(); effect != null; effect = current.poll()) {
-            if (atOnce) {
-                effect.releaseOrRefuse();
+    // ---- outcomes
+
+    /** Confirms the first pending delivery of its sequence. */
+    public void confirm(OutboxEntry entry) {
+        entry.sequence().confirmUpTo(entry.number());
+        count(entry.sequence());
+        noteProgress(entry.sequence(), entry.number());
+    }
+
+    private void noteProgress(Sequence sequence, long upTo) {
+        sequence.unwrittenProgress = upTo;
+        if (!sequence.hasUnwrittenProgress) {
+            sequence.hasUnwrittenProgress = true;
+            progressed.add(sequence);
+        }
+    }
+
+    public void deadLetter(OutboxEntry entry, String reason) {
+        entry.sequence().deadLetter(entry.number(), reason);
+        count(entry.sequence());
+        outcomes.add(out -> OutboxFormat.writeDeadLetter(entry, reason, out));
+    }
+
+    /** Forgets a sequence whose receiver knows that nothing more will come. */
+    public void close(Sequence sequence) {
+        remove(sequence.id());
+        outcomes.add(out -> OutboxFormat.writeClosed(sequence, out));
+    }
+
+    /** Sets the time at which an actor with unfinished work is reactivated. It is stored with the next entry. */
+    public void wakeAt(long millis) {
+        wakeMillis = millis;
+    }
+
+    /**
+     * Has the actor reactivated at once, whatever the wall clock says, if it ends with this sequence unfinished. Returns
+     * whether that needs a journal entry.
+     */
+    public boolean wakeAtOnce(Sequence sequence) {
+        if (wakeMillis == 0) {
+            return false;
+        }
+        wakeMillis = 0;
+        restate(sequence);
+        return true;
+    }
+
+    /** Makes sure that there is something to write, so that the next entry stores the wake time. */
+    private void restate(Sequence sequence) {
+        noteProgress(sequence, sequence.settledUpTo());
+    }
+
+    /** Whether there are outcomes that the journal does not have yet. */
+    public boolean hasUnwritten() {
+        return !outcomes.isEmpty() || !progressed.isEmpty();
+    }
+
+    /** Makes the unwritten outcomes reason enough for a journal entry. */
+    public void writeSoon() {
+        isUrgent = hasUnwritten();
+    }
+
+    private void remove(long id) {
+        var sequence = sequences.remove(id);
+        if (sequence != null) {
+            sequence.pending.clear();
+            sequence.lastConfirmed = null;
+            sequence.isOpen = false;
+            count(sequence);
+        }
+    }
+
+    /** Keeps the counters current: every entry needs them, and an actor may have 100,000 sequences. */
+    private void count(Sequence sequence) {
+        int size = sequence.pending.size();
+        boolean isUnfinished = size > 0 || sequence.isDone() && sequence.lastConfirmed != null;
+        pending += size - sequence.countedPending;
+        unfinished += (isUnfinished ? 1 : 0) - (sequence.isCountedUnfinished ? 1 : 0);
+        sequence.countedPending = size;
+        sequence.isCountedUnfinished = isUnfinished;
+    }
+
+    // ---- as a part of the state
+
+    @Override
+    public Key key() {
+        return KEY;
+    }
+
+    @Override
+    public void load(Unpacker in) {
+        int kind = in.unpackArrayHeader();
+        long id = in.unpackLong();
+var sequence = sequences.get(id);
+        if (kind == OutboxFormat.CLOSED) {
+            remove(id);
+        } else if (kind == OutboxFormat.OPENED) {
+            var receiver = in.unpackBinary();
+            var recipe = in.unpackBinary();
+            sequences.put(id, new Sequence(id, receiver, recipe.length == 0 ? null : recipe));
+        } else if (sequence != null) {
+            load(sequence, kind, in.unpackLong(), in);
+            count(sequence);
+        } else {
+            for (int left = kind - 1; left > 0; left--) {
+                in.skip();
+            }
+        }
+    }
+
+    /** An operator's resend or drop has the actor woken at once, so the next entry must restate the wake time. */
+    private void load(Sequence sequence, int kind, long number, Unpacker in) {
+        if (kind == OutboxFormat.CONFIRMED) {
+            sequence.confirmUpTo(number);
+        } else if (kind == OutboxFormat.DEAD_LETTER) {
+            var reason = in.unpackString();
+            if (in.unpackBoolean()) {
+                sequence.deadLetter(number, reason);
             } else {
-                add(change, effect);
+                sequence.dropDeadLetter(number);
+                restate(sequence);
             }
-        }
-    }
-
-    /** The handler waits for another actor: what may go ahead does. Only when nothing waits for changes before it. */
-    void letOut() {
-        for (int left = current.size(); left > 0; left--) {
-            var effect = current.remove();
-            if (effect.mayGoAhead()) {
-                effect.releaseOrRefuse();
+        } else {
+            var message = StoredMessage.read(in);
+            long firstNumber = kind == OutboxFormat.RESENT ? in.unpackLong() : number;
+            if (number == OutboxFormat.NEXT_NUMBER) {
+                sequence.resend(firstNumber, message);
+                restate(sequence);
             } else {
-                current.add(effect);
+                sequence.pending.addLast(new OutboxEntry(sequence, number, firstNumber, message));
+                sequence.lastNumber = number;
             }
         }
     }
 
-    /** The handler has failed: what it did is undone. */
-    void discard(Throwable cause) {
-        for (var effect = current.poll(); effect != null; effect = current.poll()) {
-            effect.refuse(HANDLER_FAILED, cause);
+    /** Dead letters come before progress, which would otherwise confirm them. */
+    @Override
+    public byte @Nullable [] change(Encoder encoder) {
+        int count = outcomes.size() + progressed.size() + edits.size();
+        return count == 0
+                ? null
+                : encoder.encode(out -> {
+                    out.packArrayHeader(count);
+                    for (var each : outcomes) {
+                        each.accept(out);
+                    }
+                    for (var each : progressed) {
+                        OutboxFormat.writeConfirmed(each, each.unwrittenProgress, out);
+                    }
+                    for (var each : edits) {
+                        each.element().accept(out);
+                    }
+                });
+    }
+
+    @Override
+    public boolean canWait() {
+        return edits.isEmpty() && !isUrgent;
+    }
+
+    @Override
+    public void accept() {
+        for (var each : progressed) {
+            each.hasUnwrittenProgress = false;
         }
+        progressed.clear();
+        outcomes.clear();
+        edits.clear();
+        isUrgent = false;
     }
 
-    /** Changes up to this one are safe. */
-    void release(long safe) {
-        for (var first = waiting.peek(); first != null && first.change() <= safe; first = waiting.peek()) {
-            waiting.remove();
-            first.effect().releaseOrRefuse();
-        }
+    @Override
+    public void undo() {
+        edits.reversed().forEach(each -> each.undo().run());
+        edits.clear();
     }
 
-    /** What waits will not happen: the changes before it could not be written. */
-    void refuse(String reason, Throwable cause) {
-        for (var first = waiting.poll(); first != null; first = waiting.poll()) {
-            first.effect().refuse(reason, cause);
-        }
+    @Override
+    public byte @Nullable [] whole(Encoder encoder) {
+        return encoder.encodeAll(sequences.values().stream()
+                .flatMap(each -> OutboxFormat.elementsOf(each).stream())
+                .toList());
     }
 
-    /** Whether something waits that may happen when changes up to this one are safe. */
-    boolean hasSafe(long safe) {
-        var first = waiting.peek();
-        return first != null && first.change() <= safe;
-    }
-
-    /** How many effects wait. */
-    int size() {
-        return waiting.size();
-    }
-
-    /** Whether nothing waits. */
-    boolean isEmpty() {
-        return waiting.isEmpty();
+    @Override
+    public long wakeMillis() {
+        return unfinished == 0 ? WakeTime.NEVER : wakeMillis;
     }
 }

@@ -38,9 +38,15 @@ record PartChanges(byte[] @Nullable [] values, long wakeMillis, boolean isNews) 
         return new PartChanges(all, wakeMillis, isNews || before.isNews);
     }
 
-    /** Writes what comes before the map of an entry. */
-    void writeTime(Packer out) {
+    /** Writes what precedes the entry's map: the wake time, and the {@link FormatGuard} if it is needed. */
+    void writePrefix(Packer out) {
         out.buffer().writeBytes(NEVER, 0, WakeTime.BYTES - Long.BYTES).writeLong(wakeMillis);
+        for (int part = StateParts.FIRST_GUARDED; part < values.length; part++) {
+            if (values[part] != null) {
+                FormatGuard.write(out);
+                return;
+            }
+        }
     }
 
     /** Writes the keys and values. */

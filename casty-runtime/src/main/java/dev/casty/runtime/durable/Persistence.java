@@ -4,10 +4,12 @@ import dev.casty.StateException;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.dispatch.Dispatcher;
+import dev.casty.runtime.host.Effect;
 import dev.casty.spi.Restored;
 import dev.casty.spi.StateType;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,8 +44,10 @@ public final class Persistence {
     private boolean undone;
     /** Whether the state is to be deleted when the handler has ended. */
     private boolean deleting;
-    /** Whether it was. */
+    /** Whether it was, without leaving a tombstone. */
     private boolean deleted;
+    /** Whether the known state has been read but not yet given to an instance. */
+    private boolean isUnused;
     /** Whether the hook that runs is the last one before the actor leaves memory. */
     private boolean leaving;
 
@@ -90,22 +94,49 @@ public final class Persistence {
         begun.whenDone(whenRead);
     }
 
-    /** Gives a new instance its state; the behaviours that it had, the lowest first. */
+    /** Gives a new instance its state, and returns its behaviors, the lowest first. */
     public List<Restored<?>> recover(Object instance) {
+        var known = loaded();
+        undone = false;
+        isUnused = false;
+        return readably(() -> known.restore(instance));
+    }
+
+    /** Reads the state, unless a new instance can be restored from memory. */
+    public void load() {
+        loaded();
+    }
+
+    private StateMemory<Object> loaded() {
+        var known = state.memory();
+        if (known == null || !known.isWhole() && !isUnused) {
+            known = readably(this::read);
+            state.know(known);
+            isUnused = true;
+        }
+        return known;
+    }
+
+    private <T> T readably(Supplier<T> reading) {
         try {
-            var known = state.memory();
-            if (known == null || !known.isWhole()) {
-                known = read();
-                state.know(known);
-            }
-            undone = false;
-            var behaviors = known.restore(instance);
+            var result = reading.get();
             unreadable = false;
-            return behaviors;
+            return result;
         } catch (StateException e) {
             unreadable = true;
             throw e;
         }
+    }
+
+    /** Whether the loaded state is a tombstone. */
+    public boolean isTombstone() {
+        var known = state.memory();
+        return known != null && known.isDeleted();
+    }
+
+    /** Whether the journal has an entry of this actor, or is about to. */
+    public boolean isStored() {
+        return writer.isStored();
     }
 
     /** Whether the state could not be read back because of what it is, so that the next instance could not have it either. */
@@ -123,6 +154,10 @@ public final class Persistence {
         reading = null;
         var stored = begun.await(appends);
         var read = state.of(stored.entries());
+        var previous = state.memory();
+        if (previous != null) {
+            read.keepPartsOf(previous); // no entry was refused, so they are at least as new as the journal's
+        }
         writer.goOnAfter(stored.entries());
         effects.forgetRefused();
         appends.goOnAfter(stored.sequence());
@@ -160,13 +195,57 @@ public final class Persistence {
 
     private void delete() {
         deleting = false;
-        if (state.forget()) {
+        var known = state.memory();
+        deleted = known == null || !leaveTombstone(known);
+        if (state.forget() && deleted) {
             writer.delete();
         }
-        deleted = true;
         snapshots.forget();
-        // Before the reply is out: who has that finds the name free.
+        // Before the reply is released, so that its receiver finds the name free.
         actor.requestStop();
+    }
+
+    /** Returns false if there is nothing to keep. */
+    private boolean leaveTombstone(StateMemory<Object> known) {
+        var remains = actor.beforeDeletion();
+        if (known.partsIfAny() == null && !remains.isPermanent()) {
+            return false;
+        }
+        known.parts().accept();
+        known.parts().delete(remains.isPermanent(), remains.recipe());
+        if (known.parts().isExpiredTombstone()) {
+            return false;
+        }
+        actor.beforeTombstone();
+        writer.writeTombstone(known, state.isQueryable());
+        return true;
+    }
+
+    /**
+     * Writes the changes of the state's parts outside of a handler.
+     *
+     * @param instance the running instance, from which a snapshot can be taken if one is due; null if there is none
+     * @param then released when the entry, and every entry before it, is durable
+     */
+    public void commit(@Nullable Object instance, @Nullable Effect then) {
+        begin();
+        if (then != null) {
+            effects.hold(then);
+        }
+        var known = state.memory();
+        if (known != null && (instance == null || undone || known.isDeleted())) {
+            writer.writeParts(known);
+        } else if (instance != null) {
+            write(instance);
+        }
+        effects.end(known != null);
+    }
+
+    /** Deletes a tombstone that has nothing left to keep. The actor must stop afterwards. */
+    public void removeTombstone() {
+        state.forget();
+        writer.delete();
+        deleted = true;
     }
 
     /** It has failed: what it did to the world will not happen. What it changed is forgotten with the instance. */
@@ -192,13 +271,8 @@ public final class Persistence {
         return deleted;
     }
 
-    /**
-     * The actor leaves memory when its last hook has ended. With its state is kept how it is made, for those who know it by its path alone. What is small is written
-     * whole.
-     */
-    public void leave(byte @Nullable [] recipe) {
-        state.alwaysMadeBy(recipe);
-        state.writeRecipeSoon();
+    /** Announces that the actor is passivated after its stop hook. A small state is then written as one snapshot. */
+    public void leave() {
         leaving = true;
     }
 
@@ -217,6 +291,11 @@ public final class Persistence {
     /** Why the state is not here any more; null if it is. */
     public @Nullable JournalException lost() {
         return journal.lost(key);
+    }
+
+    /** Returns the journal generation in which the state was read; negative if the journal has none. */
+    public long generation() {
+        return journal.generation(key);
     }
 
     /** 0 if nobody agrees on the owner of this state. */

@@ -24,6 +24,23 @@ public interface PersistentActor {
     /** Stops it. */
     void requestStop();
 
+    /** Called within the deleting handler's change, just before the state is deleted. */
+    default Remains beforeDeletion() {
+        return new Remains(false, null);
+    }
+
+    /** Called just before a tombstone is written. */
+    default void beforeTombstone() {}
+
+    /**
+     * What an actor adds to its tombstone.
+     *
+     * @param isPermanent whether a descendant's pending work would otherwise recreate the actor
+     * @param recipe the spec of the actor's top-level ancestor, if it needs one to be reactivated
+     */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Remains(boolean isPermanent, byte @Nullable [] recipe) {}
+
     /** An entry is on its way to the journal that says when it is to be woken, in milliseconds since 1970. */
     void wakeAt(long wakeMillis, OpenJournal journal);
 

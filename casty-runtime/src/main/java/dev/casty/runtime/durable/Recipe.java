@@ -2,11 +2,8 @@ package dev.casty.runtime.durable;
 
 import dev.casty.codec.Key;
 import dev.casty.codec.Unpacker;
-import dev.casty.journal.Entry;
 import dev.casty.journal.WakeTime;
-import io.netty.buffer.Unpooled;
 import java.util.Arrays;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** How an actor is made again that is to be woken: its topmost parent's spec. Kept only while there is something to wake it for. */
@@ -22,41 +19,23 @@ public final class Recipe implements StatePart {
 
     Recipe() {}
 
-    /** The one that the entries of a state have; null if they have none. */
-    public static byte @Nullable [] of(List<Entry> entries) {
-        var recipe = new Recipe();
-        for (var entry : entries) {
-            var in = new Unpacker(Unpooled.wrappedBuffer(entry.payload()));
-            while (in.hasRemaining()) {
-                for (int left = in.unpackMapHeader(); left > 0; left--) {
-                    if (in.unpackKey().equals(EntryWriter.RECIPE)) {
-                        in.unpackArrayHeader();
-                        recipe.load(in);
-                    } else {
-                        in.skip();
-                    }
-                }
-            }
-        }
-        return recipe.current;
+    /** Returns the encoded spec, or null if the state has none. */
+    public byte @Nullable [] bytes() {
+        return current;
     }
 
     /** From now on it is made in this way; null if somebody else knows how. */
-    void set(byte @Nullable [] recipe) {
+    public void set(byte @Nullable [] recipe) {
         current = recipe;
     }
 
-    boolean isKnown() {
-        return current != null;
-    }
-
     /** From now on it counts, whatever the actor is to do later. */
-    void keep() {
+    public void keep() {
         isKept = true;
     }
 
     /** If no entry has it yet, it gets one of its own. */
-    void writeSoon() {
+    public void writeSoon() {
         isUrgent = true;
     }
 

@@ -5,6 +5,7 @@ import dev.casty.codec.Unpacker;
 import dev.casty.journal.WakeTime;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -25,9 +26,42 @@ public final class Reminders implements StatePart {
 
     // ---- what handlers do
 
-    /** Sets one, in place of the one that has its name. */
-    public void set(String name, long dueMillis, long intervalMillis, String type, String signature, byte[] message) {
-        change(name, new Reminder(name, dueMillis, intervalMillis, type, signature, message, ++lastNumber));
+    /** Returns the reminder of this name, or null. */
+    public @Nullable Reminder get(String name) {
+        return byName.get(name);
+    }
+
+    /** Sets a reminder. It replaces any other of the same name, and fires after those already set for the same time. */
+    public void set(String name, long dueMillis, long intervalMillis, boolean isTicking, StoredMessage message) {
+        change(name, new Reminder(name, dueMillis, intervalMillis, isTicking, message, ++lastNumber));
+    }
+
+    /** Moves a repeating reminder to its first tick after now, and returns the number of ticks that it skips. */
+    public long skipTo(Reminder repeating, long nowMillis) {
+        long ticks = Math.floorDiv(nowMillis - repeating.dueMillis(), repeating.intervalMillis()) + 1;
+        if (ticks != 0) {
+            long dueMillis = repeating.dueMillis() + ticks * repeating.intervalMillis();
+            change(repeating.name(), repeating.at(dueMillis, ++lastNumber));
+        }
+        return ticks;
+    }
+
+    /** Returns the repeating reminders whose next tick is further away than a correct clock allows. */
+    public List<Reminder> aheadOfClock(long nowMillis, long toleranceMillis) {
+        return inOrder.stream()
+                .filter(each ->
+                        each.isTicking() && each.dueMillis() - nowMillis > each.intervalMillis() + toleranceMillis)
+                .toList();
+    }
+
+    /** Returns the time of the first reminder that is not due yet, or {@link WakeTime#NEVER}. */
+    public long nextAfter(long nowMillis) {
+        for (var each : inOrder) {
+            if (each.dueMillis() > nowMillis) {
+                return each.dueMillis();
+            }
+        }
+        return WakeTime.NEVER;
     }
 
     /** Cancels the one of this name. Whether there was one. */
@@ -86,7 +120,12 @@ public final class Reminders implements StatePart {
 
     /** Its message is about to be handled: it is over, or due another time. False if it was cancelled, or set anew. */
     public boolean take(Reminder due) {
-        return has(due) && change(due.name(), due.intervalMillis() == 0 ? null : due.next(++lastNumber));
+        return has(due)
+                && change(
+                        due.name(),
+                        due.intervalMillis() == 0
+                                ? null
+                                : due.at(due.dueMillis() + due.intervalMillis(), ++lastNumber));
     }
 
     /** Its message is put aside, and is to be handled later: it is due as before, unless it was set anew. */
@@ -112,8 +151,9 @@ public final class Reminders implements StatePart {
 
     @Override
     public void load(Unpacker in) {
-        var read = Reminder.read(in, ++lastNumber);
-        replace(read.name(), read.isCancelled() ? null : read);
+        boolean isCanceled = Reminder.isCanceled(in.unpackArrayHeader());
+        var name = in.unpackString();
+        replace(name, isCanceled ? null : Reminder.read(name, in, ++lastNumber));
     }
 
     @Override
@@ -129,7 +169,7 @@ public final class Reminders implements StatePart {
                     for (var name : before.keySet()) {
                         var now = byName.get(name);
                         if (now == null) {
-                            Reminder.writeCancelled(name, out);
+                            Reminder.writeCanceled(name, out);
                         } else {
                             now.write(out);
                         }

@@ -76,10 +76,11 @@ public final class StateMemory<A> {
     private void loadNext(Unpacker in, byte[] entry) {
         var values = new EntrySignatures();
         var signatures = "";
+        var writer = type.name();
         for (int left = in.unpackMapHeader(); left > 0; left--) {
             var key = in.unpackKey();
             switch (key) {
-                case EntryWriter.TYPE -> checkType(in.unpackString());
+                case EntryWriter.TYPE -> writer = loadType(in.unpackString());
                 case EntryWriter.BEHAVIORS -> {
                     behaviors = value(in, entry);
                     values.add(type.behaviorSignature(), each -> behaviorSignature = each);
@@ -87,13 +88,21 @@ public final class StateMemory<A> {
                 case EntryWriter.SIGNATURES -> signatures = in.unpackString();
                 case EntryWriter.EDITS -> signatures += loadEdits(in, entry);
                 case WAKE_TIME -> in.skip();
-                case EntryWriter.RECIPE, EntryWriter.REMINDERS, EntryWriter.DELIVERIES, EntryWriter.ARRIVALS ->
-                    parts().load(key, in);
+                case EntryWriter.RECIPE,
+                        EntryWriter.REMINDERS,
+                        EntryWriter.OUTBOX,
+                        EntryWriter.MARKS,
+                        EntryWriter.INBOX,
+                        EntryWriter.TOMBSTONE -> parts().load(key, in);
                 default -> {
+                    checkType(writer);
                     checkShape(key);
                     loadField(key, value(in, entry), values);
                 }
             }
+        }
+        if (!isDeleted()) {
+            checkType(writer); // after a deletion, the name is free for any class
         }
         if (!signatures.isEmpty()) {
             values.tell(signatures);
@@ -137,10 +146,15 @@ public final class StateMemory<A> {
         return number < 0 ? Optional.empty() : Optional.of(fields.get(number));
     }
 
-    private void checkType(String written) {
-        if (written.equals(WakeTime.AUTHOR)) {
-            return;
+    private String loadType(String written) {
+        if (FormatGuard.isMarker(written)) {
+            return type.name();
         }
+        typeSaved = true;
+        return written;
+    }
+
+    private void checkType(String written) {
         if (!written.equals(type.name())) {
             throw new StateException(
                     "the state under this name was written by an actor of the class " + written + ", not " + type.name()
@@ -148,7 +162,6 @@ public final class StateMemory<A> {
                             + " @StableName(\"" + written + "\")",
                     null);
         }
-        typeSaved = true;
     }
 
     /** Fields may come and go; but a state of fields and one of a method have nothing in common. */
@@ -263,6 +276,36 @@ public final class StateMemory<A> {
     @Nullable
     StateParts partsIfAny() {
         return parts;
+    }
+
+    /** Takes over the parts from the memory that this one replaces. They include outcomes that are not written yet. */
+    void keepPartsOf(StateMemory<A> previous) {
+        parts = previous.parts;
+    }
+
+    /** Whether the entries are a tombstone. */
+    boolean isDeleted() {
+        return parts != null && parts.isDeleted();
+    }
+
+    /** Returns an entry with the changes of the parts alone, or null if there are none. Needs no instance. */
+    byte @Nullable [] partChanges() {
+        var changes = parts().changes(encoder);
+        if (changes == null || changes.count() == 0) {
+            return null;
+        }
+        parts().accept();
+        return withoutFields(false, changes);
+    }
+
+    /** Returns the snapshot of a deleted state. */
+    byte[] tombstone() {
+        return withoutFields(true, parts().whole(encoder));
+    }
+
+    private byte[] withoutFields(boolean hasType, @Nullable PartChanges changes) {
+        return EntryWriter.write(
+                type, new StateDelta(new FieldChange[fields.size()], null, hasType, false, changes), encoder);
     }
 
     /** Encodes what is to be a part of it. */

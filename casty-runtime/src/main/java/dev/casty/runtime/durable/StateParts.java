@@ -2,139 +2,239 @@ package dev.casty.runtime.durable;
 
 import dev.casty.codec.Key;
 import dev.casty.codec.Unpacker;
+import dev.casty.journal.Entry;
 import dev.casty.journal.WakeTime;
+import io.netty.buffer.Unpooled;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** All {@linkplain StatePart parts} of an actor's state that are no fields. Most actors have none, and few have all: each is made when it is needed. */
-final class StateParts {
-    /** In the order in which entries have them. */
-    static final List<Key> KEYS = List.of(Recipe.KEY, Reminders.KEY, Deliveries.KEY, Arrivals.KEY);
+/**
+ * The {@linkplain StatePart parts} of a durable actor's state that are not its fields. Most actors have none, so each
+ * is created on first use. For the actor's own thread.
+ */
+public final class StateParts {
+    /** In the order in which entries contain them. */
+    static final List<Key> KEYS =
+            List.of(Recipe.KEY, Reminders.KEY, Outbox.KEY, DeduplicationTable.KEY, Inbox.KEY, Tombstone.KEY);
+
+    /** The index of the first part that requires the {@link FormatGuard}. */
+    static final int FIRST_GUARDED = KEYS.indexOf(Inbox.KEY);
 
     private static final int RECIPE = KEYS.indexOf(Recipe.KEY);
+    private static final int REMINDERS = KEYS.indexOf(Reminders.KEY);
+    private static final int OUTBOX = KEYS.indexOf(Outbox.KEY);
+    private static final int MARKS = KEYS.indexOf(DeduplicationTable.KEY);
+    private static final int INBOX = KEYS.indexOf(Inbox.KEY);
+    private static final int TOMBSTONE = KEYS.indexOf(Tombstone.KEY);
 
-    private final Recipe recipe = new Recipe();
-    private @Nullable Reminders reminders;
-    private @Nullable Deliveries deliveries;
-    private @Nullable Arrivals arrivals;
-    /** By the places of their keys. */
     private final @Nullable StatePart[] all = new StatePart[KEYS.size()];
 
-    StateParts() {
-        all[RECIPE] = recipe;
+    StateParts() {}
+
+    /** Reads the parts from an actor's entries without the actor's class. */
+    public static StateParts read(List<Entry> entries) {
+        var parts = new StateParts();
+        for (var entry : entries) {
+            var in = new Unpacker(Unpooled.wrappedBuffer(entry.payload()));
+            while (in.hasRemaining()) {
+                for (int left = in.unpackMapHeader(); left > 0; left--) {
+                    if (!parts.load(in.unpackKey(), in)) {
+                        in.skip();
+                    }
+                }
+            }
+        }
+        return parts;
     }
 
-    private <P extends StatePart> P add(P part) {
-        all[KEYS.indexOf(part.key())] = part;
+    /** Reads a single part from the array of its elements. */
+    public static StateParts read(String key, byte[] elements) {
+        var parts = new StateParts();
+        parts.load(key, new Unpacker(Unpooled.wrappedBuffer(elements)));
+        return parts;
+    }
+
+    private StatePart part(int index, Supplier<StatePart> factory) {
+        var part = all[index];
+        if (part == null) {
+            part = factory.get();
+            all[index] = part;
+        }
         return part;
     }
 
-    Reminders reminders() {
-        if (reminders == null) {
-            reminders = add(new Reminders());
+    public Recipe recipe() {
+        return (Recipe) part(RECIPE, Recipe::new);
+    }
+
+    public Reminders reminders() {
+        return (Reminders) part(REMINDERS, Reminders::new);
+    }
+
+    public Outbox outbox() {
+        return (Outbox) part(OUTBOX, Outbox::new);
+    }
+
+    public DeduplicationTable marks() {
+        return (DeduplicationTable) part(MARKS, DeduplicationTable::new);
+    }
+
+    public Inbox inbox() {
+        return (Inbox) part(INBOX, Inbox::new);
+    }
+
+    private Tombstone tombstone() {
+        return (Tombstone) part(TOMBSTONE, Tombstone::new);
+    }
+
+    public boolean hasReminders() {
+        return all[REMINDERS] != null;
+    }
+
+    public boolean hasOutbox() {
+        return all[OUTBOX] != null;
+    }
+
+    public boolean hasMarks() {
+        return all[MARKS] != null;
+    }
+
+    public boolean hasInbox() {
+        return all[INBOX] != null;
+    }
+
+    /** Whether the state has anything but a recipe. */
+    public boolean hasEffects() {
+        return hasReminders() || hasOutbox() || hasMarks() || hasInbox();
+    }
+
+    /** Whether a reminder is set or a delivery is pending. */
+    public boolean hasPendingWork() {
+        return hasReminders() && reminders().wakeMillis() != WakeTime.NEVER || hasOutbox() && outbox().pending() > 0;
+    }
+
+    /** Adds the effects of another version of the state, whose fields the actor has merged. */
+    void merge(StateParts base, StateParts theirs) {
+        reminders().unite(base.reminders(), theirs.reminders());
+        outbox().merge(base.outbox(), theirs.outbox());
+        marks().merge(base.marks(), theirs.marks());
+        inbox().merge(base.inbox(), theirs.inbox());
+    }
+
+    // ---- deletion
+
+    /** Whether this is a tombstone: the state was deleted, and no later incarnation has written anything. */
+    public boolean isDeleted() {
+        return all[TOMBSTONE] instanceof Tombstone tombstone && tombstone.isDeleted();
+    }
+
+    /** Whether a sequence belongs to a deleted incarnation. */
+    public boolean isOrphan(Sequence sequence) {
+        return all[TOMBSTONE] instanceof Tombstone tombstone && tombstone.isOrphan(sequence);
+    }
+
+    /** Drops the parts that end with an incarnation, and turns the rest into a tombstone. */
+    void delete(boolean permanently, byte @Nullable [] recipe) {
+        all[RECIPE] = null;
+        all[REMINDERS] = null;
+        all[INBOX] = null;
+        recipe().set(recipe);
+        outbox().wakeAt(0);
+        tombstone().delete(permanently, outbox().sequences());
+    }
+
+    void beginIncarnation() {
+        tombstone().beginIncarnation();
+    }
+
+    /** Whether this is a tombstone with nothing left to keep. */
+    public boolean isExpiredTombstone() {
+        return tombstoneExpiryMillis() == 0;
+    }
+
+    private long tombstoneExpiryMillis() {
+        return isDeleted() && !tombstone().isPermanent() && outbox().sequences().isEmpty()
+                ? marks().emptyAtMillis()
+                : WakeTime.NEVER;
+    }
+
+    // ---- journal entries
+
+    /** Returns the time at which the actor has to be reactivated. */
+    public long wakeMillis() {
+        long earliest = tombstoneExpiryMillis();
+        for (var part : all) {
+            earliest = part == null ? earliest : Math.min(earliest, part.wakeMillis());
         }
-        return reminders;
+        return earliest;
     }
 
-    @Nullable
-    Reminders remindersIfAny() {
-        return reminders;
+    /** Whether the state has a part that older versions would drop. */
+    public boolean needsFormatGuard() {
+        return Arrays.stream(all, FIRST_GUARDED, all.length).anyMatch(Objects::nonNull);
     }
 
-    Deliveries deliveries() {
-        if (deliveries == null) {
-            deliveries = add(new Deliveries());
-        }
-        return deliveries;
-    }
-
-    @Nullable
-    Deliveries deliveriesIfAny() {
-        return deliveries;
-    }
-
-    Arrivals arrivals() {
-        if (arrivals == null) {
-            arrivals = add(new Arrivals());
-        }
-        return arrivals;
-    }
-
-    /** How the actor is made by whoever wakes it; null if somebody else knows. */
-    void madeBy(byte @Nullable [] how) {
-        recipe.set(how);
-    }
-
-    /** As {@link #madeBy}, by whoever knows its path. It goes with the next entry. */
-    void alwaysMadeBy(byte @Nullable [] how) {
-        recipe.set(how);
-        recipe.keep();
-    }
-
-    /** That is to be written now, if it is not yet. */
-    void writeRecipeSoon() {
-        recipe.writeSoon();
-    }
-
-    boolean hasRecipe() {
-        return recipe.isKnown();
-    }
-
-    /** When the actor is to be woken. */
-    long wakeMillis() {
-        return Math.min(
-                reminders == null ? WakeTime.NEVER : reminders.wakeMillis(),
-                deliveries == null ? WakeTime.NEVER : deliveries.wakeMillis());
-    }
-
-    /** Takes in what an entry has under one of the {@link #KEYS}. */
-    void load(String key, Unpacker in) {
+    /** Reads the value of a key. Returns false, having read nothing, if the key is not that of a part. */
+    boolean load(String key, Unpacker in) {
         StatePart part = switch (key) {
+            case EntryWriter.RECIPE -> recipe();
             case EntryWriter.REMINDERS -> reminders();
-            case EntryWriter.DELIVERIES -> deliveries();
-            case EntryWriter.ARRIVALS -> arrivals();
-            default -> recipe;
+            case EntryWriter.OUTBOX -> outbox();
+            case EntryWriter.MARKS -> marks();
+            case EntryWriter.INBOX -> inbox();
+            case EntryWriter.TOMBSTONE -> tombstone();
+            default -> null;
         };
+        if (part == null) {
+            return false;
+        }
         for (int left = in.unpackArrayHeader(); left > 0; left--) {
             part.load(in);
         }
+        return true;
     }
 
-    /** What an entry has to say of them; null if it is nothing. */
+    /** Returns what the next entry has to contain, or null if that is nothing. */
     @Nullable
     PartChanges changes(Encoder encoder) {
         var values = new byte[all.length] @Nullable [];
         boolean isNews = false;
-        for (int place = 0; place < all.length; place++) {
-            var part = all[place];
+        for (int index = 0; index < all.length; index++) {
+            var part = all[index];
             if (part != null) {
-                values[place] = part.change(encoder);
-                isNews |= values[place] != null && !part.canWait();
+                values[index] = part.change(encoder);
+                isNews |= values[index] != null && !part.canWait();
             }
         }
-        return sayIfAny(values, isNews);
+        return unlessEmpty(values, isNews);
     }
 
-    private @Nullable PartChanges sayIfAny(byte[] @Nullable [] values, boolean isNews) {
-        var changes = new PartChanges(values, wakeMillis(), isNews);
-        return changes.count() > 0 || changes.wakeMillis() != WakeTime.NEVER ? changes : null;
-    }
-
-    /** All that counts; null if nothing is left. The recipe counts for the others alone, unless it is kept. */
+    /** Returns what a snapshot has to contain, or null. A recipe is left out if nothing needs it. */
     @Nullable
     PartChanges whole(Encoder encoder) {
+        if (all[TOMBSTONE] != null) {
+            tombstone().retainOrphans(outbox().sequences());
+        }
         var values = new byte[all.length] @Nullable [];
-        boolean isEmpty = !recipe.isKept();
-        for (int place = 0; place < all.length; place++) {
-            var part = all[place];
-            values[place] = part == null ? null : part.whole(encoder);
-            isEmpty &= place == RECIPE || values[place] == null;
+        boolean isEmpty = !recipe().isKept();
+        for (int index = 0; index < all.length; index++) {
+            var part = all[index];
+            values[index] = part == null ? null : part.whole(encoder);
+            isEmpty &= index == RECIPE || values[index] == null;
         }
         if (isEmpty) {
-            recipe.forget();
+            recipe().forget();
             return null;
         }
-        return sayIfAny(values, true);
+        return unlessEmpty(values, true);
+    }
+
+    private @Nullable PartChanges unlessEmpty(byte[] @Nullable [] values, boolean isNews) {
+        var changes = new PartChanges(values, wakeMillis(), isNews);
+        return changes.count() > 0 || changes.wakeMillis() != WakeTime.NEVER ? changes : null;
     }
 
     void accept() {
@@ -145,7 +245,8 @@ final class StateParts {
         }
     }
 
-    void undo() {
+    /** Rolls back what the running handler has changed in the parts. */
+    public void undo() {
         for (var part : all) {
             if (part != null) {
                 part.undo();

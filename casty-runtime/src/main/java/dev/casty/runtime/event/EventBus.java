@@ -5,6 +5,7 @@ import dev.casty.Events;
 import dev.casty.SystemEvent;
 import dev.casty.runtime.telemetry.Listeners;
 import dev.casty.runtime.time.Clock;
+import dev.casty.telemetry.StuckEffect;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -43,6 +44,30 @@ public final class EventBus implements Events {
         if (!listeners.logTheirEvents()) {
             log(event);
         }
+        notify(event, actor);
+    }
+
+    /** Publishes the dead letter of a delivery, a reply or a reminder, which is always logged as a warning. */
+    public void publishDeadEffect(SystemEvent.DeadLetter event, Class<?> actor) {
+        warn(
+                actor,
+                event.message().getClass().getSimpleName() + " for " + event.path() + " was dead-lettered: "
+                        + event.reason());
+        notify(event, actor);
+    }
+
+    /** Reports an effect that is stuck in an actor of this class. */
+    public void publishStuck(StuckEffect effect, Class<?> actor) {
+        warn(actor, effect + ". It is still being retried, and holds up later deliveries to the same receiver");
+        listeners.effectStuck(effect);
+    }
+
+    /** Logs a warning. The rate is limited separately for each source, such as an actor class. */
+    public void warn(Class<?> source, String text) {
+        log.warn(source, text.replace("\r", "\\r").replace("\n", "\\n"));
+    }
+
+    private void notify(SystemEvent event, @Nullable Class<?> actor) {
         listeners.event(event, actor);
         for (var subscription : subscriptions) {
             subscription.offer(event);

@@ -4,8 +4,6 @@ import dev.casty.SystemEvent;
 import dev.casty.runtime.time.Clock;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,14 +12,12 @@ import org.slf4j.LoggerFactory;
  * is counted and said with the next one. Messages are named by class alone; what is in them stays out of the log.
  */
 final class EventLog {
-    static final int PER_SECOND = 10;
-
-    private static final long WINDOW_NANOS = TimeUnit.SECONDS.toNanos(1);
+    static final int PER_SECOND = RateLimit.PER_SECOND;
 
     private final String system;
     private final Clock clock;
     /** One for each kind, so that a flood of one hides no other. */
-    private final ConcurrentMap<Class<?>, Limit> limits = new ConcurrentHashMap<>();
+    private final ConcurrentMap<Class<?>, RateLimit> limits = new ConcurrentHashMap<>();
 
     EventLog(String system, Clock clock) {
         this.system = system;
@@ -30,7 +26,7 @@ final class EventLog {
 
     void log(SystemEvent event) {
         var kind = event.getClass();
-        int leftOut = limits.computeIfAbsent(kind, k -> new Limit()).take(clock.nanoTime());
+        int leftOut = limits.computeIfAbsent(kind, k -> new RateLimit()).take(clock.nanoTime());
         if (leftOut < 0) {
             return;
         }
@@ -38,6 +34,16 @@ final class EventLog {
             Log.LOG.info("{} more events {} were not logged", leftOut, kind.getSimpleName());
         }
         write(event);
+    }
+
+    /** Logs a warning, limited separately for each source, such as an actor class. */
+    void warn(Class<?> source, String text) {
+        int suppressed = limits.computeIfAbsent(source, any -> new RateLimit()).take(clock.nanoTime());
+        if (suppressed == 0) {
+            Log.LOG.warn("{}: {}", system, text);
+        } else if (suppressed > 0) {
+            Log.LOG.warn("{}: {} ({} similar warnings were not logged)", system, text, suppressed);
+        }
     }
 
     private void write(SystemEvent event) {
@@ -66,35 +72,6 @@ final class EventLog {
 
     private static String nameOf(Object message) {
         return message.getClass().getName();
-    }
-
-    /** So many a second, the rest counted. */
-    private static final class Limit {
-        private final ReentrantLock lock = new ReentrantLock();
-        private long windowStart;
-        private int inWindow;
-        private int leftOut;
-
-        /** Counts an event: -1 if it is to be left out, else how many were left out before it and not told yet. */
-        int take(long now) {
-            lock.lock();
-            try {
-                if (inWindow == 0 || now - windowStart >= WINDOW_NANOS) {
-                    windowStart = now;
-                    inWindow = 0;
-                }
-                if (inWindow == PER_SECOND) {
-                    leftOut++;
-                    return -1;
-                }
-                inWindow++;
-                int untold = leftOut;
-                leftOut = 0;
-                return untold;
-            } finally {
-                lock.unlock();
-            }
-        }
     }
 
     /** Made when there is something to log: to configure a logger takes longer than to start a system. */

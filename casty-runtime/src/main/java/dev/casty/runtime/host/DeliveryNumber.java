@@ -1,21 +1,34 @@
 package dev.casty.runtime.host;
 
 /**
- * By what a durable receiver knows a message that its sender delivers until it is handled.
+ * The position of a delivery, by which its receiver recognizes duplicates and gaps.
  *
- * @param channel the number of all that this sender delivers to this receiver, one after the other
- * @param number that of the message; 0 if the channel has ended, and nothing of it is to be remembered
- * @param previous that of the message which has to be handled before; 0 if there is none. Below zero it is the number that the message itself had before it was put aside:
- *     an operator has it sent once more
+ * @param sequence the id of the sender's sequence
+ * @param number the delivery's number in it; 0 in the request to close the sequence
+ * @param previous the number that must have been handled first, or 0 if there is none. For a resent dead letter it is
+ *     the negated number that the delivery had at first
+ * @param generation the journal generation in which the sender read its state; negative if it has none
  */
-public record DeliveryNumber(long channel, long number, long previous) {
-    /** By what programs know the message, as an idempotency key say: the same however often it is sent. */
-    public String id() {
-        return id(channel, previous < 0 ? -previous : number);
+public record DeliveryNumber(long sequence, long number, long previous, long generation) {
+    /** Returns the position of the request to close a sequence. */
+    public static DeliveryNumber closing(long sequence, long generation) {
+        return new DeliveryNumber(sequence, 0, 0, generation);
     }
 
-    /** The same of a message with this first number. */
-    public static String id(long channel, long firstNumber) {
-        return Long.toHexString(channel) + "-" + firstNumber;
+    /**
+     * Whether the sender and a receiver of the given generation disagree about lost commits. The message may then come
+     * from a lost change, or the receiver's mark for it may be lost, so it must be neither handled nor confirmed.
+     */
+    public boolean crossesGenerations(long ofReceiver) {
+        return generation >= 0 && ofReceiver >= 0 && generation != ofReceiver;
+    }
+
+    /** Returns the delivery id, which is the same in every attempt. */
+    public String id() {
+        return id(sequence, previous < 0 ? -previous : number);
+    }
+
+    public static String id(long sequence, long firstNumber) {
+        return Long.toHexString(sequence) + "-" + firstNumber;
     }
 }

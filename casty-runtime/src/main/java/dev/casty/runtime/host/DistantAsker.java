@@ -18,9 +18,9 @@ public interface DistantAsker {
     void refused(AskException why);
 
     /**
-     * What it delivers was not handled. In the same place.
+     * Its delivery was not handled. In the same place.
      *
-     * @param isLate whether that came after the handler had ended: then it is no reason to give up
+     * @param why a {@link LateFailure} or a {@link PermanentFailure} if the sender has to know that
      */
-    void undelivered(AskException why, boolean isLate);
+    void undelivered(Failure why);
 }

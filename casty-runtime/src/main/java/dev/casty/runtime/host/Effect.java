@@ -2,6 +2,19 @@ package dev.casty.runtime.host;
 
 /** Something that an actor does to the world: sends, asks, replies. It waits until the changes before it are safe. */
 public interface Effect {
+    /** Returns an effect that runs a task, and that no caller waits for if it is refused. */
+    static Effect of(Runnable task) {
+        return new Effect() {
+            @Override
+            public void release() {
+                task.run();
+            }
+
+            @Override
+            public void refuse(String reason, Throwable cause) {}
+        };
+    }
+
     /** Lets it happen. */
     void release();
 

@@ -51,4 +51,10 @@ public interface Host {
 
     /** The state of an actor is somebody else's now: the actor does nothing more, and waits for being retired. On its own thread. */
     void lost(HostedActor actor);
+
+    /** A reactivated actor without an instance has finished its bookkeeping, and waits to be retired. On its own thread. */
+    void release(HostedActor actor);
+
+    /** An actor is about to replace its state by a tombstone. On its own thread, before its reply is released. */
+    void leavesTombstone(HostedActor actor);
 }

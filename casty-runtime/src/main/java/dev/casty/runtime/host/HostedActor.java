@@ -1,5 +1,6 @@
 package dev.casty.runtime.host;
 
+import dev.casty.ActorSpec;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Target;
 import java.time.Duration;
@@ -13,6 +14,7 @@ public interface HostedActor extends Target, Participant, Watchable {
     String path();
 
     /** Whether its path is the same in every run: the runtime has chosen no name on it. */
+    @Override
     boolean hasLastingPath();
 
     /** What the processor knows of the actor's class. */
@@ -35,6 +37,9 @@ public interface HostedActor extends Target, Participant, Watchable {
     /** Whether there is, or may be, a state of which an actor of this path goes on. Once it has stopped. */
     boolean leavesState();
 
+    /** Whether it has left a tombstone, which duplicates of deliveries must still be able to reach. Once it has stopped. */
+    boolean leavesTombstone();
+
     /**
      * As {@link #deliver}, by a thread that must not wait. False where a sender would wait for room: then nothing was delivered, and
      * {@code whenRoom} is called once, by any thread, as soon as there may be some, or the actor has stopped.
@@ -54,6 +59,12 @@ public interface HostedActor extends Target, Participant, Watchable {
 
     /** Stops it. */
     void requestStop();
+
+    /**
+     * Offers the spec of an application's spawn. Returns false if the actor was {@linkplain HostedSystem#reactivate
+     * reactivated} and is dormant or has another spec; it must then be retired, and a new one spawned.
+     */
+    boolean adopt(ActorSpec<?> spec);
 
     /**
      * Finds out whether the actor, or one below it, has begun something that nobody else could end if it stopped now. {@code told} is called once, by any thread,

@@ -25,6 +25,15 @@ public interface HostedSystem extends ActorSystem {
     /** The actor at a path of this machine: the one that exists, or a new one. */
     HostedActor spawn(String path, ActorSpec<?> spec);
 
+    /**
+     * As {@link #spawn}, from a stored spec and not at the application's request. If the actor has been deleted, it gets
+     * no instance until a new message arrives; it completes its deliveries and is then {@linkplain Host#release released}.
+     */
+    HostedActor reactivate(String path, ActorSpec<?> spec);
+
+    /** Whether an actor is due but has recently turned out not to be spawned by its parent. */
+    boolean isWakeUpPostponed(String path);
+
     /** Whoever has a path when something is sent, if he is of this class. */
     HostedPath byPath(String path, ActorType<?, ?> type);
 

@@ -29,6 +29,7 @@ public final class Waker {
     private final Clock clock;
     private final Scheduler scheduler;
     private final Executor callbacks;
+    private final WakeControl control;
     private final Consumer<String> wake;
 
     private volatile long nextMillis = WakeTime.NEVER;
@@ -42,7 +43,14 @@ public final class Waker {
      * @param callbacks where {@code wake} runs
      * @param wake wakes the actor of a key
      */
-    public Waker(OpenJournal journal, Clock clock, Scheduler scheduler, Executor callbacks, Consumer<String> wake) {
+    public Waker(
+            OpenJournal journal,
+            Clock clock,
+            Scheduler scheduler,
+            Executor callbacks,
+            WakeControl control,
+            Consumer<String> wake) {
+        this.control = control;
         this.journal = journal;
         this.clock = clock;
         this.scheduler = scheduler;
@@ -54,6 +62,7 @@ public final class Waker {
     public void begin() {
         if (journal.wakesActors()) {
             expect(Long.MIN_VALUE);
+            control.whenOpen(this::resume);
         }
     }
 
@@ -71,13 +80,17 @@ public final class Waker {
         }
     }
 
+    private synchronized void resume() {
+        waitForNext();
+    }
+
     private void waitForNext() {
         var waiting = timer;
         if (waiting != null) {
             waiting.cancel();
             timer = null;
         }
-        if (!isStopped && !isAsking && nextMillis != WakeTime.NEVER) {
+        if (!isStopped && !isAsking && control.isOpen() && nextMillis != WakeTime.NEVER) {
             long now = clock.wallMillis();
             long millis = nextMillis <= now ? 0 : Math.min(nextMillis - now, MAX_WAIT_MILLIS);
             timer = scheduler.schedule(TimeUnit.MILLISECONDS.toNanos(millis), this::look);
@@ -85,6 +98,7 @@ public final class Waker {
     }
 
     private void look() {
+        control.observeClock();
         long now = clock.wallMillis();
         synchronized (this) {
             if (isStopped || isAsking) {

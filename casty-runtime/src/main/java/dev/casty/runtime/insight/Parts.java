@@ -2,16 +2,45 @@ package dev.casty.runtime.insight;
 
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
+import dev.casty.journal.Entry;
+import dev.casty.journal.WakeTime;
+import dev.casty.runtime.durable.FormatGuard;
+import dev.casty.runtime.durable.StateParts;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import java.util.List;
 import java.util.Set;
 
 /** What a state has beside fields: arrays, of which each entry brings the elements that are new. */
 public final class Parts {
-    /** What the actor has yet to deliver to others, and up to where it has handled what others deliver to it. */
-    public static final Set<String> KEYS = Set.of("@deliveries", "@arrivals");
+    /** The key of the tombstone. */
+    public static final String TOMBSTONE = "@tombstone";
+
+    /** The outbox, the deduplication table, the stashed deliveries and the tombstone. */
+    public static final Set<String> KEYS = Set.of("@deliveries", "@arrivals", "@inbox", TOMBSTONE);
 
     private Parts() {}
+
+    /** Whether a stored class name is a format marker rather than the name of an actor class. */
+    public static boolean isFormatMarker(String type) {
+        return FormatGuard.isMarker(type);
+    }
+
+    /** Whether an actor's entries are the tombstone of a deleted state. */
+    public static boolean isTombstone(List<Entry> entries) {
+        return !entries.isEmpty()
+                && FormatGuard.isIn(entries.getFirst().payload())
+                && StateParts.read(entries.subList(0, 1)).isDeleted();
+    }
+
+    /** Prepends the wake time and the format marker that a snapshot without either needs for its parts. */
+    public static byte[] withPrefix(byte[] snapshot) {
+        var parts = StateParts.read(List.of(new Entry(Entry.Kind.SNAPSHOT, snapshot)));
+        if (parts.needsFormatGuard()) {
+            return FormatGuard.addTo(WakeTime.put(parts.wakeMillis(), snapshot));
+        }
+        return parts.wakeMillis() == WakeTime.NEVER ? snapshot : WakeTime.put(parts.wakeMillis(), snapshot);
+    }
 
     /** An array with the elements of both. */
     static byte[] join(byte[] before, byte[] more) {

@@ -4,24 +4,24 @@ import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.codec.ValueType;
 import dev.casty.journal.WakeTime;
-import dev.casty.runtime.durable.Channel;
-import dev.casty.runtime.durable.Channel.Item;
-import dev.casty.runtime.durable.Channel.Refused;
-import dev.casty.runtime.durable.Deliveries;
-import dev.casty.runtime.host.DeliveryNumber;
+import dev.casty.runtime.durable.Outbox;
+import dev.casty.runtime.durable.OutboxEntry;
+import dev.casty.runtime.durable.OutboxFormat;
+import dev.casty.runtime.durable.Sequence;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /** What an actor has yet to deliver to others, and what those could not handle, as its entries have it: for programs that look into journals. */
 public final class StoredDeliveries {
     /** Under what entries have it. */
     public static final String KEY = "@deliveries";
 
-    private final Deliveries deliveries;
+    private final Outbox deliveries;
 
-    private StoredDeliveries(Deliveries deliveries) {
+    private StoredDeliveries(Outbox deliveries) {
         this.deliveries = deliveries;
     }
 
@@ -43,33 +43,29 @@ public final class StoredDeliveries {
      * @throws dev.casty.codec.CodecException if it is not what Casty writes
      */
     public static StoredDeliveries read(byte[] elements) {
-        return new StoredDeliveries(Deliveries.read(elements));
+        return new StoredDeliveries(Outbox.read(elements));
     }
 
-    /** What is still to be handled, the oldest for each receiver first. */
+    /** Returns the pending deliveries, the oldest for each receiver first. */
     public List<Letter> waiting() {
-        var letters = new ArrayList<Letter>();
-        for (var channel : deliveries.channels()) {
-            channel.items().forEach(each -> letters.add(letter(channel, each, "")));
-        }
-        return letters;
+        return deliveries.sequences().stream()
+                .flatMap(each -> each.pending().stream())
+                .map(each -> letter(each, ""))
+                .toList();
     }
 
-    /** What was put aside, because the receiver has failed to handle it again and again. */
+    /** Returns the dead letters. */
     public List<Letter> refused() {
-        var letters = new ArrayList<Letter>();
-        for (var channel : deliveries.channels()) {
-            channel.refused().forEach(each -> letters.add(letter(channel, each.item(), each.reason())));
-        }
-        return letters;
+        return deadLetters().map(each -> letter(each.entry(), each.reason())).toList();
     }
 
-    private static Letter letter(Channel channel, Item item, String reason) {
-        return new Letter(id(channel, item), path(channel.receiver()), item.type(), item.bytes(), reason);
+    private Stream<Sequence.DeadLetter> deadLetters() {
+        return deliveries.sequences().stream().flatMap(each -> each.deadLetters().stream());
     }
 
-    private static String id(Channel channel, Item item) {
-        return DeliveryNumber.id(channel.id(), item.firstNumber());
+    private static Letter letter(OutboxEntry entry, String reason) {
+        var message = entry.message();
+        return new Letter(entry.id(), path(entry.sequence().receiver()), message.type(), message.bytes(), reason);
     }
 
     /** Of an address, whoever has written it: its only text with a slash, or a name that all nodes of a cluster know. */
@@ -100,32 +96,26 @@ public final class StoredDeliveries {
 
     /** The payload of an entry that has a message sent once more that was put aside. It says the same for each copy of the state. */
     public byte[] sendAgain(String id) {
-        return entry(id, Deliveries::writeAgain);
+        return entry(id, OutboxFormat::writeResend);
     }
 
     /** The payload of an entry that drops such a message. */
     public byte[] drop(String id) {
-        return entry(id, Deliveries::writeDropped);
+        return entry(id, OutboxFormat::writeDrop);
     }
 
-    private interface Element {
-        void write(Channel channel, Refused message, Packer out);
-    }
-
-    /** The actor is woken at once, and says then when it has to be woken next. */
-    private byte[] entry(String id, Element element) {
-        for (var channel : deliveries.channels()) {
-            for (var each : channel.refused()) {
-                if (id(channel, each.item()).equals(id)) {
-                    var out = new Packer(Unpooled.buffer());
-                    out.packMapHeader(1);
-                    out.packString(KEY);
-                    out.packArrayHeader(1);
-                    element.write(channel, each, out);
-                    return WakeTime.put(0, ByteBufUtil.getBytes(out.buffer()));
-                }
-            }
-        }
-        throw new IllegalArgumentException("no message with the id " + id + " was put aside");
+    /** The actor is woken at once, and then stores its next wake time itself. */
+    private byte[] entry(String id, BiConsumer<OutboxEntry, Packer> element) {
+        var deadLetter = deadLetters()
+                .map(Sequence.DeadLetter::entry)
+                .filter(each -> each.id().equals(id))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("there is no dead letter with the id " + id));
+        var out = new Packer(Unpooled.buffer());
+        out.packMapHeader(1);
+        out.packString(KEY);
+        out.packArrayHeader(1);
+        element.accept(deadLetter, out);
+        return WakeTime.put(0, ByteBufUtil.getBytes(out.buffer()));
     }
 }

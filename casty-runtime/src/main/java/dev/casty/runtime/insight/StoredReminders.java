@@ -2,6 +2,7 @@ package dev.casty.runtime.insight;
 
 import dev.casty.codec.Unpacker;
 import dev.casty.journal.WakeTime;
+import dev.casty.runtime.durable.Reminder;
 import io.netty.buffer.Unpooled;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -55,13 +56,18 @@ public final class StoredReminders {
             var name = in.unpackString();
             byName.remove(name);
             if (parts > 1) {
-                long due = in.unpackLong();
-                long interval = in.unpackLong();
-                var type = in.unpackString();
-                in.skip(); // as what the message was written
-                var message = in.unpackBinary();
+                var read = Reminder.read(name, in, 0);
+                var message = read.message();
                 var written = Arrays.copyOfRange(entry, start, in.offset());
-                byName.put(name, new Pending(name, due, interval, type, message, written));
+                byName.put(
+                        name,
+                        new Pending(
+                                name,
+                                read.dueMillis(),
+                                read.intervalMillis(),
+                                message.type(),
+                                message.bytes(),
+                                written));
             }
         }
     }

@@ -2,7 +2,8 @@ package dev.casty.runtime.insight;
 
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Unpacker;
-import dev.casty.journal.WakeTime;
+import dev.casty.runtime.durable.FormatGuard;
+import dev.casty.runtime.durable.StateParts;
 import dev.casty.runtime.recording.RawEdits;
 import dev.casty.runtime.signature.Signatures;
 import io.netty.buffer.Unpooled;
@@ -101,7 +102,7 @@ public final class StoredState {
 
     /** Before an entry may stand when the actor wants to be woken, which looks like another class. */
     private void addType(String written) {
-        type = written.equals(WakeTime.AUTHOR) ? type : written;
+        type = FormatGuard.isMarker(written) ? type : written;
     }
 
     private void addSignatures(List<String> names, List<String> written) {
@@ -139,6 +140,12 @@ public final class StoredState {
     /** The class that the entries name; empty if none does. */
     public String type() {
         return type;
+    }
+
+    /** Whether the entries are the tombstone of a deleted state. */
+    public boolean isTombstone() {
+        var tombstone = fields.get(Parts.TOMBSTONE);
+        return tombstone != null && StateParts.read(Parts.TOMBSTONE, tombstone).isDeleted();
     }
 
     /** As what a field, or the behaviours, were written. */

@@ -80,6 +80,20 @@ public final class BoundedQueue {
         }
     }
 
+    /** Adds a message in place of the oldest one that may go, and returns that. Adds nothing if there is none. */
+    public @Nullable Object replaceOldest(Object message, Predicate<Object> mayGo) {
+        lock.lock();
+        try {
+            var oldest = removeFirst(mayGo);
+            if (oldest != null) {
+                messages.addLast(message);
+            }
+            return oldest;
+        } finally {
+            lock.unlock();
+        }
+    }
+
     private @Nullable Object removeFirst(Predicate<Object> mayGo) {
         for (var all = messages.iterator(); all.hasNext(); ) {
             var message = all.next();

@@ -6,22 +6,29 @@ import dev.casty.Provisions;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.ask.Ask;
+import dev.casty.runtime.cell.ActorTree;
 import dev.casty.runtime.cell.Cell;
 import dev.casty.runtime.cell.Environment;
 import dev.casty.runtime.cell.TopLevelActors;
 import dev.casty.runtime.dispatch.Dispatcher;
+import dev.casty.runtime.effects.ActorEffects;
+import dev.casty.runtime.effects.SystemEffects;
 import dev.casty.runtime.event.EventBus;
 import dev.casty.runtime.host.Host;
 import dev.casty.runtime.host.Participant;
 import dev.casty.runtime.host.Seams;
 import dev.casty.runtime.host.SystemConfig;
+import dev.casty.runtime.host.WakeControl;
+import dev.casty.runtime.host.Waker;
 import dev.casty.runtime.telemetry.Listeners;
 import dev.casty.runtime.time.Clock;
 import dev.casty.runtime.time.Scheduler;
+import dev.casty.spi.ActorType;
 import dev.casty.spi.Addresses;
 import dev.casty.spi.Target;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
@@ -43,7 +50,9 @@ final class CellEnvironment implements Environment {
     private final @Nullable Host host;
     private final Addresses addresses;
     private final Spawner spawner;
-    private final @Nullable SleepingActors sleeping;
+    private final SystemEffects effects;
+    private final Reactivator reactivator;
+    private final @Nullable Waker waker;
     private final AtomicLong lastNumber = new AtomicLong();
 
     /**
@@ -71,7 +80,13 @@ final class CellEnvironment implements Environment {
         shutdown = new Shutdown(config.name(), seams, actors, listeners, journal, host == null);
         addresses = new LocalAddresses(this);
         spawner = new Spawner(this, actors, shutdown);
-        sleeping = journal == null ? null : new SleepingActors(this, spawner, journal, actors, seams, host);
+        var control = new WakeControl(
+                seams.clock(),
+                !config.holdsBackgroundWork(),
+                () -> seams.callbacks().execute(this::clockWasSetBack));
+        effects = new SystemEffects(seams, events, control);
+        reactivator = new Reactivator(this, actors, control);
+        waker = journal == null ? null : newWaker(journal, this::wake);
     }
 
     Shutdown shutdown() {
@@ -82,10 +97,45 @@ final class CellEnvironment implements Environment {
         return spawner;
     }
 
-    /** Null without a journal. */
+    // ---- background work
+
+    /** Returns the waker of this machine's journal, or null if there is no journal. */
     @Nullable
-    SleepingActors sleeping() {
-        return sleeping;
+    Waker waker() {
+        return waker;
+    }
+
+    Waker newWaker(OpenJournal woken, Consumer<String> wake) {
+        return new Waker(woken, seams.clock(), seams.scheduler(), seams.callbacks(), effects.wakeControl(), wake);
+    }
+
+    /** A key that is not a local path belongs to the host. */
+    private void wake(String key) {
+        if (key.startsWith("/")) {
+            reactivator.wake(key);
+        } else if (host != null) {
+            host.wake(key);
+        }
+    }
+
+    void startBackgroundWork() {
+        if (effects.wakeControl().open()) {
+            withAllEffects(ActorEffects::wake);
+        }
+    }
+
+    private void clockWasSetBack() {
+        withAllEffects(ActorEffects::clockWasSetBack);
+        effects.clockWasSetBack();
+    }
+
+    private void withAllEffects(Consumer<ActorEffects> action) {
+        new ActorTree(actors).visitAll((actor, parent) -> actor.withEffects(action));
+    }
+
+    @Override
+    public SystemEffects effects() {
+        return effects;
     }
 
     // ---- seams and settings
@@ -181,24 +231,27 @@ final class CellEnvironment implements Environment {
 
     @Override
     public void bringBack(String path, Consumer<@Nullable Cell> back) {
-        if (sleeping != null && host == null) {
-            sleeping.bringBack(path, back);
+        if (journal != null && host == null) {
+            reactivator.bringBack(path, back);
         } else {
             back.accept(null);
         }
     }
 
     @Override
-    public void make(String path, byte[] recipe) {
-        if (sleeping != null) {
-            sleeping.make(path, recipe);
-        }
+    public void reactivate(List<String> names, ActorType<?, ?> type, byte @Nullable [] recipe, Runnable done) {
+        reactivator.reactivate(names, type, recipe, done);
+    }
+
+    @Override
+    public void wakeMissing(Cell ancestor, List<String> below) {
+        reactivator.wakeMissing(ancestor, below);
     }
 
     @Override
     public void wakeAt(long wakeMillis, OpenJournal changed) {
-        if (sleeping != null && changed == journal) {
-            sleeping.waker().expect(wakeMillis);
+        if (waker != null && changed == journal) {
+            waker.expect(wakeMillis);
         }
     }
 
@@ -240,6 +293,18 @@ final class CellEnvironment implements Environment {
             throw new IllegalStateException("nobody else could have the state of " + cell.path());
         }
         host.lost(cell);
+    }
+
+    @Override
+    public void release(Cell cell) {
+        Objects.requireNonNull(host, "host").release(cell);
+    }
+
+    @Override
+    public void leavesTombstone(Cell cell) {
+        if (host != null) {
+            host.leavesTombstone(cell);
+        }
     }
 
     @Override

@@ -11,15 +11,19 @@ import dev.casty.runtime.cell.Asking;
 import dev.casty.runtime.cell.Cell;
 import dev.casty.runtime.cell.Environment;
 import dev.casty.runtime.cell.PathTarget;
+import dev.casty.runtime.cell.Reactivation;
 import dev.casty.runtime.cell.SpawnRules;
 import dev.casty.runtime.dispatch.Burst;
 import dev.casty.runtime.host.DeliveryNumber;
 import dev.casty.runtime.host.DistantAsker;
 import dev.casty.runtime.host.Effect;
+import dev.casty.runtime.host.Failure;
 import dev.casty.runtime.host.Host;
 import dev.casty.runtime.host.HostedSystem;
+import dev.casty.runtime.host.LateFailure;
 import dev.casty.runtime.host.Participant;
 import dev.casty.runtime.host.PendingAsk;
+import dev.casty.runtime.host.PermanentFailure;
 import dev.casty.runtime.host.Seams;
 import dev.casty.runtime.host.SystemConfig;
 import dev.casty.runtime.host.Waker;
@@ -52,6 +56,16 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
     }
 
     @Override
+    public Cell reactivate(String path, ActorSpec<?> spec) {
+        return spawner().reactivate(path, Reactivation.of(spec, Reactivation.WithoutState.START));
+    }
+
+    @Override
+    public boolean isWakeUpPostponed(String path) {
+        return environment.effects().wakeControl().isPostponed(path);
+    }
+
+    @Override
     public PathTarget byPath(String path, ActorType<?, ?> type) {
         return new PathTarget(environment, path, type);
     }
@@ -73,7 +87,7 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
 
     @Override
     public Waker waker(OpenJournal woken, Consumer<String> wake) {
-        return new Waker(woken, environment.clock(), environment.scheduler(), environment.callbacks(), wake);
+        return cellEnvironment().newWaker(woken, wake);
     }
 
     // ---- what the host's targets send
@@ -116,11 +130,17 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
                 // Not here: that may be the thread of a journal.
                 (delivered, reply, failure) -> sender.execute(() -> {
                     if (failure instanceof AskException why) {
-                        sender.undelivered(why, delivered.hasFailedLate());
+                        sender.undelivered(classified(delivered, () -> why));
                     } else {
                         sender.answered(delivered, reply);
                     }
                 }));
+    }
+
+    private static Failure classified(DeliveredMessage delivered, Failure why) {
+        return delivered.isPermanent()
+                ? new PermanentFailure(why)
+                : delivered.hasFailedLate() ? new LateFailure(why) : why;
     }
 
     @Override

@@ -45,6 +45,9 @@ final class LocalAddresses implements Addresses {
             out.packString(cell.path());
             out.packLong(nameless.number(cell, environment.random()));
         } else {
+            if (actor instanceof Cell cell) {
+                cell.referenced();
+            }
             out.packString(actor.path());
         }
     }

@@ -88,6 +88,10 @@ public sealed class LocalSystem implements ActorSystem permits HostedLocalSystem
         return environment;
     }
 
+    final CellEnvironment cellEnvironment() {
+        return environment;
+    }
+
     final Spawner spawner() {
         return environment.spawner();
     }
@@ -129,6 +133,11 @@ public sealed class LocalSystem implements ActorSystem permits HostedLocalSystem
     }
 
     @Override
+    public final void startBackgroundWork() {
+        environment.startBackgroundWork();
+    }
+
+    @Override
     public final InstantSource clock() {
         return seams.clock();
     }
@@ -147,7 +156,11 @@ public sealed class LocalSystem implements ActorSystem permits HostedLocalSystem
 
     @Override
     public final Health health() {
-        return new Health(Stream.concat(environment.shutdown().reason().stream(), journalReason().stream())
+        return new Health(Stream.of(
+                        environment.shutdown().reason(),
+                        journalReason(),
+                        environment.effects().health())
+                .flatMap(Optional::stream)
                 .toList());
     }
 
@@ -162,6 +175,7 @@ public sealed class LocalSystem implements ActorSystem permits HostedLocalSystem
         var figures = new ArrayList<Figure>(Census.of(actors));
         figures.addAll(Census.of(seams.dispatcher().load()));
         figures.addAll(listeners.figures());
+        figures.addAll(environment.effects().figures());
         if (journal != null) {
             figures.addAll(journal.figures());
         }
@@ -191,6 +205,7 @@ public sealed class LocalSystem implements ActorSystem permits HostedLocalSystem
     }
 
     private void stopWaking() {
+        environment.effects().close();
         var waker = ownWaker();
         if (waker != null) {
             waker.stop();
@@ -204,8 +219,7 @@ public sealed class LocalSystem implements ActorSystem permits HostedLocalSystem
 
     /** What has actors of that journal woken; null if there is none. */
     public final @Nullable Waker ownWaker() {
-        var sleeping = environment.sleeping();
-        return sleeping == null ? null : sleeping.waker();
+        return environment.waker();
     }
 
     @Override

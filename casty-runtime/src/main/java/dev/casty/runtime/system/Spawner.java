@@ -3,8 +3,10 @@ package dev.casty.runtime.system;
 import dev.casty.ActorSpec;
 import dev.casty.runtime.cell.Cell;
 import dev.casty.runtime.cell.Environment;
+import dev.casty.runtime.cell.Reactivation;
 import dev.casty.runtime.cell.SpawnRules;
 import dev.casty.runtime.cell.TopLevelActors;
+import org.jspecify.annotations.Nullable;
 
 /** Makes the actors that have no parent, or finds them by their names. Any thread. */
 final class Spawner {
@@ -18,29 +20,53 @@ final class Spawner {
         this.shutdown = shutdown;
     }
 
-    /** The actor of this name, or a new one. The name is a whole path, or was checked. */
+    /** Returns the actor of this name, or a new one. The name is a whole path, or has been checked. */
     Cell spawn(String name, ActorSpec<?> spec) {
+        return spawn(name, spec, null);
+    }
+
+    /** As {@link #spawn(String, ActorSpec)}, from stored data. A running actor is left alone, unless it is a placeholder. */
+    Cell reactivate(String name, Reactivation reactivation) {
+        return spawn(name, reactivation.spec(), reactivation);
+    }
+
+    private Cell spawn(String name, ActorSpec<?> spec, @Nullable Reactivation reactivation) {
         SpawnRules.checkSpec(spec, true, name, environment);
         while (true) {
             shutdown.checkOpen();
             var existing = actors.get(name);
-            if (existing != null && !existing.endsSoon()) {
-                SpawnRules.checkClass(existing, spec);
-                existing.spawnedAgain(spec);
+            boolean isRunning = existing != null && !existing.endsSoon();
+            if (existing != null && isRunning && serves(existing, spec, reactivation)) {
                 return existing;
             }
-            var cell = Cell.topLevel(environment, name, spec);
+            var cell = reactivation == null
+                    ? Cell.topLevel(environment, name, spec)
+                    : Cell.topLevel(environment, name, reactivation);
             if (existing == null) {
                 if (actors.addIfFree(cell)) {
                     begin(cell);
                     return cell;
                 }
             } else if (actors.replace(existing, cell)) {
+                if (isRunning) {
+                    existing.replaceBy(cell);
+                }
                 cell.startAfter(existing);
                 shutdown.stopIfClosing(cell);
                 return cell;
             }
         }
+    }
+
+    private static boolean serves(Cell existing, ActorSpec<?> spec, @Nullable Reactivation reactivation) {
+        if (reactivation != null) {
+            return reactivation.isPlaceholder() || !existing.isPlaceholder();
+        } else if (!existing.adopt(spec)) {
+            return false;
+        }
+        SpawnRules.checkClass(existing, spec);
+        existing.spawnedAgain(spec);
+        return true;
     }
 
     /** A new actor without a name. */

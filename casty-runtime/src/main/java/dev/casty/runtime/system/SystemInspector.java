@@ -20,6 +20,7 @@ import dev.casty.runtime.host.Seams;
 import dev.casty.runtime.insight.ReadableState;
 import dev.casty.runtime.journal.FileLog;
 import dev.casty.spi.ActorType;
+import dev.casty.telemetry.StuckEffect;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -103,6 +104,11 @@ final class SystemInspector implements Inspector {
     @Override
     public List<RunningHandler> handlers() {
         return running().report();
+    }
+
+    @Override
+    public List<StuckEffect> stuckEffects() {
+        return environment.effects().stuck();
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.casty.telemetry.ActorInfo;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.JournalWrite;
 import dev.casty.telemetry.MessageListener;
+import dev.casty.telemetry.StuckEffect;
 import dev.casty.telemetry.SystemListener;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -176,6 +177,11 @@ public final class Listeners implements SystemListener {
     @Override
     public void askTimedOut(ActorInfo asked, Object message) {
         tell(each -> each.askTimedOut(asked, message));
+    }
+
+    @Override
+    public void effectStuck(StuckEffect effect) {
+        tellLater(each -> each.effectStuck(effect));
     }
 
     @Override

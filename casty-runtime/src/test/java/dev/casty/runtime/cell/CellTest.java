@@ -16,6 +16,7 @@ import dev.casty.codec.Surroundings;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.cell.Script.Body;
 import dev.casty.runtime.dispatch.Dispatcher;
+import dev.casty.runtime.effects.SystemEffects;
 import dev.casty.runtime.event.EventBus;
 import dev.casty.runtime.manual.ManualDispatcher;
 import dev.casty.runtime.manual.ManualTime;
@@ -583,6 +584,11 @@ class CellTest {
         @Override
         public ActorSystem system() {
             throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public SystemEffects effects() {
+            throw new AssertionError("no actor of this test is durable");
         }
 
         @Override

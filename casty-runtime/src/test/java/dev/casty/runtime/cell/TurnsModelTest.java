@@ -7,6 +7,7 @@ import dev.casty.depth.Depth;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.dispatch.Dispatcher;
 import dev.casty.runtime.dispatch.Task;
+import dev.casty.runtime.effects.SystemEffects;
 import dev.casty.runtime.event.EventBus;
 import dev.casty.runtime.mailbox.Node;
 import dev.casty.runtime.telemetry.Listeners;
@@ -205,6 +206,11 @@ public class TurnsModelTest {
                 task.run();
             }
             return task != null;
+        }
+
+        @Override
+        public SystemEffects effects() {
+            throw new AssertionError("no actor of this test is durable");
         }
 
         @Override

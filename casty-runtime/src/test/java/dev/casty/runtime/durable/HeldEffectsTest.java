@@ -57,7 +57,7 @@ class HeldEffectsTest {
         effects.discard(new IllegalStateException("no such article"));
         effects.endFailed();
 
-        assertThat(world).containsExactly("order refused: " + Outbox.HANDLER_FAILED);
+        assertThat(world).containsExactly("order refused: " + EffectQueue.HANDLER_FAILED);
     }
 
     @Test
@@ -68,7 +68,7 @@ class HeldEffectsTest {
         journal.receipts.getFirst().failed(full);
 
         assertThat(effects.settle()).isSameAs(full);
-        assertThat(world).containsExactly("order refused: " + Outbox.UNWRITTEN);
+        assertThat(world).containsExactly("order refused: " + EffectQueue.UNWRITTEN);
     }
 
     @Test

@@ -146,6 +146,27 @@ final class NotingCell implements ActorCell {
     }
 
     @Override
+    public boolean hasReminder(String name) {
+        boolean isSet = false;
+        for (var each : notes.all()) {
+            isSet = each instanceof Effect.Reminds set && set.name().equals(name)
+                    || isSet && !each.equals(new Effect.Called("cancelReminder(" + name + ")"));
+        }
+        return isSet;
+    }
+
+    @Override
+    public Optional<Instant> reminderTime() {
+        return Optional.empty();
+    }
+
+    @Override
+    public long skipMissedTicks() {
+        called("skipMissedTicks");
+        return 0;
+    }
+
+    @Override
     public void receiveTimeout(Duration timeout, Object message) {
         called("receiveTimeout(" + timeout + ", " + message + ")");
     }

@@ -7,7 +7,7 @@ import dev.casty.cluster.ClusterScope;
 import dev.casty.depth.Slow;
 import dev.casty.journal.Journal;
 import dev.casty.journal.MemoryJournal;
-import dev.casty.runtime.durable.Deliveries;
+import dev.casty.runtime.durable.Outbox;
 import dev.casty.runtime.insight.StoredState;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.Simulation;
@@ -54,9 +54,7 @@ class ManyDeliveriesTest {
             var taken = new AtomicInteger();
             keepCalling(courier(simulation.system(), "ada"), new Call(phone, 100), taken);
             simulation.advance(Duration.ofSeconds(45));
-            assertThat(taken).as("4,500 are answered").hasValue(LIMIT + 100);
-            simulation.advance(Duration.ofSeconds(10));
-            assertThat(taken).as("half of them were answered").hasValue(LIMIT + 100 + LIMIT / 2 + 100);
+            assertThat(taken).as("4,500 are answered").hasValueBetween(LIMIT + 4_400, LIMIT + 4_600);
         });
     }
 
@@ -67,34 +65,20 @@ class ManyDeliveriesTest {
             courier(simulation.system(), "ada").ask(new Courier.Repeat(new Call(phone, 1_000), SECOND));
             simulation.advance(MINUTE);
         });
-        assertThat(deliveries("/ada").channels())
+        assertThat(deliveries("/ada").sequences())
                 .singleElement()
-                .satisfies(calls -> assertThat(calls.last()).isEqualTo(LIMIT + 1_000));
+                .satisfies(calls -> assertThat(calls.pending()).hasSizeBetween(LIMIT, LIMIT + 1_000));
     }
 
     @Test
-    void aReceiverThatHangsLetsTheListGrowEverMoreSlowly() {
+    void anActorWhoseReceiverHangsProcessesItsMailboxOnceASecond() {
         Simulation.run(1, journal, simulation -> {
             var phone = simulation.system().actor("phone", PhoneRef.spec(NEVER));
             var taken = new AtomicInteger();
             keepCalling(courier(simulation.system(), "ada"), new Call(phone, 100), taken);
-            simulation.advance(Duration.ofMinutes(10));
-            assertThat(taken).hasValueBetween(LIMIT, 5 * LIMIT / 2);
-        });
-    }
+            simulation.advance(Duration.ofMillis(60_500));
 
-    @Test
-    void theWaitForAReceiverThatHangsEndsEverySeventeenMinutesAtLast() {
-        Simulation.run(1, journal, simulation -> {
-            var phone = simulation.system().actor("phone", PhoneRef.spec(NEVER));
-            var taken = new AtomicInteger();
-            keepCalling(courier(simulation.system(), "ada"), new Call(phone, 100), taken);
-            simulation.advance(Duration.ofMinutes(40));
-            int before = taken.get();
-            simulation.advance(Duration.ofSeconds(2 * 1_024));
-            assertThat(taken.get() - before)
-                    .as("twice its mailbox, and room for 1,000")
-                    .isBetween(2_000, 2_600);
+            assertThat(taken).hasValue(LIMIT + 100 + 60 * 100);
         });
     }
 
@@ -160,7 +144,7 @@ class ManyDeliveriesTest {
     @Test
     void anActorThatNeverRestsForgetsItsFormerReceivers() {
         Simulation.run(1, journal, simulation -> serveCustomers(simulation, courier(simulation.system(), "ada")));
-        assertThat(deliveries("/ada").channels()).hasSizeBetween(1, 25);
+        assertThat(deliveries("/ada").sequences()).hasSizeBetween(1, 25);
     }
 
     @Test
@@ -171,7 +155,7 @@ class ManyDeliveriesTest {
             serveCustomers(simulation, ada);
             simulation.advance(MINUTE);
         });
-        assertThat(deliveries("/ada").channels()).hasSize(1);
+        assertThat(deliveries("/ada").sequences()).hasSize(1);
     }
 
     /** A new one each second. */
@@ -182,11 +166,11 @@ class ManyDeliveriesTest {
         }
     }
 
-    private Deliveries deliveries(String path) {
+    private Outbox deliveries(String path) {
         try (var open = journal.open()) {
             var state = new StoredState();
             open.read(path).entries().forEach(entry -> state.add(entry.payload()));
-            return Deliveries.read(state.fields().get("@deliveries"));
+            return Outbox.read(state.fields().get("@deliveries"));
         }
     }
 }

@@ -54,7 +54,7 @@ class SeededMistakesTest {
     void aDuplicateThatIsNotNoticedIsFound() throws Exception {
         find(
                 SeededBug.inRuntime()
-                        .change("cell/HandlingCell.java", "delivered.number() <= last", "delivered.number() < 0"),
+                        .change("effects/DurableReceiver.java", "delivered.number() <= last", "delivered.number() < 0"),
                 Crashes.class);
     }
 
@@ -71,8 +71,8 @@ class SeededMistakesTest {
         find(
                 SeededBug.inRuntime()
                         .change(
-                                "cell/HandlingCell.java",
-                                "whenOwnIsSafe(delivered.toAnswer(null));",
+                                "effects/DurableReceiver.java",
+                                "activation.host.persistence().effects().whenSafe(delivered.toAnswer(null));",
                                 "delivered.fail(() -> new ActorFailedException(\"it came before\", null));"),
                 Crashes.class);
     }

@@ -1,0 +1,123 @@
+package dev.casty.runtime.durable;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A run of consecutively numbered deliveries to one receiver, under a random id. Only the activation that opened a
+ * sequence adds to it, so a state that is restored from a backup can never issue a number twice. For the actor's own
+ * thread.
+ */
+public final class Sequence {
+    private final long id;
+    private final byte[] receiver;
+    private final byte @Nullable [] recipe;
+
+    final Deque<OutboxEntry> pending = new ArrayDeque<>();
+    final List<DeadLetter> deadLetters = new ArrayList<>();
+    long lastNumber;
+    boolean isOpen = true;
+
+    @Nullable
+    OutboxEntry lastConfirmed;
+
+    /** This sequence's share of the outbox's counters. */
+    int countedPending;
+
+    boolean isCountedUnfinished;
+
+    /** The number up to which deliveries are confirmed, while the journal does not have that yet. */
+    long unwrittenProgress;
+
+    boolean hasUnwrittenProgress;
+
+    Sequence(long id, byte[] receiver, byte @Nullable [] recipe) {
+        this.id = id;
+        this.receiver = receiver;
+        this.recipe = recipe;
+    }
+
+    /** A delivery that has used up its attempts. */
+    public record DeadLetter(OutboxEntry entry, String reason) {}
+
+    public long id() {
+        return id;
+    }
+
+    /** Returns the receiver's encoded address. */
+    public byte[] receiver() {
+        return receiver;
+    }
+
+    /** Returns the encoded spec that reactivates the receiver, or null if only the application can spawn it. */
+    public byte @Nullable [] recipe() {
+        return recipe;
+    }
+
+    /** Returns the unconfirmed deliveries, oldest first. */
+    public Collection<OutboxEntry> pending() {
+        return pending;
+    }
+
+    public List<DeadLetter> deadLetters() {
+        return List.copyOf(deadLetters);
+    }
+
+    /** Returns the delivery that was confirmed last, which carries the request to close the sequence. */
+    public @Nullable OutboxEntry lastConfirmed() {
+        return lastConfirmed;
+    }
+
+    /** Whether the sequence is part of the outbox: it has been neither rolled back nor closed. */
+    public boolean isOpen() {
+        return isOpen;
+    }
+
+    /** Whether the sequence can be closed. One with dead letters can't, because they would be lost with it. */
+    public boolean isDone() {
+        return pending.isEmpty() && deadLetters.isEmpty();
+    }
+
+    /** Returns the number up to which every delivery is confirmed or dead-lettered. */
+    long settledUpTo() {
+        return pending.isEmpty() ? lastNumber : pending.getFirst().number() - 1;
+    }
+
+    void confirmUpTo(long number) {
+        while (!pending.isEmpty() && pending.getFirst().number() <= number) {
+            lastConfirmed = pending.removeFirst();
+        }
+        lastNumber = Math.max(lastNumber, number);
+    }
+
+    void deadLetter(long number, String reason) {
+        for (var entries = pending.iterator(); entries.hasNext(); ) {
+            var entry = entries.next();
+            if (entry.number() == number) {
+                entries.remove();
+                deadLetters.add(new DeadLetter(entry, reason));
+                return;
+            }
+        }
+    }
+
+    /** Moves a dead letter behind the pending deliveries. Does nothing in an older replica that lacks it. */
+    void resend(long firstNumber, StoredMessage message) {
+        if (deadLetters.removeIf(each -> each.entry().firstNumber() == firstNumber)) {
+            pending.addLast(new OutboxEntry(this, ++lastNumber, firstNumber, message));
+        }
+    }
+
+    void dropDeadLetter(long number) {
+        for (var each : List.copyOf(deadLetters)) {
+            if (each.entry().number() == number) {
+                deadLetters.remove(each);
+                lastConfirmed = lastConfirmed == null ? each.entry() : lastConfirmed;
+            }
+        }
+    }
+}

@@ -1,0 +1,172 @@
+package dev.casty.runtime.effects;
+
+import dev.casty.SystemEvent;
+import dev.casty.codec.CodecException;
+import dev.casty.runtime.durable.Sequence;
+import dev.casty.runtime.durable.StateParts;
+import dev.casty.runtime.durable.StoredMessage;
+import dev.casty.runtime.host.Effect;
+import dev.casty.runtime.host.Wording;
+import dev.casty.runtime.retry.RetryPolicy;
+import dev.casty.spi.ActorType;
+import dev.casty.spi.Addresses;
+import dev.casty.spi.GeneratedRef;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the effect components of one activation share. It is closed when the actor stops, passivates, moves, deletes its
+ * state or has to read it again; nothing is retried after that. For the actor's own thread.
+ */
+final class Activation {
+    /** Odd, so that different entries give different products, and far from small numbers. */
+    private static final long SPREAD = 0x9E3779B97F4A7C15L;
+
+    final EffectHost host;
+    final SystemEffects system;
+    final StateParts parts;
+    final Failures failures;
+    final String path;
+    /** The journal generation in which the state was read. */
+    final long generation;
+
+    /** Whether backpressure holds back reminders, even while the actor runs to handle a reply. */
+    boolean isThrottled;
+
+    private final Set<Alarm> alarms = new HashSet<>();
+    private boolean isClosed;
+
+    Activation(EffectHost host, SystemEffects system, StateParts parts) {
+        this.host = host;
+        this.system = system;
+        this.parts = parts;
+        path = host.self().path();
+        generation = host.persistence().generation();
+        failures = new Failures(path, type().actorClass(), system);
+    }
+
+    ActorType<?, ?> type() {
+        return host.plan().type();
+    }
+
+    long nanoTime() {
+        return system.clock().nanoTime();
+    }
+
+    long wallMillis() {
+        return system.clock().wallMillis();
+    }
+
+    /** Whether effects may still be carried out: the activation is open, and the journal has refused none of its entries. */
+    boolean isCurrent() {
+        return !isClosed && host.persistence().state().partsIfAny() == parts;
+    }
+
+    /** Whether the actor has an instance that can handle an {@link EffectMessage} now. */
+    boolean canHandle() {
+        var status = host.status();
+        return status == EffectHost.Status.RUNNING || status == EffectHost.Status.HELD_UP;
+    }
+
+    void close() {
+        isClosed = true;
+        List.copyOf(alarms).forEach(Alarm::cancel);
+    }
+
+    /** The alarms that are set. */
+    Set<Alarm> alarms() {
+        return alarms;
+    }
+
+    /** Runs a task between two messages, unless the activation has ended by then. Any thread. */
+    void runInTurn(Runnable task) {
+        host.runInTurn(() -> {
+            if (isCurrent()) {
+                task.run();
+            }
+        });
+    }
+
+    // ---- the journal
+
+    /** Adds an effect to the running handler's change. */
+    void hold(Effect effect) {
+        host.persistence().effects().hold(effect);
+    }
+
+    /** Writes the bookkeeping now. Not from within a handler. */
+    void commit() {
+        commit(null);
+    }
+
+    /** Writes the bookkeeping now, and runs a task in the actor's turn when it is durable. */
+    void commitThen(Runnable task) {
+        commit(Effect.of(() -> runInTurn(task)));
+    }
+
+    void commit(@Nullable Effect then) {
+        if (parts.hasOutbox()) {
+            parts.outbox().writeSoon();
+        }
+        host.commit(then);
+    }
+
+    /** Stores how the actor is reactivated, if that is possible and has not been done. */
+    void storeRecipe() {
+        if (parts.recipe().bytes() == null) {
+            try {
+                parts.recipe().set(host.recipe());
+            } catch (CodecException unencodable) {
+                // The work resumes when the application spawns the actor.
+            }
+        }
+    }
+
+    /** A simulation repeats its random numbers after a restart, so the journal position and the time are mixed in. */
+    Sequence openSequence(GeneratedRef receiver, byte @Nullable [] recipe) {
+        long id = system.random().nextLong() + (host.persistence().lastChange() + wallMillis()) * SPREAD;
+        var address = host.persistence()
+                .state()
+                .encode(out -> Addresses.of(host.surroundings()).packAnyActor(out, receiver));
+        storeRecipe();
+        return parts.outbox().open(id, address, recipe);
+    }
+
+    // ---- messages
+
+    /**
+     * Encodes a message for an actor of the given type.
+     *
+     * @throws IllegalArgumentException if such an actor does not accept the message
+     * @throws CodecException if the message is not serializable
+     */
+    StoredMessage encode(Object message, ActorType<?, ?> receiver) {
+        int number = receiver.messages().indexOf(message.getClass());
+        if (number < 0) {
+            throw new IllegalArgumentException(receiver.name() + " takes no " + Wording.name(message));
+        }
+        var codecs = receiver.codecs();
+        var codec = codecs.message(number);
+        var bytes = host.persistence().state().encode(out -> codec.write(out, message));
+        return new StoredMessage(codecs.stableName(number), codecs.signature(number), bytes);
+    }
+
+    /** Returns the policy for a delivery or a reply that this actor handles. */
+    RetryPolicy ownPolicy() {
+        return RetryPolicy.durable(host.plan().supervision());
+    }
+
+    /** Keeps a message that this actor could not handle as a dead letter to itself, which an operator can resend. */
+    void keepDeadLetter(StoredMessage message, String cause) {
+        parts.outbox().addDeadLetter(openSequence(host.self(), null), message, cause);
+    }
+
+    /** Returns the effect that reports a dead letter. */
+    Effect deadLetter(String receiver, Object message, String reason) {
+        var event = new SystemEvent.DeadLetter(receiver, message, reason);
+        var actorClass = type().actorClass();
+        return Effect.of(() -> system.events().publishDeadEffect(event, actorClass));
+    }
+}

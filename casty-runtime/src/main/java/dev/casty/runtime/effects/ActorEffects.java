@@ -1,0 +1,163 @@
+package dev.casty.runtime.effects;
+
+import dev.casty.runtime.ask.DeliveredMessage;
+import dev.casty.runtime.durable.StateParts;
+import dev.casty.runtime.host.Wording;
+import dev.casty.spi.GeneratedRef;
+import java.time.Instant;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The deliveries and reminders of one activation of a durable actor. Each component is created on first use. For the
+ * actor's own thread.
+ */
+public final class ActorEffects {
+    private final Activation activation;
+    private final StashedEffects stashed;
+    private @Nullable Sender sender;
+    private @Nullable DurableReceiver receiver;
+    private @Nullable ReminderRunner reminders;
+    private boolean isClosed;
+
+    public ActorEffects(EffectHost host, SystemEffects system, StateParts parts) {
+        activation = new Activation(host, system, parts);
+        stashed = new StashedEffects(activation);
+    }
+
+    /** Whether these effects belong to the state that the actor has now. */
+    public boolean isCurrent() {
+        return activation.isCurrent();
+    }
+
+    /** Returns the number of pending deliveries. Other threads get an estimate. */
+    public int pendingDeliveries() {
+        return sender == null ? 0 : sender.pending();
+    }
+
+    /** Whether nothing is in progress, so that the actor may be passivated. */
+    public boolean isIdle() {
+        return (sender == null || sender.isIdle()) && !activation.failures.hasFailing();
+    }
+
+    // ---- for handlers
+
+    public void deliver(GeneratedRef to, Object message) {
+        sender().deliver(to, message);
+    }
+
+    public ReminderSchedule reminderSchedule() {
+        return new ReminderSchedule(activation);
+    }
+
+    /** Returns the scheduled time if the message comes from a reminder. */
+    public static Optional<Instant> scheduledTime(@Nullable Object element) {
+        return element instanceof ReminderRunner.Firing firing ? Optional.of(firing.scheduledTime()) : Optional.empty();
+    }
+
+    /** Skips the missed ticks if the message comes from a repeating reminder, and returns their number. */
+    public static long skipMissedTicks(@Nullable Object element) {
+        return element instanceof ReminderRunner.Firing firing ? firing.skipMissedTicks() : 0;
+    }
+
+    /** Reports a message that the handler has refused. It counts as handled, and the handler's change is committed. */
+    public void refused(Object message, Throwable cause) {
+        activation.hold(
+                activation.deadLetter(activation.path, message, "its handler refused it: " + Wording.describe(cause)));
+    }
+
+    /** Returns the message to handle, or null if the delivery has been answered without a handler. */
+    public @Nullable EffectMessage receive(DeliveredMessage delivered) {
+        return receiver().receive(delivered);
+    }
+
+    // ---- the actor's life
+
+    /** Continues the stored work, after the actor has started or restarted. */
+    public void started() {
+        if (activation.parts.hasMarks()) {
+            receiver().removeExpiredMarks();
+        }
+        clockWasSetBack();
+        wake();
+    }
+
+    /** Does whatever is due. */
+    public void wake() {
+        if (isCurrent() && activation.system.wakeControl().isOpen()) {
+            stashed.offer();
+        }
+        if (isCurrent() && activation.parts.hasOutbox()) {
+            sender().resume();
+        }
+        if (isCurrent() && activation.parts.hasReminders()) {
+            reminders().fireNext();
+        }
+    }
+
+    public void clockWasSetBack() {
+        if (isCurrent() && activation.parts.hasReminders() && activation.canHandle()) {
+            reminders().correctForClock();
+        }
+    }
+
+    /** Called between two messages. */
+    public void afterMessage(boolean wasFromMailbox) {
+        if (reminders != null && isCurrent()) {
+            reminders.afterMessage(wasFromMailbox);
+        }
+    }
+
+    /** The instance has ended, and its queued and stashed {@link EffectMessage}s are gone. */
+    public void restarted() {
+        stashed.restarted();
+        if (sender != null) {
+            sender.restarted();
+        }
+        if (reminders != null) {
+            reminders.restarted();
+        }
+    }
+
+    /** Called within the deleting handler's change. What is left is completed by a dormant activation. */
+    public void deleted() {
+        stashed.deleted();
+        close(false);
+    }
+
+    /** Ends all retries. The outcomes so far go into the next journal entry. */
+    public void close(boolean isMoving) {
+        if (!isClosed) {
+            isClosed = true;
+            if (sender != null) {
+                sender.close(isMoving);
+            }
+            activation.failures.close(isMoving);
+            activation.close();
+        }
+    }
+
+    private Sender sender() {
+        if (sender == null) {
+            sender = new Sender(
+                    activation,
+                    stashed,
+                    () -> close(activation.host.persistence().lost() != null));
+        }
+        return sender;
+    }
+
+    private DurableReceiver receiver() {
+        if (receiver == null) {
+            receiver = new DurableReceiver(activation, stashed);
+        }
+        return receiver;
+    }
+
+    private ReminderRunner reminders() {
+        if (reminders == null) {
+            reminders = new ReminderRunner(activation);
+        }
+        return reminders;
+    }
+}

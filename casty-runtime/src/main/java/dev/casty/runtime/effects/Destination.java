@@ -1,0 +1,76 @@
+package dev.casty.runtime.effects;
+
+import dev.casty.runtime.durable.Sequence;
+import dev.casty.runtime.host.Participant;
+import dev.casty.spi.ActorType;
+import dev.casty.spi.GeneratedRef;
+import dev.casty.spi.Target;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** One receiver of a sender: where it is, its {@link Channel} and its open sequences. For the sender's own thread. */
+final class Destination {
+    final Object key;
+    final ActorType<?, ?> type;
+    final Channel channel;
+    /** The sequences that have not been handed to the {@link SequenceCloser}, oldest first. */
+    final List<Sequence> sequences = new ArrayList<>(1);
+
+    /** The sequence that takes new deliveries. Only one that this activation has opened. */
+    @Nullable
+    Sequence current;
+
+    /** The target of the ref that a handler used last. */
+    Target target;
+
+    Participant receiver;
+    boolean hasStopped;
+    long lastUsedNanos;
+
+    /** Ends the channel's backoff. Created at the first failure. */
+    @Nullable
+    Alarm retry;
+
+    /** The head at the last sweep, by which an unanswered attempt is noticed. */
+    @Nullable
+    PendingDelivery headAtLastSweep;
+
+    private record Name(String location, ActorType<?, ?> type) {}
+
+    Destination(GeneratedRef ref, Receivers receivers) {
+        key = keyOf(ref);
+        type = ref.actorType();
+        target = ref.target();
+        receiver = receiverOf(ref);
+        channel = new Channel(receivers.planOf(receiver, type).durable() ? Channel.PIPELINED : 1);
+    }
+
+    /** Identifies a receiver by name, so that all of its refs share one channel. */
+    static Object keyOf(GeneratedRef ref) {
+        var receiver = receiverOf(ref);
+        return receiver.hasLastingPath()
+                ? new Name(receiver.location(), ref.actorType().standsFor())
+                : receiver;
+    }
+
+    private static Participant receiverOf(GeneratedRef ref) {
+        if (!(ref.target() instanceof Participant receiver)) {
+            throw new IllegalArgumentException("nothing can be delivered to " + ref);
+        }
+        return receiver;
+    }
+
+    /** Follows a newer ref to the same name. */
+    void use(GeneratedRef ref, Receivers receivers) {
+        target = ref.target();
+        if (!receivers.hasStopped(receiverOf(ref))) {
+            receiver = receiverOf(ref);
+        }
+    }
+
+    /** Whether a delivery can be added to this sequence. */
+    boolean takesDeliveries(@Nullable Sequence sequence) {
+        return sequence != null && sequence == current && sequence.isOpen();
+    }
+}

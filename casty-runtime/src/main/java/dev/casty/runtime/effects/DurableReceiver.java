@@ -1,0 +1,106 @@
+package dev.casty.runtime.effects;
+
+import dev.casty.ActorFailedException;
+import dev.casty.UnhandledMessageException;
+import dev.casty.journal.WakeTime;
+import dev.casty.runtime.ask.DeliveredMessage;
+import dev.casty.runtime.durable.DeduplicationTable;
+import dev.casty.runtime.host.Wording;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The receiving side of a durable actor: accepts each delivery once, in order. For the actor's own thread. */
+final class DurableReceiver {
+    private final Activation activation;
+    private final DeduplicationTable marks;
+    private final StashedEffects stashed;
+    private final Alarm expiry;
+
+    DurableReceiver(Activation activation, StashedEffects stashed) {
+        this.activation = activation;
+        this.stashed = stashed;
+        marks = activation.parts.marks();
+        expiry = new Alarm(activation, this::removeExpiredMarks);
+    }
+
+    /** Returns the message to handle, or null if the delivery has been answered without a handler. */
+    @Nullable
+    EffectMessage receive(DeliveredMessage delivered) {
+        long last = marks.last(delivered.sequence());
+        if (delivered.delivery().crossesGenerations(activation.generation)) {
+            delivered.rejectAsOfOtherGeneration();
+        } else if (delivered.isClosing() && last > 0) {
+            marks.close(delivered.sequence(), activation.wallMillis());
+            activation.commit(delivered.toAnswer(null));
+            scheduleExpiry();
+        } else if (delivered.number() <= last) {
+            activation.host.persistence().effects().whenSafe(delivered.toAnswer(null));
+        } else if (delivered.previous() > last) {
+            delivered.rejectAsEarly();
+        } else {
+            return new Incoming(delivered);
+        }
+        return null;
+    }
+
+    void removeExpiredMarks() {
+        if (marks.removeExpired(activation.wallMillis())) {
+            activation.commit();
+        }
+        scheduleExpiry();
+    }
+
+    private void scheduleExpiry() {
+        long next = marks.nextExpiryMillis();
+        if (next != WakeTime.NEVER) {
+            long millis = Math.clamp(next - activation.wallMillis(), 1_000, TimeUnit.HOURS.toMillis(1));
+            expiry.setWithin(TimeUnit.MILLISECONDS.toNanos(millis));
+        }
+    }
+
+    private final class Incoming extends EffectMessage {
+        private final DeliveredMessage delivered;
+
+        Incoming(DeliveredMessage delivered) {
+            super(Objects.requireNonNullElse(delivered.observed(), delivered.message()));
+            this.delivered = delivered;
+        }
+
+        @Override
+        public boolean begin() {
+            return true;
+        }
+
+        @Override
+        public void complete(@Nullable Object result) {
+            marks.mark(delivered.sequence(), delivered.number());
+            activation.hold(delivered.toAnswer(null));
+            if (result != null) {
+                activation.system.discardedResult(activation.type(), message());
+            }
+        }
+
+        @Override
+        public EffectMessage stash() {
+            var kept = stashed.add(delivered.delivery().id(), false, content());
+            complete(null);
+            return kept;
+        }
+
+        @Override
+        public void failed(Throwable cause) {
+            var text = activation.path + " failed while handling " + Wording.name(message()) + ": "
+                    + Wording.describe(cause);
+            delivered.fail(() -> cause instanceof UnhandledMessageException unhandled
+                    ? unhandled
+                    : new ActorFailedException(text, cause));
+        }
+
+        @Override
+        public Optional<String> deliveryId() {
+            return Optional.of(delivered.delivery().id());
+        }
+    }
+}

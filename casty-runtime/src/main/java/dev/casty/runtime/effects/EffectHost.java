@@ -1,0 +1,69 @@
+package dev.casty.runtime.effects;
+
+import dev.casty.codec.Surroundings;
+import dev.casty.runtime.durable.Persistence;
+import dev.casty.runtime.host.Barrier;
+import dev.casty.runtime.host.Effect;
+import dev.casty.spi.ActorPlan;
+import dev.casty.spi.GeneratedRef;
+import dev.casty.telemetry.MessageInfo;
+import org.jspecify.annotations.Nullable;
+
+/** The durable actor whose effects are carried out. Methods are for the actor's own thread unless they say otherwise. */
+public interface EffectHost {
+    /** What the actor can do at the moment. */
+    enum Status {
+        /** Its start hook is running. */
+        STARTING,
+        RUNNING,
+        /** Running, but it takes no messages because of backpressure. */
+        HELD_UP,
+        /** It has no instance, and is in memory only for bookkeeping. */
+        DORMANT,
+        /** It is restarting or stopping. */
+        SUSPENDED
+    }
+
+    Status status();
+
+    GeneratedRef self();
+
+    ActorPlan plan();
+
+    Persistence persistence();
+
+    Surroundings surroundings();
+
+    Receivers receivers();
+
+    /**
+     * Returns the encoded spec that reactivates the actor, or null if the cluster or the application does that.
+     *
+     * @throws CodecException if a constructor argument can't be encoded
+     */
+    byte @Nullable [] recipe();
+
+    /** Whether the mailbox has a message. Only between two messages. */
+    boolean hasMessages();
+
+    /** Runs a task between two messages, in any state. Any thread. */
+    void runInTurn(Runnable task);
+
+    /** Has a message handled before those in the mailbox. A restart discards it. */
+    void enqueueFirst(EffectMessage message);
+
+    /** Puts a barrier at the end of the mailbox. Reactivates a passivated actor. Any thread. */
+    void enqueueLast(Barrier barrier);
+
+    /** Stops or resumes taking messages. */
+    void holdUp(boolean on);
+
+    /** Has {@link ActorEffects#wake} called in the actor's turn. */
+    void wake();
+
+    /** Writes the bookkeeping outside of a handler, and releases an effect when that is durable. */
+    void commit(@Nullable Effect then);
+
+    /** Returns the message, or an {@link ObservedMessage} with it if listeners want to know of it. */
+    Object observe(MessageInfo.Kind kind, Object message);
+}

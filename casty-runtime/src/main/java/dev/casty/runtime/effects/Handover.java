@@ -1,0 +1,52 @@
+package dev.casty.runtime.effects;
+
+import dev.casty.runtime.time.Clock;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Values that an activation leaves for its successor in the same process, for a limited time. Thread-safe. */
+final class Handover<V> {
+    /** Several times the delay after which a stopped actor with pending work is reactivated. */
+    private static final long RETENTION_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private final Clock clock;
+    private final Map<String, Kept<V>> kept = new LinkedHashMap<>();
+    private volatile boolean isEmpty = true;
+
+    private record Kept<V>(V value, long sinceNanos) {}
+
+    Handover(Clock clock) {
+        this.clock = clock;
+    }
+
+    synchronized void put(String key, V value) {
+        removeExpired();
+        kept.remove(key);
+        kept.put(key, new Kept<>(value, clock.nanoTime()));
+        isEmpty = false;
+    }
+
+    /** Removes and returns a value, or returns null. */
+    @Nullable
+    V take(String key) {
+        if (isEmpty) {
+            return null;
+        }
+        synchronized (this) {
+            removeExpired();
+            var found = kept.remove(key);
+            isEmpty = kept.isEmpty();
+            return found == null ? null : found.value();
+        }
+    }
+
+    private void removeExpired() {
+        long now = clock.nanoTime();
+        for (var oldest = kept.values().iterator();
+                oldest.hasNext() && now - oldest.next().sinceNanos() > RETENTION_NANOS; ) {
+            oldest.remove();
+        }
+    }
+}

@@ -1,0 +1,34 @@
+package dev.casty.runtime.effects;
+
+import dev.casty.runtime.durable.OutboxEntry;
+import org.jspecify.annotations.Nullable;
+
+/** An outbox entry, with what the current activation knows about it. For the sender's own thread. */
+final class PendingDelivery {
+    final OutboxEntry entry;
+
+    /** Whether the change that added the entry is durable. Written by the thread that learns of it. */
+    volatile boolean isCommitted;
+
+    /** Whether the receiver has handled it. Confirmations may arrive out of order. */
+    boolean isHandled;
+
+    /** The message or an {@link ObservedMessage} with it; null until it is decoded. */
+    @Nullable
+    Object content;
+
+    @Nullable
+    Attempt lastAttempt;
+
+    /** What a non-durable receiver has returned, until the sender has handled it. */
+    @Nullable
+    Object reply;
+
+    /** The failure after which the delivery is not attempted again. */
+    @Nullable
+    Throwable finalFailure;
+
+    PendingDelivery(OutboxEntry entry) {
+        this.entry = entry;
+    }
+}

@@ -1,0 +1,233 @@
+package dev.casty.runtime.effects;
+
+import dev.casty.SystemEvent;
+import dev.casty.journal.JournalException;
+import dev.casty.runtime.durable.Reminder;
+import dev.casty.runtime.durable.Reminders;
+import dev.casty.runtime.effects.Failures.Subject;
+import dev.casty.runtime.host.Effect;
+import dev.casty.runtime.host.Waker;
+import dev.casty.runtime.host.Wording;
+import dev.casty.runtime.retry.RetryPolicy;
+import dev.casty.telemetry.MessageInfo;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fires a durable actor's due reminders, earliest first. A reminder ends with its handler's change, so it fires again if
+ * the handler fails. For the actor's own thread.
+ *
+ * <p>Reminders and the mailbox take turns. In its turn each due reminder fires once, up to {@value #MAX_PER_TURN} of
+ * them; then one message from the mailbox is handled.
+ */
+final class ReminderRunner {
+    private static final int MAX_PER_TURN = 16;
+    /** Covers the usual skew between the clocks of two nodes. */
+    private static final long CLOCK_TOLERANCE_MILLIS = 1_000;
+
+    private final Activation activation;
+    private final Reminders reminders;
+    private final Alarm alarm;
+    /** A stashed reminder stays due in the state, and fires again after a restart. */
+    private final Set<Reminder> stashed = new HashSet<>();
+
+    private final Set<String> firedInTurn = new HashSet<>();
+    private boolean isQueued;
+    private boolean hasJustFired;
+    private boolean waitsForMailbox;
+
+    ReminderRunner(Activation activation) {
+        this.activation = activation;
+        reminders = activation.parts.reminders();
+        alarm = new Alarm(activation, this::fireNext);
+    }
+
+    void restarted() {
+        isQueued = false;
+        stashed.clear();
+    }
+
+    /** Called between two messages. */
+    void afterMessage(boolean wasFromMailbox) {
+        if (waitsForMailbox && wasFromMailbox) {
+            waitsForMailbox = false;
+            firedInTurn.clear();
+            fireNext();
+        } else if (hasJustFired) {
+            hasJustFired = false;
+            fireNext();
+        }
+    }
+
+    /** Queues the next due reminder, if it is the reminders' turn. */
+    void fireNext() {
+        if (isQueued
+                || activation.isThrottled
+                || activation.host.status() != EffectHost.Status.RUNNING
+                || !activation.system.wakeControl().isOpen()) {
+            return;
+        }
+        long now = activation.wallMillis();
+        var due = reminders.due(now, this::mayFire);
+        if (due == null) {
+            firedInTurn.clear();
+            coverForJournal(now);
+            return;
+        }
+        if (firedInTurn.size() >= MAX_PER_TURN || firedInTurn.contains(due.name())) {
+            waitsForMailbox = activation.host.hasMessages();
+            if (waitsForMailbox) {
+                return;
+            }
+            firedInTurn.clear();
+        }
+        queue(due, now);
+    }
+
+    private boolean mayFire(Reminder reminder) {
+        long wait = activation.failures.isEmpty() ? 0 : activation.failures.waitNanos(keyOf(reminder));
+        if (wait > 0) {
+            alarm.setWithin(wait);
+        }
+        return wait <= 0 && !stashed.contains(reminder);
+    }
+
+    /** The journal stores one wake time. While an earlier one is overdue, it reports the actor only every few seconds. */
+    private void coverForJournal(long now) {
+        long next = reminders.nextAfter(now);
+        if (next - now <= 2 * Waker.AGAIN_MILLIS && activation.parts.wakeMillis() < next) {
+            alarm.setWithin(TimeUnit.MILLISECONDS.toNanos(next - now));
+        }
+    }
+
+    private void queue(Reminder due, long now) {
+        Object message;
+        try {
+            message = due.message().decode(activation.type(), activation.host.surroundings());
+        } catch (RuntimeException e) { // from a codec, or from the constructor of the message
+            var event = new SystemEvent.HookFailed(activation.path, "the reminder '" + due.name() + "'", e);
+            activation.system.events().publish(event, activation.type().actorClass());
+            activation.failures.failed(subjectOf(due), RetryPolicy.REMINDER, false, e);
+            alarm.setWithin(0);
+            return;
+        }
+        if (due.intervalMillis() > 0 && now - due.dueMillis() >= due.intervalMillis()) {
+            activation.system.missedTicks(activation.path, activation.host);
+        }
+        isQueued = true;
+        firedInTurn.add(due.name());
+        activation.host.enqueueFirst(new Firing(due, activation.host.observe(MessageInfo.Kind.TIMER, message), true));
+    }
+
+    /** Moves repeating reminders back, in phase, if they were advanced while the clock was ahead. */
+    void correctForClock() {
+        long now = activation.wallMillis();
+        var ahead = reminders.aheadOfClock(now, CLOCK_TOLERANCE_MILLIS);
+        if (!ahead.isEmpty()) {
+            ahead.forEach(each -> reminders.skipTo(each, now));
+            activation.commit();
+        }
+    }
+
+    private static String keyOf(Reminder reminder) {
+        return ReminderSchedule.keyOf(reminder.name());
+    }
+
+    private Subject subjectOf(Reminder reminder) {
+        return new Subject(keyOf(reminder), activation.path, reminder.message().simpleName());
+    }
+
+    /** One firing of a reminder. As an effect, it learns whether the handler's change became durable. */
+    final class Firing extends EffectMessage implements Effect {
+        private final Reminder reminder;
+        private final boolean isFirstOffer;
+
+        Firing(Reminder reminder, Object content, boolean isFirstOffer) {
+            super(content);
+            this.reminder = reminder;
+            this.isFirstOffer = isFirstOffer;
+        }
+
+        Instant scheduledTime() {
+            return Instant.ofEpochMilli(reminder.dueMillis());
+        }
+
+        long skipMissedTicks() {
+            var next = reminders.get(reminder.name());
+            long now = activation.wallMillis();
+            boolean isSameSeries = next != null && next.message() == reminder.message();
+            return next != null && isSameSeries && next.dueMillis() <= now ? reminders.skipTo(next, now) : 0;
+        }
+
+        @Override
+        public boolean begin() {
+            isQueued &= !isFirstOffer;
+            hasJustFired = true;
+            stashed.remove(reminder);
+            return activation.isCurrent() && reminders.take(reminder);
+        }
+
+        @Override
+        public void complete(@Nullable Object result) {
+            activation.hold(this);
+        }
+
+        @Override
+        public EffectMessage stash() {
+            reminders.putBack(reminder);
+            stashed.add(reminder);
+            activation.hold(this);
+            return new Firing(reminder, content(), false);
+        }
+
+        @Override
+        public void failed(Throwable cause) {
+            var policy = RetryPolicy.REMINDER.forHandlerOf(message(), activation.type());
+            if (activation
+                    .failures
+                    .failed(subjectOf(reminder), policy, policy.aborts(cause), cause)
+                    .isExhausted()) {
+                deadLetter(Wording.describe(cause));
+            }
+        }
+
+        /** A tick is reported but not kept, since a series that always fails would fill the state. */
+        private void deadLetter(String cause) {
+            activation.failures.clear(keyOf(reminder));
+            reminders.take(reminder);
+            boolean isKept = reminder.intervalMillis() == 0;
+            if (isKept) {
+                activation.keepDeadLetter(reminder.message(), cause);
+            }
+            activation.commit(activation.deadLetter(
+                    activation.path,
+                    message(),
+                    "the attempts of the reminder '" + reminder.name() + "' are used up, and "
+                            + (isKept ? "it is kept as a dead letter" : "this tick is skipped") + ". Last cause: "
+                            + cause));
+        }
+
+        @Override
+        public void release() {
+            if (!activation.failures.isEmpty()) {
+                activation.failures.clear(keyOf(reminder));
+            }
+        }
+
+        /** The handler may have called an external system, so it must not be repeated at the pace of restarts. */
+        @Override
+        public void refuse(String reason, Throwable cause) {
+            if (cause instanceof JournalException) {
+                activation.failures.missed(subjectOf(reminder), cause);
+            }
+        }
+
+        @Override
+        public boolean needsNoTurn() {
+            return true;
+        }
+    }
+}

@@ -1,0 +1,153 @@
+package dev.casty.runtime.effects;
+
+import dev.casty.ActorFailedException;
+import dev.casty.ActorStoppedException;
+import dev.casty.UnhandledMessageException;
+import dev.casty.codec.CodecException;
+import dev.casty.journal.JournalException;
+import dev.casty.runtime.effects.Failures.Subject;
+import dev.casty.runtime.retry.Attempts;
+import dev.casty.runtime.retry.RetryPolicy;
+import dev.casty.runtime.telemetry.ObservedMessage;
+import java.util.Objects;
+
+/** Applies the retry policy to the failed attempts of a {@link Sender}. For the actor's own thread. */
+final class Retries {
+    private final Activation activation;
+    private final Sender sender;
+
+    Retries(Activation activation, Sender sender) {
+        this.activation = activation;
+        this.sender = sender;
+    }
+
+    /**
+     * Records the failure of a delivery's latest attempt, and makes its channel back off.
+     *
+     * @param isOfThisRound false if an earlier failure has already ended the attempt's round
+     */
+    void failed(
+            Destination destination,
+            PendingDelivery delivery,
+            Throwable failure,
+            boolean isPermanent,
+            boolean isOfThisRound) {
+        var subject = Subject.of(delivery.entry, destination.receiver.path());
+        destination.hasStopped |= failure instanceof ActorStoppedException;
+        // Nothing can take the name of an actor that has none.
+        boolean isGone = failure instanceof ActorStoppedException && !destination.receiver.hasLastingPath();
+        if (isGone || isOfHandler(failure)) {
+            var policy = policy(destination, delivery, failure);
+            var attempts = activation.failures.failed(subject, policy, isPermanent || isGone, failure);
+            if (attempts.isExhausted()) {
+                delivery.finalFailure = failure;
+            }
+            backOff(destination, attempts);
+        } else if (isOfThisRound) {
+            var head = Objects.requireNonNull(destination.channel.head(), "head");
+            var attempts = activation.failures.missed(Subject.of(head.entry, destination.receiver.path()), failure);
+            backOff(destination, attempts);
+        }
+    }
+
+    /** Whether the message reached a handler, or never can. Other failures say nothing about the message. */
+    private static boolean isOfHandler(Throwable failure) {
+        return failure instanceof UnhandledMessageException
+                || isUndecodable(failure)
+                || failure instanceof ActorFailedException && !(failure.getCause() instanceof JournalException);
+    }
+
+    private static boolean isUndecodable(Throwable failure) {
+        return failure instanceof CodecException || failure.getCause() instanceof CodecException;
+    }
+
+    private RetryPolicy policy(Destination destination, PendingDelivery delivery, Throwable failure) {
+        var defaults = destination.channel.isPipelined() || isUndecodable(failure)
+                ? RetryPolicy.durable(activation
+                        .host
+                        .receivers()
+                        .planOf(destination.receiver, destination.type)
+                        .supervision())
+                : RetryPolicy.EXTERNAL;
+        var content = delivery.content;
+        return content == null ? defaults : defaults.forHandlerOf(ObservedMessage.plain(content), destination.type);
+    }
+
+    private void backOff(Destination destination, long nanos) {
+        destination.channel.backOff();
+        if (destination.retry == null) {
+            destination.retry = new Alarm(activation, () -> retry(destination));
+        }
+        destination.retry.cancel();
+        destination.retry.setWithin(nanos);
+    }
+
+    /** The stored wake time is a wall-clock time, so a delivery that keeps failing must not depend on it. */
+    private void backOff(Destination destination, Attempts attempts) {
+        backOff(destination, attempts.isExhausted() ? 0 : attempts.waitNanos(activation.nanoTime()));
+        var head = destination.channel.head();
+        if (attempts.total() > 1 && head != null && activation.parts.outbox().wakeAtOnce(head.entry.sequence())) {
+            activation.commit();
+        }
+    }
+
+    /** Resumes a recovered channel, after the rest of the backoff that an earlier activation has begun. */
+    void resume(Destination destination) {
+        var head = destination.channel.head();
+        long wait = head == null ? 0 : activation.failures.waitNanos(head.entry.id());
+        if (wait > 0) {
+            backOff(destination, wait);
+        } else {
+            retry(destination);
+        }
+    }
+
+    /** The deliveries behind a dead letter were rejected, or not sent, so they start a new round. */
+    void resumeAfterDeadLetter(Destination destination) {
+        if (destination.retry != null) {
+            destination.retry.cancel();
+        }
+        retry(destination);
+    }
+
+    private void retry(Destination destination) {
+        var head = destination.channel.head();
+        if (head == null || !destination.hasStopped) {
+            destination.channel.resume();
+            sender.sendNext(destination);
+            return;
+        }
+        destination.channel.backOff();
+        int round = destination.channel.round();
+        activation
+                .host
+                .receivers()
+                .locate(
+                        destination.receiver,
+                        destination.type,
+                        head.entry.sequence().recipe(),
+                        found -> activation.runInTurn(() -> {
+                            if (destination.channel.round() == round) {
+                                destination.receiver = found;
+                                destination.hasStopped = false;
+                                retry(destination);
+                            }
+                        }));
+    }
+
+    /** Called at each sweep. An attempt has no timeout, but one that stays unanswered is reported like a failing one. */
+    void checkUnanswered(Destination destination) {
+        var head = destination.channel.head();
+        var attempt = head == null ? null : head.lastAttempt;
+        if (head != null && attempt != null && head == destination.headAtLastSweep) {
+            if (attempt.isInherited()) {
+                head.lastAttempt = null;
+                backOff(destination, 0);
+            } else {
+                activation.failures.unanswered(Subject.of(head.entry, destination.receiver.path()));
+                activation.parts.outbox().wakeAtOnce(head.entry.sequence());
+            }
+        }
+        destination.headAtLastSweep = head;
+    }
+}

@@ -1,0 +1,359 @@
+package dev.casty.runtime.effects;
+
+import dev.casty.NoReplyException;
+import dev.casty.codec.CodecException;
+import dev.casty.runtime.durable.Outbox;
+import dev.casty.runtime.durable.Sequence;
+import dev.casty.runtime.durable.StoredMessage;
+import dev.casty.runtime.effects.Attempt.Result;
+import dev.casty.runtime.host.Effect;
+import dev.casty.runtime.host.Participant;
+import dev.casty.runtime.host.Wording;
+import dev.casty.runtime.telemetry.ObservedMessage;
+import dev.casty.spi.GeneratedRef;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends the deliveries in a durable actor's outbox until each is confirmed or dead-lettered. For the actor's own thread.
+ *
+ * <p>A confirmation from a durable receiver is written lazily, since a repeated delivery is harmless there. Two outcomes
+ * are committed before the channel continues. One is a dead letter, which the receiver's mark would otherwise confirm
+ * after a crash. The other is a non-durable receiver's confirmation, because that receiver would otherwise see an old
+ * delivery again after a newer one.
+ */
+final class Sender {
+    /** How often confirmations are written and idle sequences closed. A crashed sender is reactivated after as long. */
+    private static final long SWEEP_MILLIS = 10_000;
+
+    private static final long SWEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(SWEEP_MILLIS);
+
+    private final Activation activation;
+    private final Outbox outbox;
+    private final Receivers receivers;
+    private final Map<Object, Destination> destinations = new LinkedHashMap<>();
+    private final Retries retries;
+    private final Replies replies;
+    private final SequenceCloser closer;
+    private final Throttle throttle;
+    private final Alarm sweep;
+    private final Runnable endActivation;
+
+    private @Nullable Destination recent;
+    /** The destinations with deliveries of an earlier activation, until background work may start. */
+    private List<Destination> recovered;
+
+    /** {@code endActivation} is called when an outcome arrives after the journal has refused an entry. */
+    Sender(Activation activation, StashedEffects stashed, Runnable endActivation) {
+        this.activation = activation;
+        this.endActivation = endActivation;
+        outbox = activation.parts.outbox();
+        receivers = activation.host.receivers();
+        retries = new Retries(activation, this);
+        replies = new Replies(activation, this, stashed);
+        closer = new SequenceCloser(activation);
+        throttle = new Throttle(activation, replies::areQueued);
+        sweep = new Alarm(activation, this::sweep);
+        recovered = OutboxRecovery.run(activation, destinations);
+    }
+
+    int pending() {
+        return outbox.pending();
+    }
+
+    /** Whether the actor may be passivated. */
+    boolean isIdle() {
+        return outbox.pending() == 0 && closer.isIdle();
+    }
+
+    /** Continues after the actor has started or restarted. */
+    void resume() {
+        var waiting = recovered;
+        if (!waiting.isEmpty() && activation.system.wakeControl().isOpen()) {
+            recovered = List.of();
+            sweep();
+            activation.commitThen(() -> waiting.forEach(retries::resume)); // a merge may not be durable yet
+        }
+        replies.offerAll();
+        throttle.update();
+    }
+
+    /** A restart has discarded the queued replies. */
+    void restarted() {
+        replies.restarted();
+    }
+
+    // ---- sending
+
+    /** Adds a delivery to the running handler's change. */
+    void deliver(GeneratedRef to, Object message) {
+        StoredMessage stored;
+        try {
+            stored = activation.encode(message, to.actorType());
+        } catch (CodecException e) {
+            throw new IllegalArgumentException(
+                    Wording.name(message) + " can't be delivered to " + to + ": " + e.getMessage(), e);
+        }
+        var destination = destinationOf(to);
+        var delivery = new PendingDelivery(outbox.add(sequenceOf(destination, to), stored));
+        var content = receivers.observe(destination.receiver, message);
+        delivery.content = content;
+        destination.lastUsedNanos = activation.nanoTime();
+        outbox.wakeAt(activation.wallMillis() + SWEEP_MILLIS);
+        if (destination.channel.addIfNext(delivery)) {
+            activation.hold(newAttempt(destination, delivery).carrying(content, activation));
+        } else {
+            destination.channel.add(delivery);
+            activation.hold(sendInTurn(destination, delivery));
+        }
+        if (!sweep.isSet()) {
+            sweep.setWithin(SWEEP_NANOS);
+        }
+        throttle.update();
+    }
+
+    private Destination destinationOf(GeneratedRef to) {
+        var destination = recent;
+        if (destination == null || destination.target != to.target()) {
+            destination = destinations.computeIfAbsent(Destination.keyOf(to), key -> new Destination(to, receivers));
+            destination.use(to, receivers);
+            recent = destination;
+        }
+        return destination;
+    }
+
+    private Sequence sequenceOf(Destination destination, GeneratedRef to) {
+        var sequence = destination.current;
+        if (sequence == null || !destination.takesDeliveries(sequence)) {
+            sequence = activation.openSequence(to, receivers.recipeOf((Participant) to.target()));
+            destination.sequences.add(sequence);
+            destination.current = sequence;
+        }
+        return sequence;
+    }
+
+    private Effect sendInTurn(Destination destination, PendingDelivery delivery) {
+        return new Effect() {
+            @Override
+            public void release() {
+                delivery.isCommitted = true;
+                sendNext(destination);
+            }
+
+            @Override
+            public void refuse(String reason, Throwable cause) {
+                if (delivery.entry.isRolledBack()) {
+                    destination.channel.rollBack(delivery);
+                }
+            }
+        };
+    }
+
+    /** Sends as much as the channel allows. */
+    void sendNext(Destination destination) {
+        if (activation.isCurrent()) {
+            for (var next = destination.channel.next(); next != null; next = destination.channel.next()) {
+                send(newAttempt(destination, next));
+            }
+        }
+    }
+
+    private Attempt newAttempt(Destination destination, PendingDelivery delivery) {
+        var attempt = new Attempt(this, destination, delivery);
+        delivery.lastAttempt = attempt;
+        return attempt;
+    }
+
+    private void send(Attempt attempt) {
+        var destination = attempt.destination;
+        var delivery = attempt.delivery;
+        try {
+            var content = contentOf(destination, delivery);
+            var inherited = destination.channel.isPipelined()
+                    ? null
+                    : activation.system.callsInFlight().take(delivery.entry.id());
+            if (inherited == null) {
+                attempt.carrying(content, activation).send();
+            } else {
+                var unused = inherited.thenAccept(attempt::end);
+            }
+        } catch (RuntimeException e) { // from a codec, or from the constructor of the message
+            var text = delivery.entry.message().simpleName() + " can't be decoded: " + e.getMessage();
+            attempt.end(new Result(null, e instanceof CodecException ? e : new CodecException(text, e), false));
+        }
+    }
+
+    private Object contentOf(Destination destination, PendingDelivery delivery) {
+        var content = delivery.content;
+        if (content == null) {
+            var message = delivery.entry.message().decode(destination.type, activation.host.surroundings());
+            content = receivers.observe(destination.receiver, message);
+            delivery.content = content;
+        }
+        return content;
+    }
+
+    // ---- outcomes
+
+    /** Any thread. Also after the activation has ended, since the next one may be waiting for the outcome. */
+    void runInTurn(Attempt attempt) {
+        activation.host.runInTurn(attempt);
+    }
+
+    void attemptEnded(Attempt attempt, Result result) {
+        if (!activation.isCurrent()) {
+            endActivation.run();
+            return;
+        }
+        var destination = attempt.destination;
+        var delivery = attempt.delivery;
+        boolean isLatest = delivery.lastAttempt == attempt;
+        if (isLatest) {
+            delivery.lastAttempt = null;
+        }
+        var reply = result.reply();
+        if (delivery.reply != null) {
+            return; // an earlier attempt has brought the reply
+        } else if (reply != null && delivery == destination.channel.head() && replies.accepts(destination, reply)) {
+            replies.received(destination, delivery, reply);
+        } else {
+            boolean isOfThisRound = destination.channel.attemptEnded(attempt.round);
+            var failure = result.failure();
+            if (failure == null || failure instanceof NoReplyException) {
+                delivery.isHandled = true;
+            } else if (isLatest && !delivery.isHandled) {
+                retries.failed(destination, delivery, failure, result.isPermanent(), isOfThisRound);
+            }
+            advance(destination);
+        }
+        throttle.update();
+    }
+
+    /** Records the outcomes at the head of a channel, and sends what follows. */
+    void advance(Destination destination) {
+        for (var head = destination.channel.head(); head != null; head = destination.channel.head()) {
+            var failure = head.finalFailure;
+            if (head.isHandled) {
+                outbox.confirm(head.entry);
+                removeHead(destination, head, !destination.channel.isPipelined());
+            } else if (failure != null) {
+                deadLetter(destination, head, failure);
+            } else {
+                break;
+            }
+        }
+        sendNext(destination);
+    }
+
+    private void deadLetter(Destination destination, PendingDelivery head, Throwable failure) {
+        var cause = Wording.describe(failure);
+        var reply = head.reply;
+        var content = head.content;
+        outbox.deadLetter(head.entry, reply == null ? cause : "its reply could not be handled: " + cause);
+        activation.commit(
+                reply == null
+                        ? activation.deadLetter(
+                                destination.receiver.path(),
+                                content == null ? head.entry.message().type() : ObservedMessage.plain(content),
+                                "its attempts are used up, and " + activation.path + " keeps it as the dead letter "
+                                        + head.entry.id() + ". Last cause: " + cause)
+                        : activation.deadLetter(
+                                activation.path,
+                                reply,
+                                "its attempts are used up, and the delivery that it answers is kept as the dead letter "
+                                        + head.entry.id() + ". Last cause: " + cause));
+        removeHead(destination, head, true);
+        retries.resumeAfterDeadLetter(destination);
+    }
+
+    /** Removes a delivery that the outbox no longer has as pending. */
+    void removeHead(Destination destination, PendingDelivery head, boolean mustCommit) {
+        var channel = destination.channel;
+        channel.removeHead();
+        activation.failures.clear(head.entry);
+        throttle.progressed();
+        var sequence = head.entry.sequence();
+        boolean closes = sequence != destination.current && sequence.isDone();
+        if (closes || mustCommit && channel.head() != null) {
+            channel.awaitCommit();
+            activation.commitThen(() -> {
+                if (closes && destination.sequences.remove(sequence)) {
+                    closer.close(sequence, destination); // first, so that it fences off a previous activation
+                }
+                channel.committed();
+                sendNext(destination);
+            });
+        }
+    }
+
+    /** Re-evaluates backpressure after a reply has been handled. */
+    void replyEnded() {
+        throttle.update();
+    }
+
+    // ---- housekeeping
+
+    /** Writes the confirmations, closes idle sequences, and notices unanswered attempts. */
+    private void sweep() {
+        var closings = new ArrayList<Runnable>();
+        for (var destination : destinations.values()) {
+            retries.checkUnanswered(destination);
+            if (activation.nanoTime() - destination.lastUsedNanos >= SWEEP_NANOS
+                    && destination.channel.head() == null) {
+                destination.current = null;
+            }
+            destination.sequences.removeIf(each -> {
+                boolean isFinished = !each.isOpen()
+                        || each != destination.current && each.pending().isEmpty();
+                if (isFinished && each.isOpen() && each.isDone()) {
+                    closings.add(() -> closer.close(each, destination));
+                }
+                return isFinished;
+            });
+        }
+        destinations.values().removeIf(each -> each.sequences.isEmpty() && each.channel.head() == null);
+        recent = null;
+        if (outbox.pending() == 0) {
+            outbox.wakeAt(activation.wallMillis() + SWEEP_MILLIS);
+        }
+        if (outbox.hasUnwritten() || !closings.isEmpty()) {
+            activation.commitThen(() -> closings.forEach(Runnable::run));
+        }
+        if (!destinations.isEmpty()) {
+            sweep.setWithin(SWEEP_NANOS);
+        }
+    }
+
+    /** Ends the activation's sending. A call in flight is left to the next activation, unless that is on another node. */
+    void close(boolean isMoving) {
+        for (var destination : destinations.values()) {
+            var head = destination.channel.head();
+            if (head != null && !destination.channel.isPipelined()) {
+                handOver(head, isMoving);
+            }
+            if (head != null && destination.channel.hasUnsent() && !destination.channel.isBackingOff()) {
+                outbox.wakeAtOnce(head.entry.sequence());
+            }
+        }
+        outbox.writeSoon();
+    }
+
+    private void handOver(PendingDelivery call, boolean isMoving) {
+        var attempt = call.lastAttempt;
+        var calls = activation.system.callsInFlight();
+        if (isMoving) {
+            if (attempt != null) {
+                attempt.withdraw();
+            }
+        } else if (call.reply != null) {
+            calls.put(call.entry.id(), CompletableFuture.completedFuture(new Result(call.reply, null, false)));
+        } else if (attempt != null) {
+            calls.put(call.entry.id(), attempt.bequeath());
+        }
+    }
+}

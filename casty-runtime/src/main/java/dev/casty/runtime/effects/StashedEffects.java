@@ -1,0 +1,161 @@
+package dev.casty.runtime.effects;
+
+import dev.casty.codec.CodecException;
+import dev.casty.runtime.durable.Inbox.Item;
+import dev.casty.runtime.effects.Failures.Subject;
+import dev.casty.runtime.host.Wording;
+import dev.casty.runtime.retry.RetryPolicy;
+import dev.casty.runtime.telemetry.ObservedMessage;
+import dev.casty.telemetry.MessageInfo;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The deliveries and replies that a durable actor has stashed. They are stored in its {@link Inbox}, and each new
+ * instance is offered them again, in order, before its mailbox. Their senders are done with them, so the retry policy is
+ * applied here. For the actor's own thread.
+ */
+final class StashedEffects {
+    private final Activation activation;
+    private final Alarm retry;
+    /** The ids of the messages that the current instance has in its stash, or is about to be offered. */
+    private final Set<String> inMemory = new HashSet<>();
+
+    StashedEffects(Activation activation) {
+        this.activation = activation;
+        retry = new Alarm(activation, this::offer);
+    }
+
+    /** Stores a message with the running handler's change. */
+    EffectMessage add(String id, boolean isReply, Object content) {
+        var message = ObservedMessage.plain(content);
+        Item item;
+        try {
+            item = new Item(id, isReply, activation.encode(message, activation.type()));
+        } catch (CodecException e) {
+            throw new IllegalArgumentException(
+                    activation.path + " can't stash " + Wording.name(message) + ", because a stashed delivery or"
+                            + " reply is stored, and this one is not serializable: " + e.getMessage(),
+                    e);
+        }
+        activation.parts.inbox().add(item);
+        activation.storeRecipe();
+        inMemory.add(id);
+        return new Stashed(item, content);
+    }
+
+    /** A restart has discarded the in-memory copies. */
+    void restarted() {
+        inMemory.clear();
+    }
+
+    /** Offers the stored messages that are not in memory, up to the first one that is backing off. */
+    void offer() {
+        if (!activation.parts.hasInbox() || !activation.canHandle()) {
+            return;
+        }
+        for (var item : activation.parts.inbox().items()) {
+            if (inMemory.contains(item.id())) {
+                continue;
+            }
+            long wait = activation.failures.waitNanos(keyOf(item));
+            if (wait > 0) {
+                retry.setWithin(wait);
+                return;
+            }
+            try {
+                var message = item.message().decode(activation.type(), activation.host.surroundings());
+                activation.host.enqueueFirst(
+                        new Stashed(item, activation.host.observe(MessageInfo.Kind.MESSAGE, message)));
+                inMemory.add(item.id());
+            } catch (RuntimeException e) { // from a codec, or from the constructor of the message
+                failed(item, item.message().type(), activation.ownPolicy(), e);
+                return;
+            }
+        }
+    }
+
+    private void failed(Item item, Object message, RetryPolicy policy, Throwable cause) {
+        var subject = new Subject(keyOf(item), activation.path, item.message().simpleName());
+        var attempts = activation.failures.failed(subject, policy, policy.aborts(cause), cause);
+        inMemory.remove(item.id());
+        if (attempts.isExhausted()) {
+            activation.failures.clear(subject.key());
+            activation.parts.inbox().remove(item);
+            activation.keepDeadLetter(item.message(), Wording.describe(cause));
+            activation.commit(activation.deadLetter(
+                    activation.path,
+                    message,
+                    "it was stashed, its attempts are used up, and it is kept as a dead letter. Last cause: "
+                            + Wording.describe(cause)));
+        }
+        retry.setWithin(attempts.isExhausted() ? 0 : attempts.waitNanos(activation.nanoTime()));
+    }
+
+    /** Reports the messages that end with the incarnation, as part of the deleting handler's change. */
+    void deleted() {
+        if (activation.parts.hasInbox()) {
+            for (var item : activation.parts.inbox().items()) {
+                activation.hold(activation.deadLetter(
+                        activation.path, decodedOrName(item), "it was stashed when the actor deleted its state"));
+            }
+        }
+    }
+
+    private Object decodedOrName(Item item) {
+        try {
+            return item.message().decode(activation.type(), activation.host.surroundings());
+        } catch (RuntimeException undecodable) {
+            return item.message().type();
+        }
+    }
+
+    private static String keyOf(Item item) {
+        return item.id() + " stashed";
+    }
+
+    private final class Stashed extends EffectMessage {
+        private final Item item;
+
+        Stashed(Item item, Object content) {
+            super(content);
+            this.item = item;
+        }
+
+        @Override
+        public boolean begin() {
+            return activation.isCurrent() && activation.parts.inbox().contains(item);
+        }
+
+        @Override
+        public void complete(@Nullable Object result) {
+            activation.parts.inbox().remove(item);
+        }
+
+        @Override
+        public EffectMessage stash() {
+            return this;
+        }
+
+        @Override
+        public void afterCommit() {
+            activation.failures.clear(keyOf(item));
+            if (!activation.parts.inbox().contains(item)) {
+                inMemory.remove(item.id());
+            }
+        }
+
+        @Override
+        public void failed(Throwable cause) {
+            StashedEffects.this.failed(
+                    item, message(), activation.ownPolicy().forHandlerOf(message(), activation.type()), cause);
+        }
+
+        @Override
+        public Optional<String> deliveryId() {
+            return item.isReply() ? Optional.empty() : Optional.of(item.id());
+        }
+    }
+}

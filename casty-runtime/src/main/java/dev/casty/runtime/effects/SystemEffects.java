@@ -1,0 +1,146 @@
+package dev.casty.runtime.effects;
+
+import dev.casty.Health;
+import dev.casty.runtime.event.EventBus;
+import dev.casty.runtime.host.Barrier;
+import dev.casty.runtime.host.Seams;
+import dev.casty.runtime.host.WakeControl;
+import dev.casty.runtime.host.Wording;
+import dev.casty.runtime.time.Clock;
+import dev.casty.runtime.time.Scheduler;
+import dev.casty.spi.ActorType;
+import dev.casty.telemetry.Figure;
+import dev.casty.telemetry.Measure;
+import dev.casty.telemetry.StuckEffect;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.random.RandomGenerator;
+
+/** What the effects of all actors in a system share, and what they report to its operator. Thread-safe. */
+public final class SystemEffects {
+    private static final Measure STUCK = Measure.level(
+            "casty.effects.stuck",
+            "messages",
+            "Deliveries, replies and reminders that have been failing or unanswered for at least a minute.");
+    private static final Measure OLDEST =
+            Measure.level("casty.effects.oldest", "seconds", "For how long the oldest stuck effect has been failing.");
+
+    private static final int MAX_CLOCK_SUSPECTS = 10_000;
+
+    private final Seams seams;
+    private final EventBus events;
+    private final WakeControl wakeControl;
+    private final FailureRegistry registry;
+    private final Handover<CompletableFuture<Attempt.Result>> callsInFlight;
+    private final Set<List<Class<?>>> discardedResults = ConcurrentHashMap.newKeySet();
+
+    /** The actors that have caught up on missed ticks, which they also do while the clock is wrongly ahead. */
+    private final Map<String, EffectHost> clockSuspects = new LinkedHashMap<>() {
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<String, EffectHost> eldest) {
+            return size() > MAX_CLOCK_SUSPECTS;
+        }
+    };
+
+    public SystemEffects(Seams seams, EventBus events, WakeControl wakeControl) {
+        this.seams = seams;
+        this.events = events;
+        this.wakeControl = wakeControl;
+        registry = new FailureRegistry(seams.clock(), seams.scheduler(), seams.callbacks(), events);
+        callsInFlight = new Handover<>(seams.clock());
+    }
+
+    Clock clock() {
+        return seams.clock();
+    }
+
+    Scheduler scheduler() {
+        return seams.scheduler();
+    }
+
+    RandomGenerator random() {
+        return seams.random();
+    }
+
+    EventBus events() {
+        return events;
+    }
+
+    public WakeControl wakeControl() {
+        return wakeControl;
+    }
+
+    FailureRegistry registry() {
+        return registry;
+    }
+
+    /** The calls to non-durable receivers whose sender has stopped, by delivery id. They need not be made again. */
+    Handover<CompletableFuture<Attempt.Result>> callsInFlight() {
+        return callsInFlight;
+    }
+
+    /** Logs, once for each handler, that the return value of a durable receiver goes nowhere. */
+    void discardedResult(ActorType<?, ?> receiver, Object message) {
+        var handler = List.<Class<?>>of(receiver.actorClass(), message.getClass());
+        if (!discardedResults.contains(handler) && discardedResults.add(handler)) {
+            events.warn(
+                    receiver.actorClass(),
+                    receiver.name() + " returned a value for a delivered " + Wording.name(message) + ". The value is"
+                            + " discarded, because a durable receiver does not reply; deliver a message back if the"
+                            + " sender needs it");
+        }
+    }
+
+    // ---- the wall clock
+
+    void missedTicks(String path, EffectHost actor) {
+        synchronized (clockSuspects) {
+            clockSuspects.put(path, actor);
+        }
+    }
+
+    /** Reactivates the passivated actors whose reminders may have been advanced into the future. */
+    public void clockWasSetBack() {
+        List<EffectHost> suspects;
+        synchronized (clockSuspects) {
+            suspects = List.copyOf(clockSuspects.values());
+            clockSuspects.clear();
+        }
+        suspects.forEach(each -> each.enqueueLast(new Barrier(() -> {})));
+    }
+
+    // ---- for operators
+
+    /** Returns the stuck effects, oldest first. */
+    public List<StuckEffect> stuck() {
+        return registry.stuck();
+    }
+
+    public List<Figure> figures() {
+        var stuck = stuck();
+        return List.of(
+                STUCK.of(stuck.size()),
+                OLDEST.of(stuck.isEmpty() ? 0 : stuck.getFirst().age().toSeconds()));
+    }
+
+    /** Returns a warning if any effect is stuck. It leaves out the cause, because health reports are often public. */
+    public Optional<Health.Reason> health() {
+        var stuck = stuck();
+        return stuck.stream()
+                .findFirst()
+                .map(oldest -> Health.Reason.warning(
+                        "stuck deliveries, replies or reminders: " + stuck.size() + ". The oldest is "
+                                + oldest.message() + " from " + oldest.sender() + " to " + oldest.receiver()
+                                + "; the log has the cause",
+                        clock().instant().minus(oldest.age())));
+    }
+
+    public void close() {
+        registry.close();
+    }
+}

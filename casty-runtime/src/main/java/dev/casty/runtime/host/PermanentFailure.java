@@ -1,0 +1,11 @@
+package dev.casty.runtime.host;
+
+import dev.casty.AskException;
+
+/** The failure of a delivery that its receiver has declared not worth retrying. */
+public record PermanentFailure(Failure why) implements Failure {
+    @Override
+    public AskException toException() {
+        return why.toException();
+    }
+}

@@ -1,0 +1,214 @@
+package dev.casty.runtime.system;
+
+import dev.casty.codec.CodecException;
+import dev.casty.journal.Stored;
+import dev.casty.runtime.cell.Cell;
+import dev.casty.runtime.cell.Reactivation;
+import dev.casty.runtime.cell.TopLevelActors;
+import dev.casty.runtime.durable.StateParts;
+import dev.casty.runtime.host.TypeIndex;
+import dev.casty.runtime.host.WakeControl;
+import dev.casty.runtime.host.WrittenSpec;
+import dev.casty.runtime.insight.StoredState;
+import dev.casty.spi.ActorType;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Brings actors back into memory for their reminders and deliveries. A top-level actor is created from its stored spec.
+ * A child is its parent's to spawn, so the top-level ancestor is reactivated; if the child does not appear, a
+ * placeholder completes its deliveries, and its reminders wait. See {@link Reactivation}. Any thread.
+ */
+final class Reactivator {
+    /** A parent may take a while to spawn its child, and an application to spawn its actors. */
+    private static final Duration QUIET_TIME = Duration.ofMinutes(1);
+
+    private final CellEnvironment environment;
+    private final TopLevelActors actors;
+    private final WakeControl control;
+    private @Nullable TypeIndex types;
+
+    Reactivator(CellEnvironment environment, TopLevelActors actors, WakeControl control) {
+        this.environment = environment;
+        this.actors = actors;
+        this.control = control;
+    }
+
+    /** Wakes a local actor that the journal reports as due. */
+    void wake(String path) {
+        if (control.isPostponed(path)) {
+            return;
+        }
+        var names = List.of(path.substring(1).split("/", -1));
+        var below = names.subList(1, names.size());
+        var top = running(names.getFirst());
+        if (top != null && (below.isEmpty() || !top.isPlaceholder())) {
+            top.remind(below);
+            return;
+        }
+        read(path, stored -> {
+            var parts = StateParts.read(stored.entries());
+            var recipe = parts.recipe().bytes();
+            if (recipe != null) {
+                var spawned = spawn(path, recipe, !below.isEmpty() && !parts.isDeleted());
+                if (spawned != null && !below.isEmpty()) {
+                    spawned.remind(below);
+                }
+            } else if (below.isEmpty() && parts.isDeleted()) {
+                spawn(path, () -> Reactivation.placeholder(typeOf(stored)));
+            } else if (top != null) {
+                top.remind(below);
+            } else if (!stored.entries().isEmpty()) {
+                postpone(path, "only the application can spawn it");
+            }
+        });
+    }
+
+    /** A due actor's ancestor is in memory, but the actor itself is not. */
+    void wakeMissing(Cell ancestor, List<String> below) {
+        var path = ancestor.path() + "/" + String.join("/", below);
+        read(path, stored -> {
+            var parts = StateParts.read(stored.entries());
+            if (parts.isDeleted() || parts.hasOutbox() && parts.outbox().hasUnfinishedWork()) {
+                ancestor.addPlaceholder(below, typeOf(stored), added -> {
+                    if (!added) {
+                        postpone(path, "its parent is not running");
+                    }
+                });
+            } else if (!stored.entries().isEmpty()) {
+                postpone(path, "its parent has not spawned it again");
+            }
+        });
+    }
+
+    /** Reactivates the top-level actor of a path if its state has a spec, and reports the cell that has the name. */
+    void bringBack(String path, Consumer<@Nullable Cell> back) {
+        var name = topOf(path);
+        read(
+                "/" + name,
+                stored -> {
+                    var parts = StateParts.read(stored.entries());
+                    var recipe = parts.recipe().bytes();
+                    if (recipe != null && !parts.isDeleted()) {
+                        spawn("/" + name, recipe, false);
+                    }
+                },
+                () -> back.accept(actors.get(name)));
+    }
+
+    /** Reactivates the receiver of a delivery. Its own stored spec is preferred to the sender's copy. */
+    void reactivate(List<String> names, ActorType<?, ?> type, byte @Nullable [] recipe, Runnable done) {
+        var name = names.getFirst();
+        var below = names.subList(1, names.size());
+        Runnable findChild = () -> {
+            var top = running(name);
+            if (top == null || below.isEmpty() || !type.durable()) {
+                done.run();
+            } else {
+                top.addPlaceholder(below, type, added -> done.run());
+            }
+        };
+        var top = running(name);
+        if (name.contains("/") || top != null && (recipe == null || !top.isPlaceholder())) {
+            findChild.run(); // the cluster reactivates its own actors
+            return;
+        }
+        var path = "/" + name;
+        read(
+                path,
+                stored -> {
+                    var own = StateParts.read(stored.entries()).recipe().bytes();
+                    var chosen = own != null ? own : recipe;
+                    if (chosen != null) {
+                        spawn(path, chosen, !below.isEmpty());
+                    } else if (below.isEmpty() && type.durable() && environment.journal(path) != null) {
+                        spawn(path, () -> Reactivation.placeholder(type));
+                    }
+                },
+                findChild);
+    }
+
+    private @Nullable Cell running(String name) {
+        var cell = actors.get(name);
+        return cell == null || cell.endsSoon() ? null : cell;
+    }
+
+    private void read(String path, Consumer<Stored> action) {
+        read(path, action, () -> {});
+    }
+
+    /** A journal that can't be read has already reported its failure to the actors that write to it. */
+    private void read(String path, Consumer<Stored> action, Runnable finish) {
+        var journal = path.startsWith("/") ? environment.journal(path) : null;
+        var reading = journal == null ? environment.look(path) : journal.readAsync(path);
+        var unused = reading.whenCompleteAsync(
+                (stored, failure) -> {
+                    try {
+                        if (stored != null) {
+                            action.accept(stored);
+                        }
+                    } catch (CodecException | IllegalArgumentException e) {
+                        control.postpone(path);
+                        warn(path, "this program can't create the actor: " + e.getMessage());
+                    } finally {
+                        finish.run();
+                    }
+                },
+                environment.callbacks());
+    }
+
+    private @Nullable Cell spawn(String path, byte[] recipe, boolean forDescendant) {
+        return spawn(
+                path,
+                () -> Reactivation.of(
+                        WrittenSpec.read(recipe, types(), environment.surroundings(path)),
+                        forDescendant
+                                ? Reactivation.WithoutState.START_UNLESS_DELETED
+                                : Reactivation.WithoutState.STAY_DORMANT));
+    }
+
+    /** Returns null if the system is closing, in which case its next run does the work. */
+    private @Nullable Cell spawn(String path, Supplier<Reactivation> reactivation) {
+        try {
+            return environment.spawner().reactivate(topOf(path), reactivation.get());
+        } catch (IllegalStateException closing) {
+            return null;
+        }
+    }
+
+    private void postpone(String path, String reason) {
+        if (control.postpone(path).compareTo(QUIET_TIME) >= 0) {
+            warn(path, reason);
+        }
+    }
+
+    private void warn(String path, String reason) {
+        environment
+                .eventBus()
+                .warn(
+                        Reactivator.class,
+                        path + " has a reminder or a delivery that is due, but " + reason
+                                + ". The work continues when the"
+                                + " actor is spawned; casty-journal can delete its state if it is no longer needed");
+    }
+
+    private static String topOf(String path) {
+        return path.substring(1).split("/", 2)[0];
+    }
+
+    private ActorType<?, ?> typeOf(Stored stored) {
+        var state = new StoredState();
+        stored.entries().forEach(each -> state.add(each.payload()));
+        return types().require(state.type());
+    }
+
+    private synchronized TypeIndex types() {
+        if (types == null) {
+            types = TypeIndex.load();
+        }
+        return types;
+    }
+}
