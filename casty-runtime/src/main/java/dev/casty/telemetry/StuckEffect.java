@@ -17,7 +17,8 @@ public record StuckEffect(
         String sender, String receiver, String message, int attempts, Duration age, String lastCause) {
     @Override
     public String toString() {
-        return message + " from " + sender + " to " + receiver + " has been stuck for " + age.toSeconds() + " s, after "
-                + attempts + " unsuccessful attempts. Last cause: " + lastCause;
+        return message + (sender.equals(receiver) ? " for " : " from " + sender + " to ") + receiver
+                + " has been stuck for " + age.toSeconds() + " s"
+                + (attempts == 0 ? ": " : ", after " + attempts + " failed attempts. Last cause: ") + lastCause;
     }
 }

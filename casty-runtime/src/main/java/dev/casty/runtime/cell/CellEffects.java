@@ -10,6 +10,7 @@ import dev.casty.runtime.effects.Receivers;
 import dev.casty.runtime.effects.ReminderSchedule;
 import dev.casty.runtime.host.Barrier;
 import dev.casty.runtime.host.Effect;
+import dev.casty.runtime.host.Participant;
 import dev.casty.spi.ActorPlan;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.telemetry.MessageInfo;
@@ -190,6 +191,18 @@ final class CellEffects implements EffectHost {
     @Override
     public void wake() {
         cell.remind();
+    }
+
+    @Override
+    public Runnable reactivation() {
+        var top = TopmostParent.of(cell);
+        if (top.hasWholePath()) {
+            var clustered = (Participant) top.target();
+            return () -> clustered.deliver(new Barrier(() -> {}));
+        }
+        var environment = cell.environment();
+        var path = cell.path();
+        return () -> environment.wake(path);
     }
 
     @Override

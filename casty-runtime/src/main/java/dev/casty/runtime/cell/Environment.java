@@ -65,6 +65,9 @@ public interface Environment extends AskerSystem {
     /** Called when a due actor is not found below its running ancestor. Any thread. */
     default void wakeMissing(Cell ancestor, List<String> below) {}
 
+    /** Reactivates the actor of a local path, as if the journal had reported it as due. Any thread. */
+    default void wake(String path) {}
+
     /** Called by a clustered cell without an instance when it has finished its bookkeeping. */
     default void release(Cell cell) {}
 

@@ -11,7 +11,6 @@ import dev.casty.runtime.cell.Extras.Restart;
 import dev.casty.runtime.durable.NoState;
 import dev.casty.runtime.durable.Persistence;
 import dev.casty.runtime.durable.PersistentActor;
-import dev.casty.runtime.host.Waker;
 import dev.casty.runtime.host.Wording;
 import dev.casty.spi.GeneratedContext;
 import dev.casty.spi.StateType;
@@ -274,11 +273,10 @@ abstract class LivingCell extends ScheduledCell implements PersistentActor {
         return environment().surroundings(path());
     }
 
-    /** A running actor needs no wake-up for work that is merely pending, so its entries don't poll the journal. */
     @Override
     public final void wakeAt(long wakeMillis, OpenJournal journal) {
-        boolean isBusy = wakeMillis == 0 && extras().effects != null;
-        environment().wakeAt(isBusy ? environment().clock().wallMillis() + Waker.AGAIN_MILLIS : wakeMillis, journal);
+        var effects = extras().effects;
+        environment().wakeAt(effects == null ? wakeMillis : effects.nextWakeMillis(wakeMillis), journal);
         CellEffects.notePendingWork(self());
     }
 

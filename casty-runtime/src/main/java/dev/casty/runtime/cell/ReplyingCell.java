@@ -9,7 +9,6 @@ import dev.casty.runtime.ask.Deferral;
 import dev.casty.runtime.ask.DeliveredMessage;
 import dev.casty.runtime.ask.Rejection;
 import dev.casty.runtime.ask.Unanswered;
-import dev.casty.runtime.effects.TransientReceiver;
 import dev.casty.runtime.host.Failure;
 import dev.casty.runtime.host.Wording;
 import dev.casty.spi.Outcome;
@@ -91,7 +90,8 @@ abstract class ReplyingCell extends StashingCell {
                     path(), currentMessage("replyTo"), environment().eventBus());
         }
         if (asker instanceof DeliveredMessage delivered) {
-Objects.requireNonNull(extras().transientReceiver, "transientReceiver").defersReply(delivered);
+            Objects.requireNonNull(extras().transientReceiver, "transientReceiver")
+                    .defersReply(delivered);
         }
         defer(asker);
         return (ReplyTo<R>) (ReplyTo<?>) asker;

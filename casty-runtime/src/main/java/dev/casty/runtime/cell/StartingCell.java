@@ -57,7 +57,7 @@ abstract class StartingCell extends PassivatingCell {
         enter(State.STARTING);
         try {
             var reactivation = hasExtras() ? extras().reactivation : null;
-if (reactivation != null && reactivation.staysDormant(persistence())) {
+            if (reactivation != null && reactivation.staysDormant(persistence())) {
                 enter(State.RUNNING);
                 Dormancy.begin(self());
                 return;

@@ -97,9 +97,11 @@ public final class Outbox implements StatePart {
         return entry;
     }
 
-    /** Adds a message that is a dead letter from the start. */
-    public void addDeadLetter(Sequence sequence, StoredMessage message, String reason) {
-        deadLetterWithChange(add(sequence, message), reason);
+    /** Adds a message that is a dead letter from the start, and returns its delivery id. */
+    public String addDeadLetter(Sequence sequence, StoredMessage message, String reason) {
+        var entry = add(sequence, message);
+        deadLetterWithChange(entry, reason);
+        return entry.id();
     }
 
     private void deadLetterWithChange(OutboxEntry entry, String reason) {
@@ -249,7 +251,7 @@ public final class Outbox implements StatePart {
     public void load(Unpacker in) {
         int kind = in.unpackArrayHeader();
         long id = in.unpackLong();
-var sequence = sequences.get(id);
+        var sequence = sequences.get(id);
         if (kind == OutboxFormat.CLOSED) {
             remove(id);
         } else if (kind == OutboxFormat.OPENED) {

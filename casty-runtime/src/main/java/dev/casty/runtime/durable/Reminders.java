@@ -5,10 +5,10 @@ import dev.casty.codec.Unpacker;
 import dev.casty.journal.WakeTime;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The messages that a durable actor sends itself later. For its own thread. */
@@ -46,12 +46,9 @@ public final class Reminders implements StatePart {
         return ticks;
     }
 
-    /** Returns the repeating reminders whose next tick is further away than a correct clock allows. */
-    public List<Reminder> aheadOfClock(long nowMillis, long toleranceMillis) {
-        return inOrder.stream()
-                .filter(each ->
-                        each.isTicking() && each.dueMillis() - nowMillis > each.intervalMillis() + toleranceMillis)
-                .toList();
+    /** Returns the reminders that are {@linkplain Reminder#isTicking ticking}. */
+    public Stream<Reminder> ticking() {
+        return inOrder.stream().filter(Reminder::isTicking);
     }
 
     /** Returns the time of the first reminder that is not due yet, or {@link WakeTime#NEVER}. */

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * The record of a deletion that had to leave something behind: deduplication marks, pending deliveries or dead letters.
  * It is stored in snapshots only. The first write of the next incarnation is a snapshot, which ends the deletion.
  */
-public final class Tombstone implements StatePart {
+final class Tombstone implements StatePart {
     static final Key KEY = Key.of(EntryWriter.TOMBSTONE);
 
     private static final int FLAGS = 2;
@@ -28,7 +28,7 @@ public final class Tombstone implements StatePart {
     Tombstone() {}
 
     /** Whether no incarnation has written anything since the deletion. */
-    public boolean isDeleted() {
+    boolean isDeleted() {
         return isDeleted;
     }
 

@@ -158,9 +158,9 @@ final class Activation {
         return RetryPolicy.durable(host.plan().supervision());
     }
 
-    /** Keeps a message that this actor could not handle as a dead letter to itself, which an operator can resend. */
-    void keepDeadLetter(StoredMessage message, String cause) {
-        parts.outbox().addDeadLetter(openSequence(host.self(), null), message, cause);
+    /** Keeps a message that this actor could not handle as a dead letter to itself, and returns the id to resend it by. */
+    String keepDeadLetter(StoredMessage message, String cause) {
+        return parts.outbox().addDeadLetter(openSequence(host.self(), null), message, cause);
     }
 
     /** Returns the effect that reports a dead letter. */

@@ -2,6 +2,7 @@ package dev.casty.runtime.effects;
 
 import dev.casty.runtime.ask.DeliveredMessage;
 import dev.casty.runtime.durable.StateParts;
+import dev.casty.runtime.host.Waker;
 import dev.casty.runtime.host.Wording;
 import dev.casty.spi.GeneratedRef;
 import java.time.Instant;
@@ -38,6 +39,20 @@ public final class ActorEffects {
     /** Whether nothing is in progress, so that the actor may be passivated. */
     public boolean isIdle() {
         return (sender == null || sender.isIdle()) && !activation.failures.hasFailing();
+    }
+
+    /**
+     * Returns when the journal should next be polled, given the wake time of an entry. A running actor needs no wake-up
+     * for work that is merely pending, which would cause a poll for each of its entries.
+     */
+    public long nextWakeMillis(long storedMillis) {
+        if (storedMillis != 0) {
+            return storedMillis;
+        }
+        long soon = activation.wallMillis() + Waker.AGAIN_MILLIS;
+        return activation.parts.hasReminders()
+                ? Math.min(soon, activation.parts.reminders().wakeMillis())
+                : soon;
     }
 
     // ---- for handlers
@@ -84,7 +99,7 @@ public final class ActorEffects {
 
     /** Does whatever is due. */
     public void wake() {
-        if (isCurrent() && activation.system.wakeControl().isOpen()) {
+        if (isCurrent()) {
             stashed.offer();
         }
         if (isCurrent() && activation.parts.hasOutbox()) {
@@ -122,6 +137,7 @@ public final class ActorEffects {
     /** Called within the deleting handler's change. What is left is completed by a dormant activation. */
     public void deleted() {
         stashed.deleted();
+        reminders = null;
         close(false);
     }
 
@@ -131,6 +147,9 @@ public final class ActorEffects {
             isClosed = true;
             if (sender != null) {
                 sender.close(isMoving);
+            }
+            if (reminders != null && !isMoving) {
+                reminders.leavesMemory();
             }
             activation.failures.close(isMoving);
             activation.close();

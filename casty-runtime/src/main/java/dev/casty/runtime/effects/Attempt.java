@@ -17,6 +17,7 @@ final class Attempt implements Effect, DeliveredMessage.Sender, Runnable {
     final Destination destination;
     final PendingDelivery delivery;
     final int round;
+    final long startNanos;
 
     private final Sender sender;
     private @Nullable DeliveredMessage message;
@@ -35,7 +36,8 @@ final class Attempt implements Effect, DeliveredMessage.Sender, Runnable {
         private static final Result HANDLED = new Result(null, null, false);
     }
 
-    Attempt(Sender sender, Destination destination, PendingDelivery delivery) {
+    Attempt(Sender sender, Destination destination, PendingDelivery delivery, long startNanos) {
+        this.startNanos = startNanos;
         this.sender = sender;
         this.destination = destination;
         this.delivery = delivery;

@@ -37,7 +37,7 @@ final class DurableReceiver {
             scheduleExpiry();
         } else if (delivered.number() <= last) {
             activation.host.persistence().effects().whenSafe(delivered.toAnswer(null));
-        } else if (delivered.previous() > last) {
+        } else if (delivered.previous() > last || stashed.holdsBack(delivered.delivery())) {
             delivered.rejectAsEarly();
         } else {
             return new Incoming(delivered);

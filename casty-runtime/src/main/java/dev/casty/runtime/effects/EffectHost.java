@@ -52,7 +52,7 @@ public interface EffectHost {
     /** Has a message handled before those in the mailbox. A restart discards it. */
     void enqueueFirst(EffectMessage message);
 
-    /** Puts a barrier at the end of the mailbox. Reactivates a passivated actor. Any thread. */
+    /** Puts a barrier at the end of the mailbox. */
     void enqueueLast(Barrier barrier);
 
     /** Stops or resumes taking messages. */
@@ -60,6 +60,9 @@ public interface EffectHost {
 
     /** Has {@link ActorEffects#wake} called in the actor's turn. */
     void wake();
+
+    /** Returns a task that reactivates the actor from any thread, without keeping it in memory meanwhile. */
+    Runnable reactivation();
 
     /** Writes the bookkeeping outside of a handler, and releases an effect when that is durable. */
     void commit(@Nullable Effect then);

@@ -79,9 +79,9 @@ final class Failures {
     }
 
     /** Starts the clock for an attempt that has had no answer for a while. */
-    synchronized void unanswered(Subject subject) {
+    synchronized void unanswered(Subject subject, long sinceNanos) {
         if (find(subject.key()) == null) {
-            update(subject, "the receiver has not answered", before -> before);
+            update(subject, "the receiver has not answered", any -> Attempts.none(sinceNanos));
         }
     }
 

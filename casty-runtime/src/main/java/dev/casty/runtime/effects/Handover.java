@@ -28,6 +28,10 @@ final class Handover<V> {
         isEmpty = false;
     }
 
+    boolean isEmpty() {
+        return isEmpty;
+    }
+
     /** Removes and returns a value, or returns null. */
     @Nullable
     V take(String key) {

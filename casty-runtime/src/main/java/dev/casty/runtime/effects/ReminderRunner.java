@@ -84,7 +84,7 @@ final class ReminderRunner {
             }
             firedInTurn.clear();
         }
-        queue(due, now);
+        queue(due);
     }
 
     private boolean mayFire(Reminder reminder) {
@@ -98,12 +98,15 @@ final class ReminderRunner {
     /** The journal stores one wake time. While an earlier one is overdue, it reports the actor only every few seconds. */
     private void coverForJournal(long now) {
         long next = reminders.nextAfter(now);
-        if (next - now <= 2 * Waker.AGAIN_MILLIS && activation.parts.wakeMillis() < next) {
+        var parts = activation.parts;
+        boolean mayBeHidden =
+                parts.wakeMillis() < next || parts.hasOutbox() && parts.outbox().hasUnfinishedWork();
+        if (mayBeHidden && next - now <= 2 * Waker.AGAIN_MILLIS) {
             alarm.setWithin(TimeUnit.MILLISECONDS.toNanos(next - now));
         }
     }
 
-    private void queue(Reminder due, long now) {
+    private void queue(Reminder due) {
         Object message;
         try {
             message = due.message().decode(activation.type(), activation.host.surroundings());
@@ -114,9 +117,7 @@ final class ReminderRunner {
             alarm.setWithin(0);
             return;
         }
-        if (due.intervalMillis() > 0 && now - due.dueMillis() >= due.intervalMillis()) {
-            activation.system.missedTicks(activation.path, activation.host);
-        }
+
         isQueued = true;
         firedInTurn.add(due.name());
         activation.host.enqueueFirst(new Firing(due, activation.host.observe(MessageInfo.Kind.TIMER, message), true));
@@ -125,11 +126,29 @@ final class ReminderRunner {
     /** Moves repeating reminders back, in phase, if they were advanced while the clock was ahead. */
     void correctForClock() {
         long now = activation.wallMillis();
-        var ahead = reminders.aheadOfClock(now, CLOCK_TOLERANCE_MILLIS);
+        var ahead = reminders
+                .ticking()
+                .filter(each -> earliestClockMillis(each) > now)
+                .toList();
         if (!ahead.isEmpty()) {
             ahead.forEach(each -> reminders.skipTo(each, now));
             activation.commit();
         }
+    }
+
+    /** Has the actor reactivated if the clock turns out to have been ahead while it was in memory. */
+    void leavesMemory() {
+        reminders
+                .ticking()
+                .mapToLong(ReminderRunner::earliestClockMillis)
+                .max()
+                .ifPresent(millis ->
+                        activation.system.clockWatch().add(activation.path, millis, activation.host.reactivation()));
+    }
+
+    /** Returns the earliest time that a correct clock can show while a ticking reminder is set. */
+    private static long earliestClockMillis(Reminder ticking) {
+        return ticking.dueMillis() - ticking.intervalMillis() - CLOCK_TOLERANCE_MILLIS;
     }
 
     private static String keyOf(Reminder reminder) {
@@ -198,16 +217,14 @@ final class ReminderRunner {
         private void deadLetter(String cause) {
             activation.failures.clear(keyOf(reminder));
             reminders.take(reminder);
-            boolean isKept = reminder.intervalMillis() == 0;
-            if (isKept) {
-                activation.keepDeadLetter(reminder.message(), cause);
-            }
+            var outcome = reminder.intervalMillis() == 0
+                    ? "it is kept as the dead letter " + activation.keepDeadLetter(reminder.message(), cause)
+                    : "this tick is skipped";
             activation.commit(activation.deadLetter(
                     activation.path,
                     message(),
-                    "the attempts of the reminder '" + reminder.name() + "' are used up, and "
-                            + (isKept ? "it is kept as a dead letter" : "this tick is skipped") + ". Last cause: "
-                            + cause));
+                    "the retry policy of the reminder '" + reminder.name() + "' allows no further attempt, and "
+                            + outcome + ". Last cause: " + cause));
         }
 
         @Override

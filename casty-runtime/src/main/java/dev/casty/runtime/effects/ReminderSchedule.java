@@ -68,7 +68,11 @@ public final class ReminderSchedule {
                 return; // so that an activation writes nothing
             }
         }
-        boolean isTicking = intervalMillis > 0 && due - activation.wallMillis() <= intervalMillis;
+        if (intervalMillis > 0) {
+            activation.system.wakeControl().observeClock(); // so that a later correction is noticed
+        }
+        boolean continuesSeries = existing != null && existing.isTicking() && existing.dueMillis() == due;
+        boolean isTicking = intervalMillis > 0 && (continuesSeries || due - activation.wallMillis() <= intervalMillis);
         reminders.set(name, due, intervalMillis, isTicking, stored);
     }
 

@@ -144,7 +144,7 @@ final class Retries {
                 head.lastAttempt = null;
                 backOff(destination, 0);
             } else {
-                activation.failures.unanswered(Subject.of(head.entry, destination.receiver.path()));
+                activation.failures.unanswered(Subject.of(head.entry, destination.receiver.path()), attempt.startNanos);
                 activation.parts.outbox().wakeAtOnce(head.entry.sequence());
             }
         }

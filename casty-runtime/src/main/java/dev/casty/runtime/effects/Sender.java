@@ -103,10 +103,11 @@ final class Sender {
         var delivery = new PendingDelivery(outbox.add(sequenceOf(destination, to), stored));
         var content = receivers.observe(destination.receiver, message);
         delivery.content = content;
-        destination.lastUsedNanos = activation.nanoTime();
+        long now = activation.nanoTime();
+        destination.lastUsedNanos = now;
         outbox.wakeAt(activation.wallMillis() + SWEEP_MILLIS);
         if (destination.channel.addIfNext(delivery)) {
-            activation.hold(newAttempt(destination, delivery).carrying(content, activation));
+            activation.hold(newAttempt(destination, delivery, now).carrying(content, activation));
         } else {
             destination.channel.add(delivery);
             activation.hold(sendInTurn(destination, delivery));
@@ -158,13 +159,13 @@ final class Sender {
     void sendNext(Destination destination) {
         if (activation.isCurrent()) {
             for (var next = destination.channel.next(); next != null; next = destination.channel.next()) {
-                send(newAttempt(destination, next));
+                send(newAttempt(destination, next, activation.nanoTime()));
             }
         }
     }
 
-    private Attempt newAttempt(Destination destination, PendingDelivery delivery) {
-        var attempt = new Attempt(this, destination, delivery);
+    private Attempt newAttempt(Destination destination, PendingDelivery delivery, long nowNanos) {
+        var attempt = new Attempt(this, destination, delivery, nowNanos);
         delivery.lastAttempt = attempt;
         return attempt;
     }
@@ -174,9 +175,8 @@ final class Sender {
         var delivery = attempt.delivery;
         try {
             var content = contentOf(destination, delivery);
-            var inherited = destination.channel.isPipelined()
-                    ? null
-                    : activation.system.callsInFlight().take(delivery.entry.id());
+            var handover = activation.system.attemptsInFlight();
+            var inherited = handover.isEmpty() ? null : handover.take(delivery.entry.id());
             if (inherited == null) {
                 attempt.carrying(content, activation).send();
             } else {
@@ -260,12 +260,13 @@ final class Sender {
                         ? activation.deadLetter(
                                 destination.receiver.path(),
                                 content == null ? head.entry.message().type() : ObservedMessage.plain(content),
-                                "its attempts are used up, and " + activation.path + " keeps it as the dead letter "
-                                        + head.entry.id() + ". Last cause: " + cause)
+                                "its retry policy allows no further attempt, and " + activation.path
+                                        + " keeps it as the dead letter " + head.entry.id() + ". Last cause: " + cause)
                         : activation.deadLetter(
                                 activation.path,
                                 reply,
-                                "its attempts are used up, and the delivery that it answers is kept as the dead letter "
+                                "its retry policy allows no further attempt, and the delivery to "
+                                        + destination.receiver.path() + " that it answers is kept as the dead letter "
                                         + head.entry.id() + ". Last cause: " + cause));
         removeHead(destination, head, true);
         retries.resumeAfterDeadLetter(destination);
@@ -329,14 +330,14 @@ final class Sender {
         }
     }
 
-    /** Ends the activation's sending. A call in flight is left to the next activation, unless that is on another node. */
+    /** Ends the activation's sending. An attempt in flight is left to the next activation, unless that is on another node. */
     void close(boolean isMoving) {
         for (var destination : destinations.values()) {
             var head = destination.channel.head();
-            if (head != null && !destination.channel.isPipelined()) {
+            if (head != null) {
                 handOver(head, isMoving);
             }
-            if (head != null && destination.channel.hasUnsent() && !destination.channel.isBackingOff()) {
+            if (head != null && (destination.channel.hasUnsent() || destination.channel.isBackingOff())) {
                 outbox.wakeAtOnce(head.entry.sequence());
             }
         }
@@ -345,7 +346,7 @@ final class Sender {
 
     private void handOver(PendingDelivery call, boolean isMoving) {
         var attempt = call.lastAttempt;
-        var calls = activation.system.callsInFlight();
+        var calls = activation.system.attemptsInFlight();
         if (isMoving) {
             if (attempt != null) {
                 attempt.withdraw();

@@ -3,6 +3,7 @@ package dev.casty.runtime.effects;
 import dev.casty.codec.CodecException;
 import dev.casty.runtime.durable.Inbox.Item;
 import dev.casty.runtime.effects.Failures.Subject;
+import dev.casty.runtime.host.DeliveryNumber;
 import dev.casty.runtime.host.Wording;
 import dev.casty.runtime.retry.RetryPolicy;
 import dev.casty.runtime.telemetry.ObservedMessage;
@@ -22,6 +23,8 @@ final class StashedEffects {
     private final Alarm retry;
     /** The ids of the messages that the current instance has in its stash, or is about to be offered. */
     private final Set<String> inMemory = new HashSet<>();
+    /** The sequences with a message that waits for its retry, which later ones must not overtake. */
+    private final Set<String> heldBack = new HashSet<>();
 
     StashedEffects(Activation activation) {
         this.activation = activation;
@@ -51,45 +54,60 @@ final class StashedEffects {
         inMemory.clear();
     }
 
-    /** Offers the stored messages that are not in memory, up to the first one that is backing off. */
+    /** Whether a delivery has to wait for the retry of a stashed one. */
+    boolean holdsBack(DeliveryNumber delivery) {
+        return !heldBack.isEmpty() && heldBack.contains(sequenceOf(delivery.id()));
+    }
+
+    /** Offers the stored messages that are not in memory, in each sequence up to the first that is backing off. */
     void offer() {
         if (!activation.parts.hasInbox() || !activation.canHandle()) {
             return;
         }
+        heldBack.clear();
         for (var item : activation.parts.inbox().items()) {
-            if (inMemory.contains(item.id())) {
-                continue;
-            }
-            long wait = activation.failures.waitNanos(keyOf(item));
-            if (wait > 0) {
-                retry.setWithin(wait);
-                return;
-            }
-            try {
-                var message = item.message().decode(activation.type(), activation.host.surroundings());
-                activation.host.enqueueFirst(
-                        new Stashed(item, activation.host.observe(MessageInfo.Kind.MESSAGE, message)));
-                inMemory.add(item.id());
-            } catch (RuntimeException e) { // from a codec, or from the constructor of the message
-                failed(item, item.message().type(), activation.ownPolicy(), e);
-                return;
+            if (!inMemory.contains(item.id()) && !heldBack.contains(sequenceOf(item.id())) && !offer(item)) {
+                heldBack.add(sequenceOf(item.id()));
             }
         }
+    }
+
+    private boolean offer(Item item) {
+        long wait = activation.failures.waitNanos(keyOf(item));
+        if (wait > 0) {
+            retry.setWithin(wait);
+            return false;
+        } else if (!activation.system.wakeControl().isOpen()) {
+            return false;
+        }
+        try {
+            var message = item.message().decode(activation.type(), activation.host.surroundings());
+            activation.host.enqueueFirst(new Stashed(item, activation.host.observe(MessageInfo.Kind.MESSAGE, message)));
+            return inMemory.add(item.id());
+        } catch (RuntimeException e) { // from a codec, or from the constructor of the message
+            failed(item, item.message().type(), activation.ownPolicy(), e);
+            return false;
+        }
+    }
+
+    private static String sequenceOf(String deliveryId) {
+        return deliveryId.substring(0, deliveryId.indexOf('-'));
     }
 
     private void failed(Item item, Object message, RetryPolicy policy, Throwable cause) {
         var subject = new Subject(keyOf(item), activation.path, item.message().simpleName());
         var attempts = activation.failures.failed(subject, policy, policy.aborts(cause), cause);
         inMemory.remove(item.id());
+        heldBack.add(sequenceOf(item.id()));
         if (attempts.isExhausted()) {
             activation.failures.clear(subject.key());
             activation.parts.inbox().remove(item);
-            activation.keepDeadLetter(item.message(), Wording.describe(cause));
+            var id = activation.keepDeadLetter(item.message(), Wording.describe(cause));
             activation.commit(activation.deadLetter(
                     activation.path,
                     message,
-                    "it was stashed, its attempts are used up, and it is kept as a dead letter. Last cause: "
-                            + Wording.describe(cause)));
+                    "it was stashed, its retry policy allows no further attempt, and it is kept as the dead letter "
+                            + id + ". Last cause: " + Wording.describe(cause)));
         }
         retry.setWithin(attempts.isExhausted() ? 0 : attempts.waitNanos(activation.nanoTime()));
     }
@@ -126,6 +144,10 @@ final class StashedEffects {
 
         @Override
         public boolean begin() {
+            if (heldBack.contains(sequenceOf(item.id()))) {
+                inMemory.remove(item.id());
+                return false;
+            }
             return activation.isCurrent() && activation.parts.inbox().contains(item);
         }
 

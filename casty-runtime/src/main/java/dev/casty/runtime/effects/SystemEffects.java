@@ -1,8 +1,8 @@
 package dev.casty.runtime.effects;
 
+import dev.casty.Cancellable;
 import dev.casty.Health;
 import dev.casty.runtime.event.EventBus;
-import dev.casty.runtime.host.Barrier;
 import dev.casty.runtime.host.Seams;
 import dev.casty.runtime.host.WakeControl;
 import dev.casty.runtime.host.Wording;
@@ -12,14 +12,15 @@ import dev.casty.spi.ActorType;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.Measure;
 import dev.casty.telemetry.StuckEffect;
-import java.util.LinkedHashMap;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /** What the effects of all actors in a system share, and what they report to its operator. Thread-safe. */
 public final class SystemEffects {
@@ -30,29 +31,37 @@ public final class SystemEffects {
     private static final Measure OLDEST =
             Measure.level("casty.effects.oldest", "seconds", "For how long the oldest stuck effect has been failing.");
 
-    private static final int MAX_CLOCK_SUSPECTS = 10_000;
+    private static final Duration MAX_SILENT_HOLD = Duration.ofMinutes(1);
+    private static final String STILL_HELD =
+            "reminders and stored deliveries are still held back a minute after the start;"
+                    + " they do not run until the application calls startBackgroundWork()";
 
     private final Seams seams;
     private final EventBus events;
     private final WakeControl wakeControl;
     private final FailureRegistry registry;
-    private final Handover<CompletableFuture<Attempt.Result>> callsInFlight;
+    private final Handover<CompletableFuture<Attempt.Result>> attemptsInFlight;
     private final Set<List<Class<?>>> discardedResults = ConcurrentHashMap.newKeySet();
 
-    /** The actors that have caught up on missed ticks, which they also do while the clock is wrongly ahead. */
-    private final Map<String, EffectHost> clockSuspects = new LinkedHashMap<>() {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, EffectHost> eldest) {
-            return size() > MAX_CLOCK_SUSPECTS;
-        }
-    };
+    private final Cancellable holdCheck;
+    private volatile @Nullable Instant heldTooLongSince;
+    private final ClockWatch clockWatch = new ClockWatch();
 
     public SystemEffects(Seams seams, EventBus events, WakeControl wakeControl) {
         this.seams = seams;
         this.events = events;
         this.wakeControl = wakeControl;
         registry = new FailureRegistry(seams.clock(), seams.scheduler(), seams.callbacks(), events);
-        callsInFlight = new Handover<>(seams.clock());
+        attemptsInFlight = new Handover<>(seams.clock());
+        holdCheck = wakeControl.isOpen()
+                ? () -> {}
+                : seams.scheduler().schedule(MAX_SILENT_HOLD.toNanos(), this::warnOfHold);
+        wakeControl.whenOpen(holdCheck::cancel);
+    }
+
+    private void warnOfHold() {
+        heldTooLongSince = clock().instant();
+        seams.callbacks().execute(() -> events.warn(SystemEffects.class, STILL_HELD));
     }
 
     Clock clock() {
@@ -79,9 +88,9 @@ public final class SystemEffects {
         return registry;
     }
 
-    /** The calls to non-durable receivers whose sender has stopped, by delivery id. They need not be made again. */
-    Handover<CompletableFuture<Attempt.Result>> callsInFlight() {
-        return callsInFlight;
+    /** The attempts whose sender has stopped, by delivery id. Its next activation takes their outcomes. */
+    Handover<CompletableFuture<Attempt.Result>> attemptsInFlight() {
+        return attemptsInFlight;
     }
 
     /** Logs, once for each handler, that the return value of a durable receiver goes nowhere. */
@@ -98,20 +107,13 @@ public final class SystemEffects {
 
     // ---- the wall clock
 
-    void missedTicks(String path, EffectHost actor) {
-        synchronized (clockSuspects) {
-            clockSuspects.put(path, actor);
-        }
+    ClockWatch clockWatch() {
+        return clockWatch;
     }
 
-    /** Reactivates the passivated actors whose reminders may have been advanced into the future. */
+    /** Reactivates the actors that have left memory with a reminder that is now too far in the future. */
     public void clockWasSetBack() {
-        List<EffectHost> suspects;
-        synchronized (clockSuspects) {
-            suspects = List.copyOf(clockSuspects.values());
-            clockSuspects.clear();
-        }
-        suspects.forEach(each -> each.enqueueLast(new Barrier(() -> {})));
+        clockWatch.clockWasSetBack(clock().wallMillis());
     }
 
     // ---- for operators
@@ -130,6 +132,10 @@ public final class SystemEffects {
 
     /** Returns a warning if any effect is stuck. It leaves out the cause, because health reports are often public. */
     public Optional<Health.Reason> health() {
+        var since = heldTooLongSince;
+        if (since != null && !wakeControl.isOpen()) {
+            return Optional.of(Health.Reason.warning(STILL_HELD, since));
+        }
         var stuck = stuck();
         return stuck.stream()
                 .findFirst()
@@ -141,6 +147,7 @@ public final class SystemEffects {
     }
 
     public void close() {
+        holdCheck.cancel();
         registry.close();
     }
 }

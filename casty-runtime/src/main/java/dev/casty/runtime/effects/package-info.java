@@ -9,7 +9,7 @@
  *   StashedEffects         offers stashed deliveries and replies to their handlers again
  *   ReminderRunner         fires reminders, which ReminderSchedule sets
  * TransientReceiver        keeps deliveries to a non-durable actor in order
- * SystemEffects            what outlives an activation: FailureRegistry, CallsInFlight
+ * SystemEffects            what outlives an activation: the FailureRegistry, and attempts in flight
  * </pre>
  */
 @NullMarked

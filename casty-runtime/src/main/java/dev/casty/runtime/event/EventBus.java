@@ -58,7 +58,7 @@ public final class EventBus implements Events {
 
     /** Reports an effect that is stuck in an actor of this class. */
     public void publishStuck(StuckEffect effect, Class<?> actor) {
-        warn(actor, effect + ". It is still being retried, and holds up later deliveries to the same receiver");
+        warn(actor, effect + ". It stays pending until the cause is fixed or its retry policy ends it");
         listeners.effectStuck(effect);
     }
 

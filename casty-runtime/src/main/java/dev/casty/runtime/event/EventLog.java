@@ -58,6 +58,9 @@ final class EventLog {
                 var during = message == null ? "" : " while handling " + nameOf(message);
                 Log.LOG.warn("{}{} failed{}", system, e.path(), during, e.cause());
             }
+            case SystemEvent.ActorRestarted e
+            when e.restarts() == 0 ->
+                Log.LOG.info("{}{} was restarted, without counting toward its limit", system, e.path());
             case SystemEvent.ActorRestarted e ->
                 Log.LOG.info("{}{} was restarted, {} times within its window", system, e.path(), e.restarts());
             case SystemEvent.ActorGaveUp e -> Log.LOG.error("{}{} was stopped: {}", system, e.path(), e.reason());

@@ -47,7 +47,7 @@ public final class WakeControl {
         return opened.complete(true);
     }
 
-    void whenOpen(Runnable task) {
+    public void whenOpen(Runnable task) {
         var unused = opened.thenRun(task);
     }
 
@@ -76,7 +76,7 @@ public final class WakeControl {
     }
 
     /** Compares the wall clock with the monotonic one. */
-    void observeClock() {
+    public void observeClock() {
         boolean wasSetBack;
         synchronized (this) {
             long before = clockOffsetMillis;

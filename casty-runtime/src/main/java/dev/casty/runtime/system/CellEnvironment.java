@@ -110,7 +110,8 @@ final class CellEnvironment implements Environment {
     }
 
     /** A key that is not a local path belongs to the host. */
-    private void wake(String key) {
+    @Override
+    public void wake(String key) {
         if (key.startsWith("/")) {
             reactivator.wake(key);
         } else if (host != null) {

@@ -9,6 +9,7 @@ import dev.casty.tests.guarantees.trace.Observation.Effect;
 import dev.casty.tests.guarantees.trace.Observation.Inspected;
 import dev.casty.tests.guarantees.trace.Observation.Parked;
 import dev.casty.tests.guarantees.trace.Observation.Snapshot;
+import dev.casty.tests.guarantees.trace.Observation.Spawned;
 import dev.casty.tests.guarantees.trace.Trace;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,6 +87,10 @@ final class Prober {
     private boolean visit(Trace trace, BiConsumer<String, WorkerRef> task) {
         var names = new TreeSet<String>();
         trace.all(Effect.class).forEach(each -> names.add(each.handler()));
+        trace.all(Spawned.class).stream()
+                .map(Spawned::actor)
+                .filter(each -> !each.equals(Program.READ_ONLY) && each.startsWith("worker"))
+                .forEach(names::add);
         boolean allResponded = true;
         for (var name : names.descendingSet()) {
             try {

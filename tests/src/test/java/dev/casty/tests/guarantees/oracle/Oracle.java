@@ -1,14 +1,17 @@
 package dev.casty.tests.guarantees.oracle;
 
 import dev.casty.tests.guarantees.program.Fault;
+import dev.casty.tests.guarantees.program.Program;
 import dev.casty.tests.guarantees.program.Storage;
 import dev.casty.tests.guarantees.trace.Moment;
 import dev.casty.tests.guarantees.trace.Observation;
 import dev.casty.tests.guarantees.trace.Observation.Attempt;
 import dev.casty.tests.guarantees.trace.Observation.DeadLetter;
+import dev.casty.tests.guarantees.trace.Observation.Effect;
 import dev.casty.tests.guarantees.trace.Observation.Healed;
 import dev.casty.tests.guarantees.trace.Observation.Inspected;
 import dev.casty.tests.guarantees.trace.Observation.Probing;
+import dev.casty.tests.guarantees.trace.Observation.Result;
 import dev.casty.tests.guarantees.trace.Observation.Snapshot;
 import dev.casty.tests.guarantees.trace.Observation.Started;
 import dev.casty.tests.guarantees.trace.Trace;
@@ -87,7 +90,16 @@ public final class Oracle {
         return !history.has(Fault.IMPORT)
                 && trace.all(Inspected.class).stream()
                         .allMatch(each -> each.deadLetters().isEmpty())
+                && history.effects().stream().noneMatch(each -> mayWaitForChild(history, each))
                 && new Outcomes(history).open(since).isEmpty();
+    }
+
+    /** Whether a delivery to a child may still be pending. It would outlast the deletion of the child's parent. */
+    private static boolean mayWaitForChild(History history, Effect effect) {
+        return effect.isDelivery()
+                && !effect.receiver().equals(Program.topLevel(effect.receiver()))
+                && !history.commits().isLost(effect.origin())
+                && history.committed(effect, Result.HANDLED).isEmpty();
     }
 
     private static Moment healed(Trace trace) {

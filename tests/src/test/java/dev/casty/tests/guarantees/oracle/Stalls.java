@@ -11,6 +11,7 @@ import dev.casty.tests.guarantees.trace.Observation.Injected;
 import dev.casty.tests.guarantees.trace.Observation.Result;
 import dev.casty.tests.guarantees.trace.Observation.Rewound;
 import dev.casty.tests.guarantees.trace.Observation.Spawned;
+import dev.casty.tests.guarantees.trace.Observation.Started;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +24,19 @@ import java.util.Set;
 final class Stalls {
     private static final long TICK_TOLERANCE_MILLIS = 2_000;
     private static final Set<Fault> RESTARTS = Set.of(Fault.CRASH, Fault.RESTART, Fault.RESTORE);
+
+    /** The faults that can take an actor out of the memory of a process. */
+    private static final Set<Fault> RELOCATIONS = Set.of(
+            Fault.CRASH,
+            Fault.RESTART,
+            Fault.RESTORE,
+            Fault.CRASH_ALL,
+            Fault.JOIN,
+            Fault.LEAVE,
+            Fault.PARTITION,
+            Fault.DATABASE_OUTAGE,
+            Fault.DATABASE_CUT,
+            Fault.LOST_COMMITS);
 
     private final History history;
     private final Moment lastProgress;
@@ -79,6 +93,7 @@ final class Stalls {
                 && !history.mayBeDeaf(effect.handler())
                 && !history.hasSlowTicks(effect.handler())
                 && !mayWaitForParent(effect.sender())
+                && !mayWaitForClock(effect.sender())
                 && (effect.isCall() || wasSpawnedSinceRestart(Program.topLevel(effect.receiver())));
     }
 
@@ -87,10 +102,24 @@ final class Stalls {
         return !actor.equals(Program.topLevel(actor)) && history.mayEnd(actor);
     }
 
+    /** A sender that leaves memory before its first retry is woken at a time that it took from the wall clock. */
+    private boolean mayWaitForClock(String sender) {
+        return history.has(Fault.CLOCK_JUMP)
+                && (history.mayEnd(sender) || RELOCATIONS.stream().anyMatch(history::has));
+    }
+
     /** After a single node has restarted, a stored ref may lead nowhere until the application spawns the actor. */
     private boolean wasSpawnedSinceRestart(String actor) {
         if (history.trace().program().storage() != Storage.FILE) {
-            return true;
+            // In a cluster, a fault can lose the spawn itself.
+            int rewound = history.all(Rewound.class).stream()
+                    .mapToInt(Rewound::id)
+                    .max()
+                    .orElse(0);
+            return history.isHealthyUntil(probing.id())
+                    || history.all(Started.class).stream()
+                            .anyMatch(each ->
+                                    each.actor().equals(actor) && each.id() > rewound && each.id() < probing.id());
         }
         boolean spawned = true;
         for (var each : history.trace().observations()) {
@@ -127,7 +156,9 @@ final class Stalls {
             return Optional.of(Kind.REMINDER_STALLED)
                     .filter(any -> entry.isDueSoonAfter(lastProgress) && !hasArrived(effect));
         } else if (history.has(Fault.CLOCK_JUMP)) {
-            return Optional.of(Kind.TICKS_END_AFTER_CLOCK_JUMP).filter(any -> !hasTicked(entry));
+            // After a restart, a series returns to its schedule only when its actor is activated.
+            return Optional.of(Kind.TICKS_END_AFTER_CLOCK_JUMP)
+                    .filter(any -> !hasTicked(entry) && RELOCATIONS.stream().noneMatch(history::has));
         }
         return Optional.of(
                         ReminderTable.isFromStartHook(entry) ? Kind.START_HOOK_POSTPONES_REMINDER : Kind.TICKS_MISSED)

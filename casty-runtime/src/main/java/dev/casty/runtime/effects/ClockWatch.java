@@ -1,0 +1,39 @@
+package dev.casty.runtime.effects;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The actors that have recently left memory with a repeating reminder. If the wall clock was ahead at the time, their
+ * stored wake time is too late, and only the actors themselves can correct it. Thread-safe.
+ */
+final class ClockWatch {
+    private static final int MAX_ACTORS = 10_000;
+
+    private final Map<String, Watched> actors = new LinkedHashMap<>() {
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<String, Watched> eldest) {
+            return size() > MAX_ACTORS;
+        }
+    };
+
+    private record Watched(long earliestClockMillis, Runnable reactivation) {}
+
+    /** Has an actor reactivated if the clock is set back to before the given time. */
+    synchronized void add(String path, long earliestClockMillis, Runnable reactivation) {
+        actors.remove(path);
+        actors.put(path, new Watched(earliestClockMillis, reactivation));
+    }
+
+    void clockWasSetBack(long nowMillis) {
+        List<Watched> ahead;
+        synchronized (this) {
+            ahead = actors.values().stream()
+                    .filter(each -> each.earliestClockMillis() > nowMillis)
+                    .toList();
+            actors.values().removeIf(each -> each.earliestClockMillis() > nowMillis);
+        }
+        ahead.forEach(each -> each.reactivation().run());
+    }
+}
