@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -19,6 +20,7 @@ final class Bank implements AutoCloseable {
     private static final int SLOWEST_MILLIS = 100;
 
     private final Map<String, Charge> charges = new ConcurrentHashMap<>();
+    private final Set<String> declined = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final HttpServer server;
 
@@ -39,6 +41,10 @@ final class Bank implements AutoCloseable {
         return List.copyOf(charges.values());
     }
 
+    boolean hasDeclined(String customer) {
+        return declined.contains(customer);
+    }
+
     private void charge(HttpExchange call) throws IOException {
         try (call) {
             var body = new String(call.getRequestBody().readAllBytes(), UTF_8).split(" ", 2);
@@ -53,6 +59,8 @@ final class Bank implements AutoCloseable {
             if (hasMoney) {
                 var key = call.getRequestHeaders().getFirst("Idempotency-Key");
                 charges.putIfAbsent(key, new Charge(body[0], Integer.parseInt(body[1])));
+            } else {
+                declined.add(body[0]);
             }
             if (luck > 1) { // else it hangs up without an answer
                 call.sendResponseHeaders(hasMoney ? 204 : 402, -1);

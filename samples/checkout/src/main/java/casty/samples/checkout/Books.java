@@ -3,19 +3,14 @@ package casty.samples.checkout;
 import casty.samples.checkout.Cart.Stage;
 import dev.casty.AskException;
 import java.time.Duration;
-import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
 /** The books of the shop and of the bank, side by side. What they count is wrong, so all of it should be zero. */
 final class Books {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
-    private static final Set<Stage> UNFINISHED = EnumSet.of(Stage.OPEN, Stage.CHECKED_OUT);
-    private static final Set<Stage> FORGOTTEN = EnumSet.of(Stage.EMPTY, Stage.EXPIRED);
 
     private final long begin = System.nanoTime();
     private final Shop shop;
@@ -60,12 +55,11 @@ final class Books {
     }
 
     /**
-     * Looks at the carts of all customers.
+     * Waits until every cart is deleted, and compares the buyers that the stock has recorded with the bank's charges.
      *
      * @throws IllegalStateException if something is wrong
      */
     void compare(List<ShopProcess> killed, Bank bank) throws InterruptedException {
-        var stages = new HashMap<Integer, Stage>();
         var accepted = new HashSet<Integer>();
         int customers = 0;
         for (var each : killed) {
@@ -73,34 +67,39 @@ final class Books {
             customers = Math.max(customers, each.next());
         }
         for (int customer = 0; customer < customers; customer++) {
-            stages.put(customer, awaitEnd(shop.carts().apply(customer)));
+            unfinished += awaitDeletion(customer) ? 0 : 1;
         }
+        teapots = awaitEmptyCarts(); // a deleted cart may still be delivering its last message
         var payers = new HashSet<String>();
         for (var each : bank.charges()) {
             chargedTwice += payers.add(each.customer()) ? 0 : 1;
             cents += each.cents();
         }
-        stages.forEach((customer, stage) -> {
-            boolean hasPaid = payers.contains(shop.carts().apply(customer).path());
-            unfinished += UNFINISHED.contains(stage) ? 1 : 0;
-            forgotten += accepted.contains(customer) && FORGOTTEN.contains(stage) ? 1 : 0;
-            differing += hasPaid == (stage == Stage.DELIVERED) ? 0 : 1;
-        });
-        teapots = awaitEmptyCarts();
+        for (int customer : accepted) {
+            var cart = shop.carts().apply(customer).path();
+            forgotten += payers.contains(cart) || bank.hasDeclined(cart) ? 0 : 1;
+        }
+        var undelivered = new HashSet<>(payers);
+        for (var buyer : patiently(() -> shop.stock().ask(new Stock.GetBuyers()))) {
+            differing += undelivered.remove(buyer) ? 0 : 1;
+        }
+        differing += undelivered.size();
         cents -= (long) teapots.delivered() * Cart.PRICE;
-        System.err.println(stages.size() + " carts, " + payers.size() + " paid, " + teapots);
+        System.err.println(accepted.size() + " orders accepted, " + payers.size() + " paid, " + teapots);
         if (!agree()) {
             throw new IllegalStateException("the books don't agree:" + System.lineSeparator() + this);
         }
     }
 
-    private Stage awaitEnd(CartRef cart) throws InterruptedException {
-        var stage = patiently(() -> cart.ask(new Cart.GetStage()));
-        while (UNFINISHED.contains(stage) && isEarly()) {
+    /** Spawns the cart for each ask, because a ref to a deleted actor stays dead. */
+    private boolean awaitDeletion(int customer) throws InterruptedException {
+        while (patiently(() -> shop.carts().apply(customer).ask(new Cart.GetStage())) != Stage.EMPTY) {
+            if (!isEarly()) {
+                return false;
+            }
             Thread.sleep(20);
-            stage = patiently(() -> cart.ask(new Cart.GetStage()));
         }
-        return stage;
+        return true;
     }
 
     private int missing() {

@@ -6,22 +6,18 @@ import dev.casty.annotation.On;
 import java.time.Duration;
 
 // region cart
-/** The cart of one customer, with teapots. Whatever it has begun goes on after a crash, up to an end. */
+/** One customer's order. It resumes after a crash, and deletes its state when it is finished. */
 @Actor
 @Durable
 final class Cart {
     static final int PRICE = 1_999; // cents
 
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration EXPIRY = Duration.ofSeconds(2);
 
     enum Stage {
         EMPTY,
         OPEN,
-        CHECKED_OUT,
-        DELIVERED,
-        DECLINED,
-        SOLD_OUT,
-        EXPIRED
+        CHECKED_OUT
     }
 
     record Take(int teapots) {}
@@ -54,7 +50,6 @@ final class Cart {
             stage = Stage.OPEN;
             teapots = order.teapots();
             ctx.deliverTo(stock).send(new Stock.Hold(ctx.self(), teapots));
-            ctx.remind("expiry", PATIENCE, new Expire());
         }
     }
 
@@ -70,13 +65,13 @@ final class Cart {
 
     @On
     void held(Held answer, CartContext ctx) {
-        if (answer.isEnough()) {
-            isHeld = true;
-            payWhatIsHeld(ctx);
-        } else {
-            stage = Stage.SOLD_OUT;
-            ctx.cancelReminder("expiry");
+        isHeld = answer.isEnough();
+        if (!isHeld) {
+            ctx.deleteState(); // sold out
+        } else if (stage == Stage.OPEN) {
+            ctx.remind("expiry", EXPIRY, new Expire());
         }
+        payWhatIsHeld(ctx);
     }
 
     private void payWhatIsHeld(CartContext ctx) {
@@ -87,18 +82,18 @@ final class Cart {
 
     @On
     void paid(Payment payment, CartContext ctx) {
-        stage = payment.isAccepted() ? Stage.DELIVERED : Stage.DECLINED;
         if (payment.isAccepted()) {
             ctx.deliverTo(stock).send(new Stock.Deliver(ctx.self()));
         } else {
             ctx.deliverTo(stock).send(new Stock.Release(ctx.self()));
         }
+        ctx.deleteState();
     }
 
     @On
     void expire(Expire event, CartContext ctx) {
-        stage = Stage.EXPIRED;
         ctx.deliverTo(stock).send(new Stock.Release(ctx.self()));
+        ctx.deleteState();
     }
 
     @On

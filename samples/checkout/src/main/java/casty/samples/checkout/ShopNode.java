@@ -7,6 +7,7 @@ import dev.casty.journal.FileJournal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** One of three machines with the same shop. */
 final class ShopNode {
@@ -15,15 +16,17 @@ final class ShopNode {
     private ShopNode() {}
 
     // region node
-    /** Three machines have the stock and the carts, and the till runs on one of them. */
+    /** The stock and the carts are replicated to three nodes, and each till runs on one of them. */
     static Shop in(ClusterSystem system, int bank) {
         var copies = ClusterScope.replicas(3);
         var stock = system.actor("stock", StockRef.spec(Shop.TEAPOTS).scope(copies));
-        var till = system.actor("till", TillRef.spec(bank).scope(ClusterScope.cluster()));
-        return new Shop(
-                stock,
-                customer -> system.actor(
-                        "cart-" + customer, CartRef.spec(stock, till).scope(copies.passivateAfter(Shop.IDLE))));
+        var tills = IntStream.range(0, Shop.TILLS)
+                .mapToObj(i -> system.actor("till-" + i, TillRef.spec(bank).scope(ClusterScope.cluster())))
+                .toList();
+        return new Shop(stock, customer -> {
+            var spec = CartRef.spec(stock, tills.get(customer % Shop.TILLS));
+            return system.actor("cart-" + customer, spec.scope(copies.passivateAfter(Shop.IDLE)));
+        });
     }
     // endregion node
 

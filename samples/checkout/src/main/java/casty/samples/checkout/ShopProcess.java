@@ -4,6 +4,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.concurrent.ThreadLocalRandom;
 /** Lets a shop run in a process of its own, and kills it while it starts, or in the middle of its work. */
 final class ShopProcess {
     private static final int WAIT_MILLIS = 20;
-    private static final int MOST_WAITS = 6_000;
+    private static final Duration ORDER_TIMEOUT = Duration.ofMinutes(2);
 
     private final Class<?> program;
     private final Path journal;
@@ -80,24 +81,31 @@ final class ShopProcess {
                 throw new IOException("the shop has ended by itself");
             }
             process.toHandle().destroyForcibly(); // kill -9, and what it has said can still be read
-            accept(lines);
+            lines.lines().forEach(this::record);
         } finally {
             process.destroyForcibly().waitFor();
         }
     }
 
-    /** Not for ever: a node without the others accepts none. */
-    private static void awaitOrder(BufferedReader lines) throws IOException, InterruptedException {
-        for (int i = 0; i < MOST_WAITS && !lines.ready(); i++) {
-            Thread.sleep(WAIT_MILLIS);
+    /** Waits for an accepted order, but not forever: a node without its peers accepts none. */
+    private void awaitOrder(BufferedReader lines) throws IOException, InterruptedException {
+        int before = accepted.size();
+        long start = System.nanoTime();
+        while (accepted.size() == before && System.nanoTime() - start < ORDER_TIMEOUT.toNanos()) {
+            if (lines.ready()) {
+                record(lines.readLine());
+            } else {
+                Thread.sleep(WAIT_MILLIS);
+            }
         }
     }
 
-    private void accept(BufferedReader lines) throws IOException {
-        for (var line = lines.readLine(); line != null; line = lines.readLine()) {
-            int customer = Integer.parseInt(line);
+    /** A number that was begun is never used again, because its cart may be deleted and would take a second order. */
+    private void record(String line) {
+        int customer = Integer.parseInt(line.substring(line.indexOf(' ') + 1));
+        next = customer + 3;
+        if (line.startsWith("accepted")) {
             accepted.add(customer);
-            next = customer + 3;
         }
     }
 }

@@ -3,11 +3,13 @@ package casty.samples.checkout;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 // region stock
-/** The teapots of the shop. Those in a cart are held, and nobody else gets them. */
+/** The shop's teapots. Those in a cart are held, so that no other cart gets them. */
 @Actor
 @Durable
 final class Stock {
@@ -19,11 +21,14 @@ final class Stock {
 
     record GetCount() {}
 
+    record GetBuyers() {}
+
     record Count(int left, int held, int delivered) {}
 
     int left;
     int delivered;
     Map<CartRef, Integer> held = new HashMap<>();
+    List<String> buyers = new ArrayList<>();
 
     Stock(int teapots) {
         left = teapots;
@@ -47,17 +52,23 @@ final class Stock {
     @On
     void deliver(Deliver order) {
         delivered += take(order.cart());
+        buyers.add(order.cart().path());
     }
 
     private int take(CartRef cart) {
         var teapots = held.remove(cart);
-        return teapots == null ? 0 : teapots; // none were left for this cart
+        return teapots == null ? 0 : teapots;
     }
 
     @On
     Count count(GetCount question) {
         return new Count(
                 left, held.values().stream().mapToInt(Integer::intValue).sum(), delivered);
+    }
+
+    @On
+    List<String> buyers(GetBuyers question) {
+        return List.copyOf(buyers);
     }
 }
 // endregion stock
