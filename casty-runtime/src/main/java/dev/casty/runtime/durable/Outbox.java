@@ -8,7 +8,6 @@ import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -106,9 +105,10 @@ public final class Outbox implements StatePart {
 
     private void deadLetterWithChange(OutboxEntry entry, String reason) {
         var sequence = entry.sequence();
-        sequence.deadLetter(entry.number(), reason);
-        count(sequence);
-        edits.add(new Edit(out -> OutboxFormat.writeDeadLetter(entry, reason, out), sequence.deadLetters::removeLast));
+        changeSequence(
+                sequence,
+                () -> sequence.deadLetter(entry.number(), reason),
+                out -> OutboxFormat.writeDeadLetter(entry, reason, out));
     }
 
     /** Confirms the first pending delivery of its sequence, atomically with the handler of its reply. */
@@ -123,39 +123,54 @@ public final class Outbox implements StatePart {
     }
 
     /**
-     * Adds the deliveries that only another version of the state has. At most one of the two versions has extended any
-     * given sequence, because only one activation could.
+     * Adds the deliveries and dead letters that only another version of the state has. At most one of the two versions
+     * has extended any given sequence, because only one activation could.
      */
     void merge(Outbox base, Outbox theirs) {
         for (var other : theirs.sequences()) {
             var ours = sequences.get(other.id());
             var known = ours != null ? ours : base.sequences.get(other.id());
             long knownUpTo = known == null ? 0 : known.lastNumber;
-            if (other.lastNumber > knownUpTo) {
-                adopt(ours != null ? ours : open(other.id(), other.receiver(), other.recipe()), other, knownUpTo);
+            if (ours == null && other.lastNumber > knownUpTo) {
+                ours = open(other.id(), other.receiver(), other.recipe());
+            }
+            if (ours != null) {
+                adopt(ours, other, knownUpTo);
             }
         }
     }
 
     private void adopt(Sequence ours, Sequence theirs, long after) {
-        var reasons = new HashMap<OutboxEntry, String>();
-        theirs.deadLetters.forEach(each -> reasons.put(each.entry(), each.reason()));
-        // The last confirmed delivery comes along as pending, so that the sequence has a message to close it with.
+        // The last confirmed delivery comes along, so that the sequence has a message to close it with.
         var carrier = theirs.isDone() ? Stream.ofNullable(theirs.lastConfirmed) : Stream.<OutboxEntry>empty();
-        var entries = Stream.of(reasons.keySet().stream(), carrier, theirs.pending.stream())
+        Stream.of(theirs.deadLetters.stream().map(Sequence.DeadLetter::entry), carrier, theirs.pending.stream())
                 .flatMap(each -> each)
                 .filter(each -> each.number() > after)
                 .sorted(Comparator.comparingLong(OutboxEntry::number))
-                .toList();
-        for (var each : entries) {
-            var copy = add(new OutboxEntry(ours, each.number(), each.firstNumber(), each.message()));
-            var reason = reasons.get(each);
-            if (reason != null) {
-                deadLetterWithChange(copy, reason);
-            } else if (each == theirs.lastConfirmed) {
-                confirmWithChange(copy);
-            }
+                .forEach(each -> add(new OutboxEntry(ours, each.number(), each.firstNumber(), each.message())));
+        for (var dead : theirs.deadLetters) {
+            ours.pending.stream()
+                    .filter(each -> each.number() == dead.entry().number())
+                    .findFirst()
+                    .ifPresent(each -> deadLetterWithChange(each, dead.reason()));
         }
+        if (theirs.pending.isEmpty() && theirs.lastNumber > after) {
+            changeSequence(
+                    ours,
+                    () -> ours.confirmUpTo(theirs.lastNumber),
+                    out -> OutboxFormat.writeConfirmed(ours, theirs.lastNumber, out));
+        }
+    }
+
+    /** Applies a rare kind of change, whose inverse is a copy of the sequence's contents. */
+    private void changeSequence(Sequence sequence, Runnable change, Consumer<Packer> element) {
+        var restore = sequence.checkpoint();
+        change.run();
+        count(sequence);
+        edits.add(new Edit(element, () -> {
+            restore.run();
+            count(sequence);
+        }));
     }
 
     // ---- outcomes

@@ -87,6 +87,20 @@ public final class Sequence {
         return pending.isEmpty() ? lastNumber : pending.getFirst().number() - 1;
     }
 
+    /** Returns a task that restores the present contents. */
+    Runnable checkpoint() {
+        var savedPending = List.copyOf(pending);
+        var savedDeadLetters = deadLetters();
+        long savedNumber = lastNumber;
+        return () -> {
+            pending.clear();
+            pending.addAll(savedPending);
+            deadLetters.clear();
+            deadLetters.addAll(savedDeadLetters);
+            lastNumber = savedNumber;
+        };
+    }
+
     void confirmUpTo(long number) {
         while (!pending.isEmpty() && pending.getFirst().number() <= number) {
             lastConfirmed = pending.removeFirst();
