@@ -8,6 +8,7 @@ import dev.casty.MailboxFullException;
 import dev.casty.cluster.wire.FailureCodec;
 import dev.casty.runtime.host.Failure;
 import dev.casty.runtime.host.LateFailure;
+import dev.casty.runtime.host.PermanentFailure;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
@@ -17,6 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class FailureTailTest {
+    private static final Failure ANY = () -> new ActorFailedException("any", new IOException());
+
     private static ByteBuf written(AskException failure) {
         var out = Unpooled.buffer();
         FailureCodec.write(out, failure);
@@ -31,8 +34,15 @@ class FailureTailTest {
     @ValueSource(booleans = {true, false})
     void aFailureSaysWhetherItCameLate(boolean isLate) {
         var payload = written(new ActorFailedException("/till failed to answer Charge: no answer", new IOException()));
-        FailureTail.write(payload, isLate);
+        FailureTail.write(payload, isLate ? new LateFailure(ANY) : ANY);
         assertThat(read(payload) instanceof LateFailure).isEqualTo(isLate);
+    }
+
+    @Test
+    void aPermanentFailureArrivesAsOne() {
+        var payload = written(ANY.toException());
+        FailureTail.write(payload, new PermanentFailure(ANY));
+        assertThat(read(payload)).isInstanceOf(PermanentFailure.class);
     }
 
     @ParameterizedTest

@@ -103,6 +103,7 @@ final class CellEffects implements EffectHost {
         close(cell, false);
         if (cell.parent() != null) {
             TopmostParent.of(cell).family().setPendingWork(cell.path(), false);
+            reportReminders(cell, false);
             return new PersistentActor.Remains(false, TopmostParent.recipeIfEncodable(cell));
         }
         var children = all.children;
@@ -117,7 +118,29 @@ final class CellEffects implements EffectHost {
                 : persistence.state().partsIfAny();
         if (parts != null) {
             TopmostParent.of(cell).family().setPendingWork(cell.path(), parts.hasPendingWork());
+            if (parts.hasReminders()) {
+                reportReminders(cell, parts.hasPendingReminder());
+            }
         }
+    }
+
+    /**
+     * A local ancestor stores which descendants have reminders. It may be deleted in a later run that has not spawned
+     * them, and must then leave a tombstone. The cluster needs none, because it never creates an actor without a state.
+     */
+    private static void reportReminders(Cell child, boolean hasSome) {
+        var top = TopmostParent.of(child);
+        if (top.hasWholePath() || !top.plan().durable() || Objects.equals(child.extras().reportedReminders, hasSome)) {
+            return;
+        }
+        child.extras().reportedReminders = hasSome;
+        var path = child.path();
+        top.tellSystem(new SystemMessage.Run(() -> {
+            var persistence = top.persistence();
+            if (persistence != null && persistence.isLoaded() && !top.isStopped()) {
+                of(top, persistence).descendantHasReminders(path, hasSome);
+            }
+        }));
     }
 
     @Override

@@ -83,6 +83,10 @@ final class Extras {
     @Nullable
     ActorEffects effects;
 
+    /** What a child has last told its top-level ancestor about having reminders; null if nothing. */
+    @Nullable
+    Boolean reportedReminders;
+
     /** Created when a non-durable actor receives its first delivery. */
     @Nullable
     TransientReceiver transientReceiver;

@@ -4,6 +4,7 @@ import dev.casty.codec.Key;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.journal.WakeTime;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,6 +12,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,6 +84,20 @@ public final class DeduplicationTable implements StatePart {
         if (mark != null && !mark.isClosed()) {
             change(mark, mark.last, Math.max(1, nowMillis));
         }
+    }
+
+    /**
+     * Adds or removes a mark that no sender closes, and returns whether that is a change. Like any open mark it keeps the
+     * actor's tombstone in the journal, and older versions preserve it.
+     */
+    public boolean hold(String holder, boolean isHeld) {
+        long id =
+                UUID.nameUUIDFromBytes(holder.getBytes(StandardCharsets.UTF_8)).getMostSignificantBits();
+        boolean isChange = (last(id) > 0) != isHeld;
+        if (isChange) {
+            change(findOrAdd(id), isHeld ? 1 : 0, 0);
+        }
+        return isChange;
     }
 
     /** Returns when the oldest closed mark expires, or {@link WakeTime#NEVER} if none is closed. */

@@ -107,6 +107,11 @@ public final class Persistence {
         loaded();
     }
 
+    /** Whether the state is in memory: it has been read, and has been neither deleted nor refused since. */
+    public boolean isLoaded() {
+        return state.memory() != null;
+    }
+
     private StateMemory<Object> loaded() {
         var known = state.memory();
         if (known == null || !known.isWhole() && !isUnused) {

@@ -113,7 +113,11 @@ public final class StateParts {
 
     /** Whether a reminder is set or a delivery is pending. */
     public boolean hasPendingWork() {
-        return hasReminders() && reminders().wakeMillis() != WakeTime.NEVER || hasOutbox() && outbox().pending() > 0;
+        return hasPendingReminder() || hasOutbox() && outbox().pending() > 0;
+    }
+
+    public boolean hasPendingReminder() {
+        return hasReminders() && reminders().wakeMillis() != WakeTime.NEVER;
     }
 
     /** Adds the effects of another version of the state, whose fields the actor has merged. */

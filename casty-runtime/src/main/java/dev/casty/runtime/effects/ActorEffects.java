@@ -86,6 +86,13 @@ public final class ActorEffects {
         return receiver().receive(delivered);
     }
 
+    /** Records in a top-level actor's state whether a descendant has reminders, which would reactivate this actor. */
+    public void descendantHasReminders(String path, boolean hasSome) {
+        if (activation.parts.marks().hold(path, hasSome)) {
+            activation.commit();
+        }
+    }
+
     // ---- the actor's life
 
     /** Continues the stored work, after the actor has started or restarted. */
@@ -137,6 +144,7 @@ public final class ActorEffects {
     /** Called within the deleting handler's change. What is left is completed by a dormant activation. */
     public void deleted() {
         stashed.deleted();
+        activation.failures.clearAll();
         reminders = null;
         close(false);
     }

@@ -62,11 +62,6 @@ final class Attempt implements Effect, DeliveredMessage.Sender, Runnable {
         Objects.requireNonNull(message, "message").transmit();
     }
 
-    /** Whether this attempt waits for the result of an earlier activation's call instead of making its own. */
-    boolean isInherited() {
-        return message == null;
-    }
-
     @Override
     public void release() {
         delivery.isCommitted = true;

@@ -2,7 +2,7 @@ package dev.casty.runtime.effects;
 
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.SequencedMap;
 
 /**
  * The actors that have recently left memory with a repeating reminder. If the wall clock was ahead at the time, their
@@ -11,19 +11,16 @@ import java.util.Map;
 final class ClockWatch {
     private static final int MAX_ACTORS = 10_000;
 
-    private final Map<String, Watched> actors = new LinkedHashMap<>() {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Watched> eldest) {
-            return size() > MAX_ACTORS;
-        }
-    };
+    private final SequencedMap<String, Watched> actors = new LinkedHashMap<>();
 
     private record Watched(long earliestClockMillis, Runnable reactivation) {}
 
     /** Has an actor reactivated if the clock is set back to before the given time. */
     synchronized void add(String path, long earliestClockMillis, Runnable reactivation) {
-        actors.remove(path);
-        actors.put(path, new Watched(earliestClockMillis, reactivation));
+        actors.putLast(path, new Watched(earliestClockMillis, reactivation));
+        if (actors.size() > MAX_ACTORS) {
+            actors.pollFirstEntry();
+        }
     }
 
     void clockWasSetBack(long nowMillis) {

@@ -113,6 +113,13 @@ final class Failures {
         isEmpty = failing.isEmpty() && inherited.isEmpty();
     }
 
+    /** Forgets all histories, so that a later incarnation does not inherit the backoff of a reminder with the same name. */
+    synchronized void clearAll() {
+        inherited.clear();
+        List.copyOf(failing.keySet()).forEach(this::clear);
+        isEmpty = true;
+    }
+
     private @Nullable Failing find(String key) {
         var previous = inherited.remove(key);
         if (previous != null) {

@@ -140,13 +140,9 @@ final class Retries {
         var head = destination.channel.head();
         var attempt = head == null ? null : head.lastAttempt;
         if (head != null && attempt != null && head == destination.headAtLastSweep) {
-            if (attempt.isInherited()) {
-                head.lastAttempt = null;
-                backOff(destination, 0);
-            } else {
-                activation.failures.unanswered(Subject.of(head.entry, destination.receiver.path()), attempt.startNanos);
-                activation.parts.outbox().wakeAtOnce(head.entry.sequence());
-            }
+
+            activation.failures.unanswered(Subject.of(head.entry, destination.receiver.path()), attempt.startNanos);
+            activation.parts.outbox().wakeAtOnce(head.entry.sequence());
         }
         destination.headAtLastSweep = head;
     }

@@ -2,7 +2,7 @@ package dev.casty.runtime.effects;
 
 import dev.casty.runtime.ask.DeliveredMessage;
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,12 +19,7 @@ public final class TransientReceiver {
      */
     private static final int MAX_REJECTIONS = 3;
 
-    private final Map<Long, Position> positions = new LinkedHashMap<>(4, 0.75f, true) {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Long, Position> eldest) {
-            return size() > MAX_SEQUENCES;
-        }
-    };
+    private final SequencedMap<Long, Position> positions = new LinkedHashMap<>(4, 0.75f, true);
 
     private static final class Position {
         long highest;
@@ -39,6 +34,9 @@ public final class TransientReceiver {
     /** Whether the delivery is to be handled. If not, it has been answered. */
     public boolean accepts(DeliveredMessage delivered) {
         var position = positions.computeIfAbsent(delivered.sequence(), any -> new Position());
+        if (positions.size() > MAX_SEQUENCES) {
+            positions.pollFirstEntry();
+        }
         var latest = position.latest;
         if (delivered.isDone()) {
             return false; // withdrawn
