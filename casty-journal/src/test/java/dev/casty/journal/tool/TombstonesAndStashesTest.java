@@ -151,6 +151,11 @@ class TombstonesAndStashesTest {
     }
 
     @Test
+    void showDecodesAStashedDelivery() {
+        assertThat(run("show", journal, "/unpaid")).contains("Lisbon");
+    }
+
+    @Test
     void listNamesTheActorsClassRatherThanTheFormatMarker() {
         assertThat(run("list", journal).lines().filter(line -> line.contains("$Crate")))
                 .hasSize(2);

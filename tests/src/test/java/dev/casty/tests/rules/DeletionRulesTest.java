@@ -74,7 +74,7 @@ class DeletionRulesTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = "UNREPLICATED", mode = EnumSource.Mode.EXCLUDE)
+    @EnumSource
     void aDeletedActorsNameCanBeTakenByAnotherClass(Storage storage) {
         storage.run(app -> {
             app.script.reactions.put("cancel", TellerContext::deleteState);
