@@ -248,7 +248,17 @@ public final class HomeSearch implements ActorSearch {
 
     /** What is known of a name, now or when others have been asked. */
     private void lookUp(String name, String type, @Nullable Wanted wanted, Consumer<Known> then) {
-        if (wanted == null || !beginsHere(name)) {
+        var other = wanted == null ? null : boundToOtherClass(name, type);
+        var host = other == null ? null : hostOf(other);
+        if (host != null && !host.equals(self)) {
+            then.accept(new AskHome(host)); // only the host knows whether that actor is deleted
+        } else if (other != null
+                && host != null
+                && wanted != null
+                && wanted.host().equals(self)) {
+            registrations.replaceIfDeleted(
+                    other, wanted.encoded(), wanted.spec(), () -> then.accept(lookUp(name, type, wanted)));
+        } else if (wanted == null || !beginsHere(name)) {
             then.accept(lookUp(name, type, wanted));
         } else {
             scopes.check(
@@ -256,6 +266,16 @@ public final class HomeSearch implements ActorSearch {
                     wanted.encoded(),
                     refusal -> then.accept(refusal == null ? lookUp(name, type, wanted) : new Refused(refusal)));
         }
+    }
+
+    /** Returns the registration of a durable actor of another class that has this name, or null. */
+    private @Nullable Registration boundToOtherClass(String name, String type) {
+        return directory
+                .find(name)
+                .filter(each -> !each.isGone()
+                        && each.encoded().bound()
+                        && !each.encoded().type().equals(type))
+                .orElse(null);
     }
 
     /** Whether nobody has the name, and this node makes the actor. */

@@ -86,6 +86,12 @@ public final class RegisteredCells implements HostedActors {
         }
     }
 
+    /** Whether an incarnation of this name is in memory, as opposed to none or a tombstone. */
+    boolean isActive(String name) {
+        var running = cells.get(name);
+        return running != null && !running.cell().endsSoon();
+    }
+
     /** Whether the actor of a registration is running, and can serve a spawn with this spec. */
     boolean serves(Registration registration, EncodedSpec wanted) {
         var running = cells.get(registration.name());

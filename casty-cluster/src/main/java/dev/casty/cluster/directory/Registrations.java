@@ -4,15 +4,18 @@ import dev.casty.ActorSpec;
 import dev.casty.cluster.UnknownTypeException;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.membership.Peer;
+import dev.casty.cluster.routing.ActorPaths;
 import dev.casty.cluster.routing.EncodedSpec;
 import dev.casty.cluster.routing.NamedTargets;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.cluster.view.MembershipView;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.host.HostedActor;
+import dev.casty.runtime.insight.Parts;
 import io.netty.buffer.ByteBuf;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +42,8 @@ public final class Registrations {
     private final Map<String, Long> doubtful = new HashMap<>();
     /** Null without a journal. */
     private @Nullable BoundRegistrations bindings;
+
+    private @Nullable OpenJournal journal;
 
     /** Of one node. */
     Registrations(
@@ -68,6 +73,7 @@ public final class Registrations {
                 journal, loop, self, name -> directory.find(name).isPresent());
         known.all().forEach(each -> directory.merge(each, loop.nanoTime()));
         bindings = known;
+        this.journal = journal;
     }
 
     /** Another node says where an actor is. */
@@ -92,6 +98,29 @@ public final class Registrations {
         if (registration == null || cells.serves(registration, wanted)) {
             return;
         }
+        replace(registration, wanted, given);
+    }
+
+    /** Gives a name to an actor of another class, if this node's journal has only a tombstone for it. */
+    void replaceIfDeleted(Registration holder, EncodedSpec wanted, @Nullable ActorSpec<?> given, Runnable then) {
+        var name = holder.name();
+        if (journal == null) {
+            then.run();
+            return;
+        }
+        var unused = journal.readAsync(ActorPaths.pathOf(name))
+                .whenComplete((stored, failure) -> loop.execute(() -> {
+                    if (stored != null
+                            && Parts.isTombstone(stored.entries())
+                            && !cells.isActive(name)
+                            && directory.find(name).equals(Optional.of(holder))) {
+                        replace(holder, wanted, given);
+                    }
+                    then.run();
+                }));
+    }
+
+    private void replace(Registration registration, EncodedSpec wanted, @Nullable ActorSpec<?> given) {
         var encoded = registration.encoded().replacedBy(wanted);
         if (!encoded.equals(registration.encoded())) {
             registration = registration.with(encoded).next(self, Registration.State.ACTIVE);

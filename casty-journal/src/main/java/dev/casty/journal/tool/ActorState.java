@@ -99,6 +99,7 @@ final class ActorState {
         }
         var fields = new LinkedHashMap<>(state.fields());
         fields.remove(StoredDeliveries.KEY);
+        fields.remove(Parts.INBOX);
         fields.remove(Parts.TOMBSTONE);
         out.println(
                 state.isTombstone() ? "deleted; this is its tombstone" : fields.isEmpty() ? "no fields" : "fields:");
@@ -110,6 +111,7 @@ final class ActorState {
         });
         reminders.print(out, limits);
         PendingDeliveries.print(deliveries(), out, limits);
+        PendingDeliveries.printStashed(state, out, limits);
     }
 
     private static void print(byte[] whole, byte[] since, PrintStream out, Limits limits) {

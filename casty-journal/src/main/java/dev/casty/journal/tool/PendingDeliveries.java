@@ -6,7 +6,7 @@ import dev.casty.runtime.insight.StoredState;
 import java.io.PrintStream;
 import java.util.List;
 
-/** Prints what an actor has yet to deliver, and what its receivers could not handle. */
+/** Prints an actor's pending deliveries, its dead letters and the deliveries that it has stashed. */
 final class PendingDeliveries {
     private PendingDeliveries() {}
 
@@ -20,12 +20,17 @@ final class PendingDeliveries {
         print("dead letters, which their receivers can't handle:", deliveries.refused(), out, limits);
     }
 
+    static void printStashed(StoredState state, PrintStream out, Limits limits) {
+        print("stashed:", StoredDeliveries.stashed(state), out, limits);
+    }
+
     private static void print(String title, List<Letter> letters, PrintStream out, Limits limits) {
         if (!letters.isEmpty()) {
             out.println(title);
         }
         for (var each : letters) {
-            out.println("  " + each.id() + " to " + Text.printable(each.receiver()) + ": "
+            var receiver = each.receiver().isEmpty() ? "" : " to " + Text.printable(each.receiver());
+            out.println("  " + Text.printable(each.id()) + receiver + ": "
                     + Text.printable(each.type()) + " "
                     + new Values(limits).read(each.message()).text(2));
             if (!each.reason().isEmpty()) {

@@ -157,6 +157,30 @@ class DeadLettersTest {
     }
 
     @Test
+    void aDeadLetterIsResentAfterOnlyItsSenderWasRestored(@TempDir Path backups) throws InterruptedException {
+        var backup = backups.resolve("author.txt").toString();
+        run("drop", "/author", letter, "--yes");
+        try (var system = system()) {
+            var refused = new CountDownLatch(1);
+            system.events().subscribe(SystemEvent.DeadLetter.class, each -> refused.countDown());
+            author(system).send(new Author.Write("song"));
+            assertThat(refused.await(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+            assertThat(run("export", "/author", backup).err()).isEmpty();
+            author(system).send(new Author.Write("y"));
+            await(system, 2);
+        }
+        assertThat(run("import", backup, "--yes").status()).isZero();
+        var song = run("dead-letters").out().replaceAll("(?s)/author ([0-9a-f]+-1): .*", "$1");
+        run("resend", "/author", song);
+
+        isBroken = false;
+        try (var system = system()) {
+            await(system, 3);
+            assertThat(press(system).ask(new Press.Look())).last().isEqualTo("song " + song);
+        }
+    }
+
+    @Test
     void aDeadLetterThatCanNotBeHandledEitherIsThereAgain() throws InterruptedException {
         run("resend", "/author", letter);
         try (var system = system()) {

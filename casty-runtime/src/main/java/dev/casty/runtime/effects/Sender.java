@@ -254,6 +254,10 @@ final class Sender {
         var cause = Wording.describe(failure);
         var reply = head.reply;
         var content = head.content;
+        if (destination.current == head.entry.sequence()) {
+            // A backup with this dead letter then has the sequence's final number, so a resend gets an unused one.
+            destination.current = null;
+        }
         outbox.deadLetter(head.entry, reply == null ? cause : "its reply could not be handled: " + cause);
         activation.commit(
                 reply == null

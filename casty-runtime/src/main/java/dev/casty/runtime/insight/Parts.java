@@ -16,8 +16,11 @@ public final class Parts {
     /** The key of the tombstone. */
     public static final String TOMBSTONE = "@tombstone";
 
+    /** The key of the stashed deliveries and replies. */
+    public static final String INBOX = "@inbox";
+
     /** The outbox, the deduplication table, the stashed deliveries and the tombstone. */
-    public static final Set<String> KEYS = Set.of("@deliveries", "@arrivals", "@inbox", TOMBSTONE);
+    public static final Set<String> KEYS = Set.of("@deliveries", "@arrivals", INBOX, TOMBSTONE);
 
     private Parts() {}
 

@@ -8,6 +8,7 @@ import dev.casty.runtime.durable.Outbox;
 import dev.casty.runtime.durable.OutboxEntry;
 import dev.casty.runtime.durable.OutboxFormat;
 import dev.casty.runtime.durable.Sequence;
+import dev.casty.runtime.durable.StateParts;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.util.List;
@@ -44,6 +45,21 @@ public final class StoredDeliveries {
      */
     public static StoredDeliveries read(byte[] elements) {
         return new StoredDeliveries(Outbox.read(elements));
+    }
+
+    /** Returns the deliveries and replies that an actor has stashed, oldest first. Their receiver is empty. */
+    public static List<Letter> stashed(StoredState state) {
+        var elements = state.fields().get(Parts.INBOX);
+        return elements == null
+                ? List.of()
+                : StateParts.read(Parts.INBOX, elements).inbox().items().stream()
+                        .map(each -> new Letter(
+                                each.id(),
+                                "",
+                                each.message().type(),
+                                each.message().bytes(),
+                                ""))
+                        .toList();
     }
 
     /** Returns the pending deliveries, the oldest for each receiver first. */
