@@ -2,6 +2,7 @@ package dev.casty.dashboard;
 
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
+import dev.casty.annotation.Retry;
 import dev.casty.annotation.Sensitive;
 
 /** Takes the money, but not with each card. */
@@ -10,6 +11,7 @@ final class Till {
     record Charge(@Sensitive String card) {}
 
     @On
+    @Retry(abortOn = IllegalArgumentException.class)
     void charge(Charge charge) {
         if (charge.card().isBlank()) {
             throw new IllegalArgumentException("no bank knows this card");

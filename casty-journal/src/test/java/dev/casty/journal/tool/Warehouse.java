@@ -3,6 +3,7 @@ package dev.casty.journal.tool;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
+import dev.casty.annotation.Retry;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,12 +21,12 @@ final class Warehouse {
     List<String> taken = new ArrayList<>();
 
     @On
-    void take(Take order, WarehouseContext ctx) {
+    @Retry(timeLimit = "24h", maxBackoff = "1s")
+    void take(Take order) {
         if (isClosed) {
-            ctx.stash();
-        } else {
-            taken.add(order.what());
+            throw new IllegalStateException("the warehouse is closed");
         }
+        taken.add(order.what());
     }
 
     @On
