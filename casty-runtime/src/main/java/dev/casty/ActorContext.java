@@ -4,6 +4,7 @@ import dev.casty.spi.GeneratedUnion;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
@@ -151,12 +152,14 @@ public interface ActorContext<R extends ActorRef> {
 
     /** As {@link #deliverTo}, for a generated union. Each member is a receiver of its own. */
     default <U extends GeneratedUnion> U deliverToUnion(U union) {
-        return GeneratedUnion.mapMembers(union, this::deliverTo);
+        return GeneratedUnion.mapMembers(Objects.requireNonNull(union, "union"), this::deliverTo);
     }
 
     /** As {@link #deliverTo}, for an untyped union. Each member is a receiver of its own. */
     default UnionRef deliverToUnion(UnionRef union) {
-        return UnionRef.of(union.members().stream().map(this::deliverTo).toList());
+        return UnionRef.of(Objects.requireNonNull(union, "union").members().stream()
+                .map(this::deliverTo)
+                .toList());
     }
 
     /**

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReminderRunner {
     private static final int MAX_PER_TURN = 16;
-    /** Covers the usual skew between the clocks of two nodes. */
-    private static final long CLOCK_TOLERANCE_MILLIS = 1_000;
+    /** Covers a time server's corrections and the skew between two nodes. */
+    private static final long CLOCK_TOLERANCE_MILLIS = 300_000;
 
     private final Activation activation;
     private final Reminders reminders;
@@ -146,9 +146,13 @@ final class ReminderRunner {
                         activation.system.clockWatch().add(activation.path, millis, activation.host.reactivation()));
     }
 
-    /** Returns the earliest time that a correct clock can show while a ticking reminder is set. */
+    /**
+     * Returns the time before which the clock counts as corrected. Moving a series back repeats scheduled times, so after
+     * a smaller step it simply waits for its next tick.
+     */
     private static long earliestClockMillis(Reminder ticking) {
-        return ticking.dueMillis() - ticking.intervalMillis() - CLOCK_TOLERANCE_MILLIS;
+        long lastTick = ticking.dueMillis() - ticking.intervalMillis();
+        return lastTick - Math.max(ticking.intervalMillis(), CLOCK_TOLERANCE_MILLIS);
     }
 
     private static String keyOf(Reminder reminder) {

@@ -16,6 +16,9 @@ import java.util.List;
 final class Clerk {
     static final Duration INTERVAL = Duration.ofMinutes(1);
 
+    /** A series only goes back if the clock does, by more than five minutes. */
+    private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(5);
+
     /** To be done again at this time. A task that is not {@code sound} makes its handler fail when everything is arranged. */
     record Task(int number, Instant due, boolean sound) {}
 
@@ -47,7 +50,11 @@ final class Clerk {
     List<String> mistakes = new ArrayList<>();
     int entries;
     int booked;
+    /** The number of distinct scheduled times. */
     int rounds;
+
+    Instant lastRound = Instant.EPOCH;
+    Instant latestRound = Instant.EPOCH;
     int starts;
 
     Clerk(String name, LedgerRef ledger) {
@@ -99,8 +106,17 @@ final class Clerk {
     }
 
     @On
-    void round(Round round) {
-        rounds++;
+    void round(Round round, ClerkContext ctx) {
+        var time = ctx.reminderTime().orElseThrow();
+        boolean isClockCorrected = !time.isAfter(lastRound.minus(CLOCK_TOLERANCE));
+        if (rounds > 0 && !isClockCorrected && !time.equals(lastRound.plus(INTERVAL))) {
+            mistakes.add("the round of " + time + " followed that of " + lastRound);
+        }
+        lastRound = time;
+        if (time.isAfter(latestRound)) {
+            latestRound = time;
+            rounds++;
+        }
     }
 
     @On

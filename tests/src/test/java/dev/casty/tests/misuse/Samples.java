@@ -16,6 +16,7 @@ import dev.casty.journal.MemoryJournal;
 import dev.casty.spi.ActorFactory;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Arguments;
+import dev.casty.spi.GeneratedUnion;
 import dev.casty.telemetry.SystemListener;
 import dev.casty.tests.puppet.Puppet;
 import dev.casty.tests.puppet.PuppetRef;
@@ -30,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** A good argument for every parameter in the public API. A new type of parameter needs a line here. */
 final class Samples {
@@ -52,6 +54,7 @@ final class Samples {
         add(Scope.class, new Scope() {});
         add(ActorRef.class, ref);
         add(UnionRef.class, ref.or(ref));
+        add(GeneratedUnion.class, unionOf(ref));
         add(List.class, List.of(ref));
         add(Class.class, Puppet.Note.class);
         add(Object.class, new Puppet.Note("sample"));
@@ -80,6 +83,20 @@ final class Samples {
         add(Script.class, new Script());
         add(SystemListener.class, new SystemListener() {});
         add(SystemEvent.class, new SystemEvent.Unhandled("/sample", "sample"));
+    }
+
+    private static GeneratedUnion unionOf(ActorRef member) {
+        return new GeneratedUnion() {
+            @Override
+            public List<ActorRef> members() {
+                return List.of(member);
+            }
+
+            @Override
+            protected GeneratedUnion withMembers(UnaryOperator<ActorRef> mapper) {
+                return unionOf(mapper.apply(member));
+            }
+        };
     }
 
     private void add(Class<?> type, Object sample) {

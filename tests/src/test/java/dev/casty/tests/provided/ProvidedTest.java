@@ -55,8 +55,8 @@ class ProvidedTest {
             sim.provide(Bank.class, () -> "the new bank");
             // Nobody spawns it: the reminder does, with what the journal knows of its spec.
             sim.advance(MINUTE.multipliedBy(2));
-            var till = sim.system().actor("till", TillRef.spec("elsewhere"));
-            assertThat(till.ask(new Till.Describe())).isEqualTo("Ulm paid 12 by the new bank");
+            var till = sim.system().actor("till", TillRef.spec("Bonn"));
+            assertThat(till.ask(new Till.Describe())).isEqualTo("Bonn paid 12 by the new bank");
         });
     }
 

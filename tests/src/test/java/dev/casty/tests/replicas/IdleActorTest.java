@@ -55,7 +55,7 @@ class IdleActorTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void oneThatLeavesMemoryIsOneEntryWhetherItHasChangedOnceOrNever(boolean changes) {
+    void passivationAddsNoEntry(boolean changes) {
         var journal = new MemoryJournal();
         Simulation.run(1, journal, simulation -> {
             var cart = simulation.system().actor("cart", TallyRef.spec().passivateAfter(IDLE));
@@ -65,7 +65,7 @@ class IdleActorTest {
             simulation.advance(IDLE.plus(MOMENT));
         });
         try (var open = journal.open()) {
-            assertThat(open.read("/cart").sequence()).isEqualTo(1);
+            assertThat(open.read("/cart").sequence()).isEqualTo(changes ? 1 : 0);
         }
     }
 

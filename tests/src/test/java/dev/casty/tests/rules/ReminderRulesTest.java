@@ -140,6 +140,19 @@ class ReminderRulesTest {
     }
 
     @Test
+    void aSmallStepBackRepeatsNoTick() {
+        Deployment.onOneNode((simulation, app) -> {
+            app.script.run(app.spawn(0, "clock", PASSIVATING), ctx -> ctx.remindEvery("tick", ofHours(1), TICK));
+            app.advance(ofMinutes(61));
+
+            simulation.setClock(ofMinutes(-30));
+            app.advance(ofMinutes(80));
+
+            assertThat(app.script.attemptsOf("tick")).isEqualTo(1);
+        });
+    }
+
+    @Test
     void extremeTimesAreAccepted() {
         Deployment.onOneNode((simulation, app) -> {
             app.script.run(app.teller("clock"), ctx -> {
