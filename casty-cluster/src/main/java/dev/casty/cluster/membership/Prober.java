@@ -129,6 +129,19 @@ final class Prober {
         return helpers;
     }
 
+    /**
+     * Notifies a suspect directly and through one other member. If only the direct link is broken, gossip alone may not
+     * bring the refutation back before the suspicion expires.
+     */
+    void warn(Peer suspect) {
+        ping(suspect);
+        var helpers = helpersFor(suspect);
+        if (!helpers.isEmpty()) {
+            var helper = helpers.getFirst();
+            effects.send(helper.address(), new PingRequest(self, suspect, nextNumber(), members.newsFor(helper)));
+        }
+    }
+
     /** Asks a peer whether it is there, and tells it what is said of it. The number of the ping. */
     long ping(Peer peer) {
         long number = nextNumber();

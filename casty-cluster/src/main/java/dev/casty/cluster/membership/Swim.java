@@ -113,7 +113,7 @@ public final class Swim {
      */
     private void warn(Peer suspect) {
         if (random.nextInt(members.states().live().size()) < WARNERS) {
-            prober.ping(suspect);
+            prober.warn(suspect);
         }
     }
 

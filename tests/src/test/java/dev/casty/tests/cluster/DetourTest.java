@@ -34,31 +34,39 @@ class DetourTest {
 
     @Test
     void messagesGoByWayOfTheThirdNodeInOrderAndOnce() {
-        Seeds.forEach(SEEDS, seed -> {
-            ClusterSimulation.run(seed, NODES, cluster -> {
-                var random = new SplittableRandom(cluster.seed());
-                cluster.delay(Duration.ofMillis(1), Duration.ofMillis(1 + random.nextInt(30)));
-                cluster.loss(0.02);
-                var ledger = ledger(cluster, 0, onSecondNode(cluster));
-                int rounds = 120;
-                for (long round = 0; round < rounds; round++) {
-                    if (round == 20) {
-                        cluster.cut(0, 1);
-                        if (random.nextBoolean()) {
-                            cluster.cut(1, 0);
-                        }
-                    } else if (round == 80) {
-                        assertThat(ledger.ask(new Ledger.Notes("zero"), Duration.ofSeconds(10)))
-                                .as("while the way is cut")
-                                .hasSize(80);
-                        cluster.heal();
+        Seeds.forEach(SEEDS, DetourTest::run);
+    }
+
+    /** In this run an indirect probe is lost, and gossip alone brings the refutation too late. */
+    @Test
+    void aSuspectThatIsOnlyReachableIndirectlyRefutesInTime() {
+        run(449_078_602);
+    }
+
+    private static void run(long seed) {
+        ClusterSimulation.run(seed, NODES, cluster -> {
+            var random = new SplittableRandom(cluster.seed());
+            cluster.delay(Duration.ofMillis(1), Duration.ofMillis(1 + random.nextInt(30)));
+            cluster.loss(0.02);
+            var ledger = ledger(cluster, 0, onSecondNode(cluster));
+            int rounds = 120;
+            for (long round = 0; round < rounds; round++) {
+                if (round == 20) {
+                    cluster.cut(0, 1);
+                    if (random.nextBoolean()) {
+                        cluster.cut(1, 0);
                     }
-                    ledger.send(new Ledger.Note("zero", round));
-                    cluster.advance(Duration.ofMillis(random.nextInt(300)));
+                } else if (round == 80) {
+                    assertThat(ledger.ask(new Ledger.Notes("zero"), Duration.ofSeconds(10)))
+                            .as("while the way is cut")
+                            .hasSize(80);
+                    cluster.heal();
                 }
-                assertThat(ledger.ask(new Ledger.Notes("zero"), Duration.ofSeconds(10)))
-                        .isEqualTo(LongStream.range(0, rounds).boxed().toList());
-            });
+                ledger.send(new Ledger.Note("zero", round));
+                cluster.advance(Duration.ofMillis(random.nextInt(300)));
+            }
+            assertThat(ledger.ask(new Ledger.Notes("zero"), Duration.ofSeconds(10)))
+                    .isEqualTo(LongStream.range(0, rounds).boxed().toList());
         });
     }
 }
