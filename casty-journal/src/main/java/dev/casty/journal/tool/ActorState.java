@@ -87,7 +87,7 @@ final class ActorState {
         if (state.hasBehaviors()) {
             snapshot.put(StoredState.BEHAVIORS, state.behaviors(), new byte[0]);
         }
-        reminders.putInto(snapshot);
+        reminders.putInto(snapshot, fields.keySet().stream().anyMatch(Parts.KEYS::contains));
         return snapshot.toBytes();
     }
 

@@ -29,17 +29,16 @@ final class PendingReminders {
         return reminders.wakeMillis();
     }
 
-    /** Puts those that are to come into a whole state. */
-    void putInto(Snapshot snapshot) {
+    /** Adds the pending reminders to a snapshot, and the stored spec if any effect may have to reactivate the actor. */
+    void putInto(Snapshot snapshot, boolean hasOtherEffects) {
         var pending = reminders.pending();
-        if (pending.isEmpty()) {
-            return;
+        if (!pending.isEmpty()) {
+            var all = Unpooled.buffer();
+            new Packer(all).packArrayHeader(pending.size());
+            pending.forEach(each -> all.writeBytes(each.written()));
+            snapshot.put(StoredState.REMINDERS, ByteBufUtil.getBytes(all), new byte[0]);
         }
-        var all = Unpooled.buffer();
-        new Packer(all).packArrayHeader(pending.size());
-        pending.forEach(each -> all.writeBytes(each.written()));
-        snapshot.put(StoredState.REMINDERS, ByteBufUtil.getBytes(all), new byte[0]);
-        if (reminders.recipe().length > 0) {
+        if (reminders.recipe().length > 0 && (hasOtherEffects || !pending.isEmpty())) {
             snapshot.put(StoredState.RECIPE, reminders.recipe(), new byte[0]);
         }
     }
