@@ -2,6 +2,7 @@ package casty.samples.night;
 
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
+import dev.casty.annotation.Retry;
 import dev.casty.annotation.Sensitive;
 
 /** Takes the money. */
@@ -13,6 +14,7 @@ final class Till {
 
     /** There is one card that it can't read, however often it tries. */
     @On
+    @Retry(maxAttempts = 3)
     int charge(Charge charge) {
         if (charge.card().length() != 16) {
             throw new IllegalArgumentException(
