@@ -163,8 +163,9 @@ public final class Cell extends ParentCell implements HostedActor {
     @Override
     @SuppressWarnings("unchecked") // a type's ref is of its class
     public <C extends ActorRef> C deliverTo(C receiver) {
+        Objects.requireNonNull(receiver, "receiver");
         CellEffects.forDelivery(this);
-        var ref = GeneratedRef.of(Objects.requireNonNull(receiver, "receiver"));
+        var ref = GeneratedRef.of(receiver);
         return (C) ref.actorType().ref(new DeliveryTarget(this, ref));
     }
 
@@ -180,12 +181,14 @@ public final class Cell extends ParentCell implements HostedActor {
 
     @Override
     public boolean cancelReminder(String name) {
-        return CellEffects.reminders(this, "cancelReminder").cancel(Objects.requireNonNull(name, "name"));
+        Objects.requireNonNull(name, "name");
+        return CellEffects.reminders(this, "cancelReminder").cancel(name);
     }
 
     @Override
     public boolean hasReminder(String name) {
-        return CellEffects.reminders(this, "hasReminder").isSet(Objects.requireNonNull(name, "name"));
+        Objects.requireNonNull(name, "name");
+        return CellEffects.reminders(this, "hasReminder").isSet(name);
     }
 
     @Override
