@@ -131,6 +131,7 @@ public interface OpenJournal extends AutoCloseable {
 
     /**
      * Finds keys whose actors want to be woken by now: the {@link WakeTime} of their last entry has come. Returns at once.
+     * The result must reflect every entry that was appended before this call, even one that is not durable yet.
      *
      * <p>A key is told again at {@code againMillis}, and from then on until an entry says something else. So a caller that
      * fails to wake an actor, or ends, leaves nobody asleep for ever. All that is told of a key that had an entry since may

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A journal of a simulation whose disk can be full or slow, and can be replaced by an older copy. */
@@ -128,22 +129,24 @@ final class SimulatedDisk implements Journal {
 
         @Override
         public CompletableFuture<Stored> readAsync(String key) {
-            if (isIdle(0)) {
-                return journal.readAsync(key);
-            }
-            var read = new CompletableFuture<Stored>();
-            whenIdle(0, () -> read(key, read));
-            return read;
+            return afterAppends(() -> journal.readAsync(key));
         }
 
-        private void read(String key, CompletableFuture<Stored> into) {
-            var unused = journal.readAsync(key).whenComplete((stored, failure) -> {
-                if (failure == null) {
-                    into.complete(stored);
-                } else {
-                    into.completeExceptionally(failure);
-                }
+        private <T> CompletableFuture<T> afterAppends(Supplier<CompletableFuture<T>> query) {
+            if (isIdle(0)) {
+                return query.get();
+            }
+            var result = new CompletableFuture<T>();
+            whenIdle(0, () -> {
+                var unused = query.get().whenComplete((value, failure) -> {
+                    if (failure == null) {
+                        result.complete(value);
+                    } else {
+                        result.completeExceptionally(failure);
+                    }
+                });
             });
+            return result;
         }
 
         private boolean isIdle(long nanos) {
@@ -187,7 +190,7 @@ final class SimulatedDisk implements Journal {
 
         @Override
         public CompletableFuture<Due> due(long nowMillis, long againMillis, int max) {
-            return journal.due(nowMillis, againMillis, max);
+            return afterAppends(() -> journal.due(nowMillis, againMillis, max));
         }
 
         @Override

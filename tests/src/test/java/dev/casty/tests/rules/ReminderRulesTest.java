@@ -153,6 +153,18 @@ class ReminderRulesTest {
     }
 
     @Test
+    void aReminderThatFallsDueWhileItIsWrittenFires() {
+        Deployment.onOneNode((simulation, app) -> {
+            simulation.slowDisk(ofSeconds(2), ofSeconds(2));
+            app.script.run(app.teller("clock"), ctx -> ctx.remind("tick", ofSeconds(1), TICK));
+
+            app.advance(ofSeconds(10));
+
+            assertThat(app.script.attemptsOf("tick")).isEqualTo(1);
+        });
+    }
+
+    @Test
     void extremeTimesAreAccepted() {
         Deployment.onOneNode((simulation, app) -> {
             app.script.run(app.teller("clock"), ctx -> {
