@@ -186,36 +186,23 @@ class WorkerPoolTest {
 
     // ---- order
 
+    /** With one worker, because an idle one may steal the deferred task and run it first. */
     @Test
-    void aTaskThatATaskSubmitsRunsNextAndOnTheSameWorker() throws InterruptedException {
+    void aTaskThatATaskSubmitsRunsBeforeOneThatItHasDeferred() throws InterruptedException {
+        pool.shutdown();
+        pool = new WorkerPool(name, 1);
         var order = new LinkedBlockingQueue<String>();
-        var threads = ConcurrentHashMap.<Thread>newKeySet();
-        occupyAllWorkersButOne();
+        // Linking a lambda inside the task can take so long that the pool replaces the worker.
+        Task later = () -> order.add("later");
+        Task next = () -> order.add("next");
 
         pool.execute(() -> {
-            threads.add(Thread.currentThread());
-            pool.executeLater(() -> order.add("later"));
-            pool.execute(() -> {
-                threads.add(Thread.currentThread());
-                order.add("next");
-            });
+            pool.executeLater(later);
+            pool.execute(next);
         });
 
         assertThat(order.poll(1, TimeUnit.MINUTES)).isEqualTo("next");
         assertThat(order.poll(1, TimeUnit.MINUTES)).isEqualTo("later");
-        assertThat(threads).hasSize(1);
-    }
-
-    /** Computes, so that it is not replaced, until the pool is closed. */
-    private void occupyAllWorkersButOne() throws InterruptedException {
-        var begun = new CountDownLatch(WORKERS - 1);
-        for (int i = 0; i < WORKERS - 1; i++) {
-            pool.execute(() -> {
-                begun.countDown();
-                compute(Duration.ofMillis(100));
-            });
-        }
-        begun.await();
     }
 
     @Test
