@@ -100,6 +100,9 @@ final class Admission {
             if (!awaitRoom(element, waiter)) {
                 return false;
             }
+            if (waiter.called && cell.isStopped()) {
+                queue.stopWaiting(waiter); // passes the wake-up on: a waiting delivery doesn't poll for the stop
+            }
         }
         cell.refuse(element);
         return false;

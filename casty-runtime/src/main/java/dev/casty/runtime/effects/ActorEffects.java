@@ -145,19 +145,22 @@ public final class ActorEffects {
     public void deleted() {
         stashed.deleted();
         activation.failures.clearAll();
-        reminders = null;
-        close(false);
+        end(false);
     }
 
     /** Ends all retries. The outcomes so far go into the next journal entry. */
     public void close(boolean isMoving) {
+        if (!isClosed && !isMoving && activation.parts.hasReminders()) {
+            reminders().leavesMemory();
+        }
+        end(isMoving);
+    }
+
+    private void end(boolean isMoving) {
         if (!isClosed) {
             isClosed = true;
             if (sender != null) {
                 sender.close(isMoving);
-            }
-            if (reminders != null && !isMoving) {
-                reminders.leavesMemory();
             }
             activation.failures.close(isMoving);
             activation.close();

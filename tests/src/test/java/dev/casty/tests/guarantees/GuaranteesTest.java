@@ -12,12 +12,15 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Runs generated programs against the rules in {@code docs/guide/delivery-guarantees.md}. {@link LongRun} does the same for thousands of seeds. */
+/**
+ * Runs generated programs against the rules in {@code docs/guide/delivery-guarantees.md}. {@link LongRun} does the same
+ * for thousands of seeds.
+ */
 @Isolated("redirects Casty's log")
 class GuaranteesTest {
-
     private static final Duration SHRINK_LIMIT = Duration.ofSeconds(20);
 
     private final Checker checker = new Checker(Selection.ALL);
@@ -25,13 +28,24 @@ class GuaranteesTest {
     @ParameterizedTest
     @EnumSource
     void generatedProgramsKeepTheGuarantees(Storage storage) {
-        Seeds.forEach(Depth.scaled(storage == Storage.FILE ? 300 : 60), seed -> {
-            var program = checker.generate(storage, seed);
-            var violations = checker.check(program);
-            if (!violations.isEmpty()) {
-                throw new AssertionError(checker.shrink(program, violations.getFirst(), SHRINK_LIMIT));
-            }
-        });
+        Seeds.forEach(Depth.scaled(storage == Storage.FILE ? 300 : 60), seed -> check(storage, seed));
+    }
+
+    @ParameterizedTest(name = "{2}")
+    @CsvSource({
+        "FILE, 23975, a delivery waits for room in the mailbox of an actor that stops",
+        "FILE, 24539, an actor sets a repeating reminder while the clock is ahead and then stops"
+    })
+    void rareProgramsThatOnceFailedKeepTheGuarantees(Storage storage, long seed, String scenario) {
+        check(storage, seed);
+    }
+
+    private void check(Storage storage, long seed) {
+        var program = checker.generate(storage, seed);
+        var violations = checker.check(program);
+        if (!violations.isEmpty()) {
+            throw new AssertionError(checker.shrink(program, violations.getFirst(), SHRINK_LIMIT));
+        }
     }
 
     @Test
