@@ -38,7 +38,9 @@ public final class ActorEffects {
 
     /** Whether nothing is in progress, so that the actor may be passivated. */
     public boolean isIdle() {
-        return (sender == null || sender.isIdle()) && !activation.failures.hasFailing();
+        return (sender == null || sender.isIdle())
+                && (reminders == null || reminders.isIdle())
+                && !activation.failures.hasFailing();
     }
 
     /**
@@ -75,10 +77,14 @@ public final class ActorEffects {
         return element instanceof ReminderRunner.Firing firing ? firing.skipMissedTicks() : 0;
     }
 
-    /** Reports a message that the handler has refused. It counts as handled, and the handler's change is committed. */
+    /**
+     * Reports a message that the handler has refused. It counts as handled, so the report doesn't wait for the commit,
+     * whose outcome this activation may never learn.
+     */
     public void refused(Object message, Throwable cause) {
-        activation.hold(
-                activation.deadLetter(activation.path, message, "its handler refused it: " + Wording.describe(cause)));
+        activation
+                .deadLetter(activation.path, message, "its handler refused it: " + Wording.describe(cause))
+                .release();
     }
 
     /** Returns the message to handle, or null if the delivery has been answered without a handler. */

@@ -50,6 +50,11 @@ final class ReminderRunner {
         stashed.clear();
     }
 
+    /** Whether the journal alone will have the next reminder fired on time. */
+    boolean isIdle() {
+        return !alarm.isSet();
+    }
+
     /** Called between two messages. */
     void afterMessage(boolean wasFromMailbox) {
         if (waitsForMailbox && wasFromMailbox) {

@@ -34,7 +34,8 @@ class GuaranteesTest {
     @ParameterizedTest(name = "{2}")
     @CsvSource({
         "FILE, 23975, a delivery waits for room in the mailbox of an actor that stops",
-        "FILE, 24539, an actor sets a repeating reminder while the clock is ahead and then stops"
+        "FILE, 24539, an actor sets a repeating reminder while the clock is ahead and then stops",
+        "REPLICAS, 31144, a partition hides the commit of a handler that has refused a delivery"
     })
     void rareProgramsThatOnceFailedKeepTheGuarantees(Storage storage, long seed, String scenario) {
         check(storage, seed);

@@ -164,6 +164,25 @@ class ReminderRulesTest {
         });
     }
 
+    @ParameterizedTest
+    @EnumSource(names = "UNREPLICATED", mode = EnumSource.Mode.EXCLUDE)
+    void aPassivatingActorsReminderIsPunctualAfterARetriedCall(Storage storage) {
+        storage.run(app -> {
+            var bank = app.provider("bank");
+            app.script.failing.add("charge");
+            app.script.reactions.put("re: charge", ctx -> ctx.remind("tick", ofSeconds(3), TICK));
+            app.script.run(
+                    app.spawn(0, "shop", PASSIVATING),
+                    ctx -> ctx.deliverTo(bank).send(new Provider.Blocking("charge")));
+            app.advance(ofSeconds(1));
+            app.script.failing.clear();
+
+            app.advance(ofSeconds(4));
+
+            assertThat(app.script.attemptsOf("tick")).isEqualTo(1);
+        });
+    }
+
     @Test
     void extremeTimesAreAccepted() {
         Deployment.onOneNode((simulation, app) -> {

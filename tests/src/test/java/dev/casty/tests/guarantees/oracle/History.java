@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.toList;
 import dev.casty.tests.guarantees.program.Command;
 import dev.casty.tests.guarantees.program.Fault;
 import dev.casty.tests.guarantees.program.Program;
+import dev.casty.tests.guarantees.program.Storage;
 import dev.casty.tests.guarantees.trace.Moment;
 import dev.casty.tests.guarantees.trace.Observation;
 import dev.casty.tests.guarantees.trace.Observation.Attempt;
@@ -33,6 +34,8 @@ import java.util.stream.Stream;
 
 /** A trace with the indexes and queries that the checks share. */
 final class History {
+    private static final long REBALANCING_MILLIS = 8_000;
+
     private final Trace trace;
     private final Map<Class<?>, List<?>> byType = new HashMap<>();
     private final Map<Integer, Effect> effects = new TreeMap<>();
@@ -202,6 +205,11 @@ final class History {
     /** Whether no fault of Casty's own environment began before the given moment. */
     boolean isHealthyUntil(int id) {
         return all(Injected.class).stream().noneMatch(each -> each.id() < id && each.fault() != Fault.EXTERNAL_OUTAGE);
+    }
+
+    /** A new cluster on a shared journal first spreads its shards, which moves actors as a failover does. */
+    boolean mayRebalance(Moment at) {
+        return trace().program().storage() == Storage.SHARED && at.millis() < REBALANCING_MILLIS;
     }
 
     boolean has(Fault fault) {

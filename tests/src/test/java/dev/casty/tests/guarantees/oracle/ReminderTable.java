@@ -3,7 +3,6 @@ package dev.casty.tests.guarantees.oracle;
 import dev.casty.tests.guarantees.program.Command;
 import dev.casty.tests.guarantees.program.Fault;
 import dev.casty.tests.guarantees.program.Program;
-import dev.casty.tests.guarantees.program.Storage;
 import dev.casty.tests.guarantees.trace.Moment;
 import dev.casty.tests.guarantees.trace.Observation.Attempt;
 import dev.casty.tests.guarantees.trace.Observation.Effect;
@@ -19,8 +18,6 @@ import java.util.TreeMap;
 /** Replays the committed attempts of one incarnation against a model of its reminders (rules 2, 7 and 13). */
 final class ReminderTable {
     private static final long PUNCTUAL_MILLIS = 100;
-    /** A new cluster on a shared journal first spreads its shards, which moves actors. */
-    private static final long REBALANCING_MILLIS = 5_000;
     /** More than the longest delay that programs use. */
     private static final long SOON_MILLIS = 60_000;
 
@@ -141,9 +138,7 @@ final class ReminderTable {
     private boolean isIdle(Attempt attempt) {
         var actor = attempt.actor();
         var top = Program.topLevel(actor);
-        boolean isRebalancing = history.trace().program().storage() == Storage.SHARED
-                && attempt.at().millis() < REBALANCING_MILLIS;
-        return !isRebalancing
+        return !history.mayRebalance(attempt.at())
                 && history.isHealthyUntil(attempt.id())
                 && (actor.equals(top) || !history.mayEnd(top))
                 && !history.mayRun(actor, ReminderTable::delays)

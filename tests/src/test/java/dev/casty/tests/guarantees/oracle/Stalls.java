@@ -8,6 +8,7 @@ import dev.casty.tests.guarantees.trace.Moment;
 import dev.casty.tests.guarantees.trace.Observation.Attempt;
 import dev.casty.tests.guarantees.trace.Observation.Effect;
 import dev.casty.tests.guarantees.trace.Observation.Injected;
+import dev.casty.tests.guarantees.trace.Observation.Released;
 import dev.casty.tests.guarantees.trace.Observation.Result;
 import dev.casty.tests.guarantees.trace.Observation.Rewound;
 import dev.casty.tests.guarantees.trace.Observation.Spawned;
@@ -88,13 +89,26 @@ final class Stalls {
 
     /** Whether both ends could complete the delivery without the application's help. */
     private boolean isReachable(Effect effect) {
-
         return !history.mayEnd(effect.receiver())
                 && !history.mayBeDeaf(effect.handler())
                 && !history.hasSlowTicks(effect.handler())
                 && !mayWaitForParent(effect.sender())
                 && !mayWaitForClock(effect.sender())
+                && !isInDoubt(effect.sender(), effect.origin())
                 && (effect.isCall() || wasSpawnedSinceRestart(Program.topLevel(effect.receiver())));
+    }
+
+    /**
+     * A change that the owner's full disk has refused may be on other replicas. It is unacknowledged, and only takes
+     * effect when the actor is next activated.
+     */
+    private boolean isInDoubt(String actor, int attempt) {
+        return history.trace().program().storage() == Storage.REPLICAS
+                && history.has(Fault.FULL_DISK)
+                && history.all(Released.class).stream().noneMatch(each -> each.attempt() == attempt)
+                && history.all(Started.class).stream()
+                        .noneMatch(
+                                each -> each.actor().equals(actor) && each.id() > attempt && each.id() < probing.id());
     }
 
     /** A child that has ended does nothing until its parent spawns it again. */
@@ -135,8 +149,8 @@ final class Stalls {
     /** Whether this attempt left the actor's state at the time of probing, and nothing delays its reminders. */
     private boolean isPredictable(Attempt last) {
         var actor = last.actor();
-
         return !history.mayBeDeaf(actor)
+                && !isInDoubt(actor, last.id())
                 && !history.hasSlowTicks(actor)
                 && !history.gaveUp(actor)
                 && !mayWaitForParent(actor)
