@@ -1,6 +1,7 @@
 package casty.samples.checkout;
 
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
@@ -20,13 +22,23 @@ final class ThreeNodes {
     private final Path folder;
     private final Bank bank;
     private final List<String> addresses = new ArrayList<>();
+    private int nextPort = ThreadLocalRandom.current().nextInt(19_000, 19_900);
 
     ThreeNodes(Path folder, Bank bank) throws IOException {
         this.folder = folder;
         this.bank = bank;
         for (int node = 0; node < NODES; node++) {
-            try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-                addresses.add("127.0.0.1:" + socket.getLocalPort());
+            addresses.add("127.0.0.1:" + freePort());
+        }
+    }
+
+    /** Port 0 would not do: the system could assign the same port to another program while the node is down. */
+    private int freePort() throws IOException {
+        while (true) {
+            try (var socket = new ServerSocket(nextPort++, 1, InetAddress.getLoopbackAddress())) {
+                return socket.getLocalPort();
+            } catch (BindException inUse) {
+                // try the next port
             }
         }
     }

@@ -5,6 +5,7 @@ import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.dashboard.Dashboard;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadLocalRandom;
 
 /** Practice for the night: a shop of five nodes, in which five things are wrong. What they are, its dashboard knows. */
 final class Main implements AutoCloseable {
@@ -26,6 +28,7 @@ final class Main implements AutoCloseable {
     private final List<String> addresses = new ArrayList<>();
     private final List<ClusterSystem> nodes = new ArrayList<>();
     private final List<Dashboard> dashboards = new ArrayList<>();
+    private int nextPort = ThreadLocalRandom.current().nextInt(18_000, 18_900);
 
     Main(Path folder) {
         this.folder = folder;
@@ -155,9 +158,14 @@ final class Main implements AutoCloseable {
         return folder.resolve("node-" + (node + 1));
     }
 
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
+    /** Port 0 would not do: the system could assign the same port to another program while the node is down. */
+    private int freePort() throws IOException {
+        while (true) {
+            try (var socket = new ServerSocket(nextPort++, 1, InetAddress.getLoopbackAddress())) {
+                return socket.getLocalPort();
+            } catch (BindException inUse) {
+                // try the next port
+            }
         }
     }
 

@@ -1,6 +1,7 @@
 package casty.samples.replicated;
 
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -8,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 
 /** A shop of three processes, of which one is killed in the middle of a stream of orders, and at last all of them. */
@@ -17,6 +19,7 @@ final class Main {
     private final Path folder;
     private final List<String> addresses = new ArrayList<>();
     private final List<NodeProcess> nodes = new ArrayList<>();
+    private int nextPort = ThreadLocalRandom.current().nextInt(17_000, 17_900);
 
     private Main(Path folder) throws IOException {
         this.folder = folder;
@@ -94,9 +97,14 @@ final class Main {
         throw new IllegalStateException("no cart lives on node " + (number + 1) + ", of 1,000");
     }
 
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
+    /** Port 0 would not do: the system could assign the same port to another program while the node is down. */
+    private int freePort() throws IOException {
+        while (true) {
+            try (var socket = new ServerSocket(nextPort++, 1, InetAddress.getLoopbackAddress())) {
+                return socket.getLocalPort();
+            } catch (BindException inUse) {
+                // try the next port
+            }
         }
     }
 }
