@@ -7,7 +7,7 @@ import dev.casty.spi.ActorType;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
-/** What a cell without an instance does; see {@link Reactivation}. On the cell's thread unless noted otherwise. */
+/** The behavior of a cell without an instance; see {@link Reactivation}. On the cell's thread unless noted otherwise. */
 final class Dormancy {
     /** How long the cell waits for the message for which it was reactivated. */
     private static final long LINGER_NANOS = TimeUnit.SECONDS.toNanos(1);

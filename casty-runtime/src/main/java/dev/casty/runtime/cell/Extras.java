@@ -83,7 +83,7 @@ final class Extras {
     @Nullable
     ActorEffects effects;
 
-    /** What a child has last told its top-level ancestor about having reminders; null if nothing. */
+    /** Whether this child has reminders, as last reported to its top-level ancestor; null if never reported. */
     @Nullable
     Boolean reportedReminders;
 

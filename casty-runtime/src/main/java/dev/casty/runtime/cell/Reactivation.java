@@ -32,7 +32,7 @@ public final class Reactivation {
         ADOPTED
     }
 
-    /** What the cell does if the journal has no entries for it. */
+    /** Decides whether the cell starts if the journal has no entries for it. */
     public enum WithoutState {
         STAY_DORMANT,
         /** For the parent of a due child, which need not have written anything itself. */

@@ -33,7 +33,7 @@ public interface PersistentActor {
     default void beforeTombstone() {}
 
     /**
-     * What an actor adds to its tombstone.
+     * The data that an actor adds to its tombstone.
      *
      * @param isPermanent whether a descendant's pending work would otherwise recreate the actor
      * @param recipe the spec of the actor's top-level ancestor, if it needs one to be reactivated

@@ -17,7 +17,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the effect components of one activation share. It is closed when the actor stops, passivates, moves, deletes its
+ * The state that the effect components of one activation share. Closed when the actor stops, passivates, moves, deletes its
  * state or has to read it again; nothing is retried after that. For the actor's own thread.
  */
 final class Activation {

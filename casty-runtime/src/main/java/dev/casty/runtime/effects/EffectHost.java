@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The durable actor whose effects are carried out. Methods are for the actor's own thread unless they say otherwise. */
 public interface EffectHost {
-    /** What the actor can do at the moment. */
+    /** The actor's current ability to handle messages. */
     enum Status {
         /** Its start hook is running. */
         STARTING,

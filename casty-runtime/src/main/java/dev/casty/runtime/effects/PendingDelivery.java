@@ -20,7 +20,7 @@ final class PendingDelivery {
     @Nullable
     Attempt lastAttempt;
 
-    /** What a non-durable receiver has returned, until the sender has handled it. */
+    /** A non-durable receiver's reply, until the sender has handled it. */
     @Nullable
     Object reply;
 

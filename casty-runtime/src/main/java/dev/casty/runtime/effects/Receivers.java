@@ -6,7 +6,7 @@ import dev.casty.spi.ActorType;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What a sender needs to know about the receivers that live in its own process. */
+/** A sender's access to the receivers in its own process. */
 public interface Receivers {
     /** Returns the encoded spec that reactivates a receiver, or null if the sender can't do that. */
     byte @Nullable [] recipeOf(Participant receiver);

@@ -22,7 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** What the effects of all actors in a system share, and what they report to its operator. Thread-safe. */
+/** The shared state of all effects in a system, and their reports to its operator. Thread-safe. */
 public final class SystemEffects {
     private static final Measure STUCK = Measure.level(
             "casty.effects.stuck",

@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
-/** What the actors of a test do with each message, and what they have observed. It outlives their processes. */
+/** The reactions of a test's actors to each message, and their observations. It outlives their processes. */
 final class Script {
     /** The path and the constructor argument of each instance that has started. */
     final List<String> starts = new CopyOnWriteArrayList<>();
@@ -27,7 +27,7 @@ final class Script {
     /** The texts whose handlers throw. */
     final Set<String> failing = ConcurrentHashMap.newKeySet();
 
-    /** What a {@link Teller} does when it handles a text. */
+    /** A {@link Teller}'s reaction to each text. */
     final Map<String, Consumer<TellerContext>> reactions = new ConcurrentHashMap<>();
 
     /** The results of {@link Provider.Async}, by its text. */

@@ -13,7 +13,7 @@ import dev.casty.tests.guarantees.trace.Observation.Warning;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What the oracle accepts and rejects in the handling of deliveries, calls and reminders. */
+/** Tests the oracle's verdicts on deliveries, calls and reminders. */
 class OracleTest {
     private static final Command DELIVER = new Command.Deliver("b", List.of());
     private static final Command CALL = new Command.Call(Command.Style.ONE_WAY, 0, List.of());
