@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 record LocalReceivers(Environment environment) implements Receivers {
     @Override
     public byte @Nullable [] recipeOf(Participant receiver) {
-        return receiver instanceof Cell cell ? TopmostParent.recipeForSenders(cell) : null;
+        var actor = receiver instanceof PathTarget stored ? stored.cell() : receiver;
+        return actor instanceof Cell cell ? TopmostParent.recipeForSenders(cell) : null;
     }
 
     @Override

@@ -44,24 +44,37 @@ class CrashEffectsTest {
 
     @Test
     void eachStepMayBeTheLast() {
-        Seeds.once(seed -> {
-            int crashes = 0;
-            for (boolean isLastWritten : new boolean[] {false, true}) {
-                boolean hasCrashed = true;
-                for (int entry = 1; hasCrashed; entry += Depth.stride()) {
-                    var disk = new MemoryJournal();
-                    var random = new SplittableRandom(seed);
-                    var office = new Office(random, null);
-                    Simulation.run(seed, disk, simulation -> office.open(simulation.system()));
-                    var journal = new CrashingJournal(disk, entry, isLastWritten);
-                    Simulation.run(seed + 1, journal, simulation -> live(simulation, office, random));
-                    hasCrashed = journal.hasCrashed();
-                    crashes += hasCrashed ? 1 : 0;
-                    end(seed + 2, disk, office);
-                }
+        Seeds.once(CrashEffectsTest::crashAtEachStep);
+    }
+
+    /** The ledger's first delivery is pending, from a clerk that a reminder has reactivated. */
+    @Test
+    void aDeliveryThroughAStoredRefRecreatesItsReceiver() {
+        crashAt(609_720_014, 8, false);
+    }
+
+    private static void crashAtEachStep(long seed) {
+        int crashes = 0;
+        for (boolean isLastWritten : new boolean[] {false, true}) {
+            boolean hasCrashed = true;
+            for (int entry = 1; hasCrashed; entry += Depth.stride()) {
+                hasCrashed = crashAt(seed, entry, isLastWritten);
+                crashes += hasCrashed ? 1 : 0;
             }
-            assertThat(crashes).isPositive();
-        });
+        }
+        assertThat(crashes).isPositive();
+    }
+
+    /** Returns false if the run has ended before that entry. */
+    private static boolean crashAt(long seed, int entry, boolean isLastWritten) {
+        var disk = new MemoryJournal();
+        var random = new SplittableRandom(seed);
+        var office = new Office(random, null);
+        Simulation.run(seed, disk, simulation -> office.open(simulation.system()));
+        var journal = new CrashingJournal(disk, entry, isLastWritten);
+        Simulation.run(seed + 1, journal, simulation -> live(simulation, office, random));
+        end(seed + 2, disk, office);
+        return journal.hasCrashed();
     }
 
     @Test
