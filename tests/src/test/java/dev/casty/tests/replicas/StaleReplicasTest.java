@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.ActorStoppedException;
 import dev.casty.AskException;
 import dev.casty.cluster.ClusterScope;
+import dev.casty.cluster.OwnerUnavailableException;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import dev.casty.testkit.ClusterSimulation;
@@ -137,7 +138,16 @@ class StaleReplicasTest {
             }
         }
 
+        /** A node that has been away may learn only from this ask that the actor has moved. */
         private List<Long> read(int node, int actor) {
+            try {
+                return readOnce(node, actor);
+            } catch (OwnerUnavailableException staleRoute) {
+                return readOnce(node, actor);
+            }
+        }
+
+        private List<Long> readOnce(int node, int actor) {
             try {
                 return tally(cluster, node, actor).ask(new Tally.All(), TIMEOUT);
             } catch (ActorStoppedException absent) {
