@@ -47,7 +47,7 @@ class LinksTest {
     @Test
     void nextLeadsThroughAllChaptersInTheOrderOfTheIndex() throws IOException {
         var index = Files.readString(GUIDE.resolve("index.md"));
-        var chapters = CHAPTER.matcher(index.substring(0, index.indexOf("\n## ")))
+        var chapters = CHAPTER.matcher(index.substring(0, index.indexOf("\n## Reference")))
                 .results()
                 .toList();
 
