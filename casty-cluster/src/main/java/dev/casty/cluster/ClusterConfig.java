@@ -115,7 +115,7 @@ public record ClusterConfig(
 
     public ClusterConfig {
         if (Objects.requireNonNull(clusterId, "clusterId").isBlank()) {
-            throw new IllegalArgumentException("a cluster's id is not blank");
+            throw new IllegalArgumentException("clusterId must not be blank");
         }
         seeds = List.copyOf(seeds);
         positive("joinTimeout", joinTimeout);
@@ -125,8 +125,7 @@ public record ClusterConfig(
         positive("forgetAfter", forgetAfter);
         if (pingTimeout.compareTo(protocolPeriod) >= 0) {
             throw new IllegalArgumentException(
-                    "the ping time-out, " + pingTimeout + ", is to be shorter than the protocol period, "
-                            + protocolPeriod + ": in what is left others are asked");
+                    "pingTimeout must be shorter than protocolPeriod, to leave time for indirect probes, but they were " + pingTimeout + " and " + protocolPeriod);
         }
         between("fanout", fanout, 1, MAX_FANOUT);
         between("suspicionMultiplier", suspicionMultiplier, 1, MAX_MULTIPLIER);
@@ -252,24 +251,23 @@ public record ClusterConfig(
     private static void checkFounders(List<NodeAddress> founders, NodeAddress self, @Nullable Journal journal) {
         if (founders.size() > MAX_FOUNDERS || Set.copyOf(founders).size() < founders.size()) {
             throw new IllegalArgumentException(
-                    "one to " + MAX_FOUNDERS + " different nodes are founders, not " + founders);
+                    "founders must be at most " + MAX_FOUNDERS + " distinct addresses, but was " + founders);
         }
         if (founders.contains(self) && journal == null) {
             throw new IllegalArgumentException(self
-                    + " is a founder: what it has agreed to must outlive its process. Give it a journal, as with"
-                    + " journal(FileJournal.at(path))");
+                    + " is a founder, so it must persist its votes. Give it a journal, for example with" + " journal(FileJournal.at(path))");
         }
     }
 
     private static void positive(String name, Duration duration) {
         if (!Objects.requireNonNull(duration, name).isPositive()) {
-            throw new IllegalArgumentException(name + " is longer than zero, not " + duration);
+            throw new IllegalArgumentException(name + " must be positive, but was " + duration);
         }
     }
 
     private static void between(String name, int value, int least, int most) {
         if (value < least || value > most) {
-            throw new IllegalArgumentException(name + " is " + least + " to " + most + ", not " + value);
+            throw new IllegalArgumentException(name + " must be between " + least + " and " + most + ", but was " + value);
         }
     }
 

@@ -68,7 +68,7 @@ public final class ClusterScope implements Scope {
      */
     public static ClusterScope replicas(int count) {
         if (count < 1) {
-            throw new IllegalArgumentException("an actor has at least 1 replica, not " + count);
+            throw new IllegalArgumentException("replicas must be at least 1, but was " + count);
         }
         return new ClusterScope(false, count, Consistency.QUORUM, Duration.ZERO, false);
     }
@@ -102,7 +102,7 @@ public final class ClusterScope implements Scope {
      */
     public ClusterScope consistency(Consistency changed) {
         if (singleton) {
-            throw new IllegalStateException("a singleton has the consistency QUORUM: else there could be two of it");
+            throw new IllegalStateException("a singleton must use the consistency QUORUM, because otherwise two instances could run");
         }
         return new ClusterScope(pinned, replicas, Objects.requireNonNull(changed, "consistency"), idle, false);
     }
@@ -125,11 +125,11 @@ public final class ClusterScope implements Scope {
      */
     public ClusterScope passivateAfter(Duration time) {
         if (singleton) {
-            throw new IllegalStateException("a singleton always runs, so it does not leave memory");
+            throw new IllegalStateException("a singleton always runs, so it can't be passivated");
         }
         if (!Objects.requireNonNull(time, "time").isPositive()) {
             throw new IllegalArgumentException(
-                    "an actor leaves memory after a time that is longer than zero, not " + time);
+                    "passivateAfter must be positive, but was " + time);
         }
         return new ClusterScope(pinned, replicas, consistency, time, false);
     }
@@ -143,7 +143,7 @@ public final class ClusterScope implements Scope {
      */
     public ClusterScope onThisNode() {
         if (replicas > 1) {
-            throw new IllegalStateException("an actor with " + replicas + " replicas is not on one node alone");
+            throw new IllegalStateException("an actor with " + replicas + " replicas can't be pinned to one node");
         }
         return new ClusterScope(true, 1, consistency, idle, false);
     }

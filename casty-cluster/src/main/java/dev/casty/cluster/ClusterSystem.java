@@ -80,7 +80,7 @@ public interface ClusterSystem extends ActorSystem {
             return cluster;
         }
         throw new IllegalArgumentException(
-                system + " is no part of a cluster: it was made by ActorSystem, and not by ClusterSystem.start");
+                system + " is not part of a cluster; start it with ClusterSystem.start instead of ActorSystem");
     }
 
     /** Returns the id of this node, which is its address as a string. The id is stable across restarts. */

@@ -111,7 +111,7 @@ public final class DevelopmentCluster implements AutoCloseable {
     private static DevelopmentCluster start(
             int size, UnaryOperator<ClusterConfig.Builder> settings, @Nullable SharedJournal shared) {
         if (size < 1 || size > MAX_NODES) {
-            throw new IllegalArgumentException("a development cluster has 1 to " + MAX_NODES + " nodes, not " + size);
+            throw new IllegalArgumentException("a development cluster must have between 1 and " + MAX_NODES + " nodes, but the size was " + size);
         }
         var cluster = new DevelopmentCluster(size, settings, shared);
         try {
@@ -194,7 +194,7 @@ public final class DevelopmentCluster implements AutoCloseable {
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadline > 0) {
                 throw new IllegalStateException(
-                        "the nodes of a development cluster did not find each other within " + PATIENCE);
+                        "the nodes of a development cluster did not discover each other within " + PATIENCE);
             }
             LockSupport.parkNanos(CHECK_NANOS);
         }

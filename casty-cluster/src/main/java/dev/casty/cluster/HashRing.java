@@ -121,7 +121,7 @@ public final class HashRing {
     public HashRing(int virtualNodes) {
         if (virtualNodes < 1 || virtualNodes > MAX_VIRTUAL_NODES) {
             throw new IllegalArgumentException(
-                    "a node has 1 to " + MAX_VIRTUAL_NODES + " places on a ring, not " + virtualNodes);
+                    "virtualNodes must be between 1 and " + MAX_VIRTUAL_NODES + ", but was " + virtualNodes);
         }
         this.virtualNodes = virtualNodes;
     }
@@ -167,7 +167,7 @@ public final class HashRing {
      */
     public List<String> preferenceList(String key, int count) {
         if (count < 0) {
-            throw new IllegalArgumentException("a list of " + count + " nodes");
+            throw new IllegalArgumentException("count must not be negative, but was " + count);
         }
         var now = places;
         int wanted = Math.min(count, now.nodes().size());

@@ -24,14 +24,14 @@ public record NodeAddress(String host, int port) {
     public NodeAddress {
         Objects.requireNonNull(host, "host");
         if (host.isBlank()) {
-            throw new IllegalArgumentException("an address needs a host, such as 10.0.0.5 or node-1.example");
+            throw new IllegalArgumentException("host must not be blank; use an address such as 10.0.0.5 or node-1.example");
         }
         if (host.length() > MAX_HOST_BYTES) {
             throw new IllegalArgumentException(
-                    "a host's name has at most " + MAX_HOST_BYTES + " characters, not " + host.length());
+                    "host must have at most " + MAX_HOST_BYTES + " characters, but had " + host.length());
         }
         if (port < 0 || port > MAX_PORT) {
-            throw new IllegalArgumentException("a port is between 0 and " + MAX_PORT + ", not " + port);
+            throw new IllegalArgumentException("port must be between 0 and " + MAX_PORT + ", but was " + port);
         }
     }
 
@@ -62,8 +62,7 @@ public record NodeAddress(String host, int port) {
     public static NodeAddress parse(String text) {
         var parts = WRITTEN.matcher(text);
         if (!parts.matches()) {
-            throw new IllegalArgumentException("'" + text
-                    + "' is no address of a node: write host:port, such as node-1.example:7100 or [::1]:7100");
+            throw new IllegalArgumentException("'" + text + "' is not a node address; use host:port, such as node-1.example:7100 or [::1]:7100");
         }
         var host = Objects.requireNonNullElse(parts.group("bracketed"), parts.group("plain"));
         return new NodeAddress(host, Integer.parseInt(parts.group("port")));

@@ -26,8 +26,7 @@ final class BigNumbers {
         } else if (value.bitLength() < MAX_BYTES * Byte.SIZE) {
             out.packBinary(value.toByteArray());
         } else {
-            throw new CodecException("a BigInteger of " + value.bitLength() + " bits is larger than the " + MAX_BYTES
-                    + " bytes that are read");
+            throw new CodecException("a BigInteger must fit into " + MAX_BYTES + " bytes, but this one has " + value.bitLength() + " bits");
         }
     }
 
@@ -45,8 +44,7 @@ final class BigNumbers {
     /** Writes the unscaled value and the scale. */
     static void write(Packer out, BigDecimal value) {
         if (!isScale(value.scale())) {
-            throw new CodecException("a BigDecimal of scale " + value.scale() + " is beyond the " + MAX_SCALE
-                    + " that are read; stripTrailingZeros() or setScale() may bring it nearer");
+            throw new CodecException("a BigDecimal's scale must be within " + MAX_SCALE + " of zero, but was " + value.scale() + "; reduce it with stripTrailingZeros() or setScale()");
         }
         out.packArrayHeader(2);
         out.enter();

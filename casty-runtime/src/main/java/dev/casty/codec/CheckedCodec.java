@@ -14,8 +14,7 @@ record CheckedCodec<T>(Codec<T> codec) implements Codec<T> {
         codec.write(out, value);
         if (!isOneValue(buffer.slice(start, buffer.writerIndex() - start))) {
             throw new CodecException(name()
-                    + " has to write exactly one value, and not nil: several go into an array, behind packArrayHeader"
-                    + " with their number");
+                    + " must write exactly one value other than nil; to write several, start with packArrayHeader(count)");
         }
     }
 
@@ -24,7 +23,7 @@ record CheckedCodec<T>(Codec<T> codec) implements Codec<T> {
         int end = in.endOfNext();
         T value = codec.read(in);
         if (in.offset() != end) {
-            throw in.failure(name() + " has to read all of its value, which ends at offset " + end + ", and no more");
+            throw in.failure(name() + " must read exactly its own value, which ends at offset " + end);
         }
         return value;
     }

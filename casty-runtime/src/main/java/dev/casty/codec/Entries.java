@@ -26,7 +26,7 @@ final class Entries {
     private static <K, V> void write(Packer out, Map<K, V> value, Codec<K> keys, Codec<V> values, boolean isMarked) {
         if (value instanceof IdentityHashMap) {
             throw new CodecException(
-                    "an IdentityHashMap can't be written, for what is read has another identity: use a HashMap");
+                    "an IdentityHashMap is not serializable, because its keys would lose their identity; use a HashMap");
         }
         int left = value.size();
         if (isMarked) {
@@ -42,7 +42,7 @@ final class Entries {
         }
         out.leave();
         if (left != 0) {
-            throw new CodecException("a map was changed by another thread while it was written");
+            throw new CodecException("a map was modified by another thread while it was being serialized");
         }
     }
 
@@ -73,7 +73,7 @@ final class Entries {
             int before = value.size();
             put(in, value, in.unpackNullable(keys), in.unpackNullable(values));
             if (value.size() == before && !in.hasRefs()) {
-                throw in.failure("expected each key of a map once, found one twice");
+                throw in.failure("expected distinct keys in a map, found a duplicate");
             }
         }
         in.leave();
@@ -84,7 +84,7 @@ final class Entries {
         try {
             map.put(key, value);
         } catch (NullPointerException | ClassCastException e) {
-            throw in.failure("a " + map.getClass().getSimpleName() + " can't hold as a key " + Sequences.kind(key), e);
+            throw in.failure("a " + map.getClass().getSimpleName() + " can't use as a key " + Sequences.kind(key), e);
         }
     }
 }

@@ -78,8 +78,7 @@ public final class Packer {
      */
     public void enter() {
         if (++depth > maxDepth) {
-            throw new CodecException("the value is nested deeper than " + maxDepth
-                    + " arrays and maps, which is as deep as is read; a recursive type is better a list");
+            throw new CodecException("the value exceeds the maximum nesting depth of " + maxDepth + " arrays and maps; use a list instead of a recursive type");
         }
     }
 
@@ -194,7 +193,7 @@ public final class Packer {
     private void packAnyString(String value) {
         long length = Utf8.length(value);
         if (length > Integer.MAX_VALUE) {
-            throw new CodecException("a string of " + length + " bytes is longer than a buffer can be");
+            throw new CodecException("a string of " + length + " bytes exceeds the maximum buffer size");
         }
         packStringHeader((int) length);
         out.ensureWritable((int) length);
@@ -286,7 +285,7 @@ public final class Packer {
 
     private void packCount(int count, int fix, int format16) {
         if (count < 0) {
-            throw new IllegalArgumentException("a count of " + count);
+            throw new IllegalArgumentException("count must not be negative, but was " + count);
         } else if (count <= Format.MAX_FIXCOUNT) {
             out.writeByte(fix | count);
         } else {

@@ -50,7 +50,7 @@ final class Sequences {
         }
         out.leave();
         if (left != 0) {
-            throw new CodecException("a collection was changed by another thread while it was written");
+            throw new CodecException("a collection was modified by another thread while it was being serialized");
         }
     }
 
@@ -82,7 +82,7 @@ final class Sequences {
             throw in.failure("a " + value.getClass().getSimpleName() + " can't hold " + kind(element), e);
         }
         if (!added && !in.hasRefs()) {
-            throw in.failure("expected each element of a set once, found one twice");
+            throw in.failure("expected distinct elements in a set, found a duplicate");
         }
     }
 
@@ -94,8 +94,7 @@ final class Sequences {
     static <E> void writeQueue(Packer out, Queue<E> value, Codec<E> element) {
         if (value instanceof PriorityQueue) {
             throw new CodecException(
-                    "a PriorityQueue that is declared as a Queue would come back as a queue that knows nothing of"
-                            + " priorities: declare it as a PriorityQueue");
+                    "a PriorityQueue that is declared as a Queue would be deserialized without its ordering; declare" + " it as a PriorityQueue");
         }
         write(out, value, element);
     }

@@ -76,7 +76,7 @@ public final class Unpacker extends BoundedInput {
 
     /** Wraps an exception from a codec or constructor, unless it already is a {@link CodecException}. */
     CodecException refused(RuntimeException thrown) {
-        return thrown instanceof CodecException known ? known : failure("what was read is refused: " + thrown, thrown);
+        return thrown instanceof CodecException known ? known : failure("the deserialized value was rejected: " + thrown, thrown);
     }
 
     /** Reads a value with the given codec, or returns null if the next value is nil. */
@@ -91,7 +91,7 @@ public final class Unpacker extends BoundedInput {
      */
     public void enter() {
         if (++depth > maxDepth) {
-            throw failure("expected at most " + maxDepth + " arrays and maps inside each other, found more");
+            throw failure("expected at most " + maxDepth + " nested arrays and maps, found more");
         }
     }
 

@@ -61,7 +61,7 @@ public final class HealthServer implements AutoCloseable {
         server.setExecutor(threads);
         answer("/live", () -> page(system, Health::live));
         answer("/ready", () -> page(system, Health::ready));
-        answer("/", () -> new Page(NO_SUCH_PAGE, "text/plain", "there are /live and /ready"));
+        answer("/", () -> new Page(NO_SUCH_PAGE, "text/plain", "the endpoints are /live and /ready"));
     }
 
     /**
@@ -87,7 +87,7 @@ public final class HealthServer implements AutoCloseable {
             started.server.start();
             return started;
         } catch (IOException e) {
-            throw new UncheckedIOException("no health server can listen at " + address + ": " + e.getMessage(), e);
+            throw new UncheckedIOException("the health server can't listen on " + address + ": " + e.getMessage(), e);
         }
     }
 
@@ -130,12 +130,12 @@ public final class HealthServer implements AutoCloseable {
     private static Page pageFor(HttpExchange exchange, Supplier<Page> page) {
         var method = exchange.getRequestMethod();
         if (!method.equals("GET") && !method.equals("HEAD")) {
-            return new Page(NO_SUCH_METHOD, "text/plain", "GET and HEAD are answered, not others");
+            return new Page(NO_SUCH_METHOD, "text/plain", "only GET and HEAD are supported");
         }
         try {
             return page.get();
         } catch (RuntimeException e) {
-            return new Page(BROKEN, "text/plain", "this page could not be made: " + e);
+            return new Page(BROKEN, "text/plain", "this page could not be rendered: " + e);
         }
     }
 

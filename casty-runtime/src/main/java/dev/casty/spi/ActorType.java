@@ -75,7 +75,7 @@ public abstract class ActorType<A, R extends ActorRef> {
      * @throws CodecException if no constructor matches the arguments
      */
     public ActorFactory<A> factory(Unpacker in) {
-        throw new CodecException("the arguments of " + name() + " can't be read");
+        throw new CodecException("the constructor arguments of " + name() + " can't be deserialized");
     }
 
     /**

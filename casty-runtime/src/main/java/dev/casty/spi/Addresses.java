@@ -50,6 +50,6 @@ public interface Addresses extends Surroundings {
         if (surroundings instanceof Addresses addresses) {
             return addresses;
         }
-        throw new CodecException("a ref can't be written or read here: these bytes belong to no actor system");
+        throw new CodecException("a ref can't be serialized or deserialized without an actor system");
     }
 }

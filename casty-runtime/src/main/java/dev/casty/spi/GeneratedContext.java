@@ -188,13 +188,12 @@ public abstract class GeneratedContext<R extends ActorRef> implements ActorConte
 
     /** Creates the exception for a reminder whose message is not serializable and therefore can't be stored. */
     protected static MessageHasNoCodecException noCodecOf(Object message) {
-        return new MessageHasNoCodecException("a " + message.getClass().getName()
-                + " can't be written, so no reminder can bring it: make it a record of types that can be written");
+        return new MessageHasNoCodecException("a " + message.getClass().getName() + " is not serializable, so it can't be a reminder's message; use a record of serializable types");
     }
 
     private static Duration requirePositive(Duration interval) {
         if (!interval.isPositive()) {
-            throw new IllegalArgumentException("a reminder's interval is longer than zero, not " + interval);
+            throw new IllegalArgumentException("a reminder's interval must be positive, but was " + interval);
         }
         return interval;
     }

@@ -28,7 +28,7 @@ public abstract class GeneratedRef implements ActorRef {
             return generated;
         }
         throw new IllegalArgumentException(
-                ref.getClass().getName() + " is not a generated ref; only those stand for actors");
+                ref.getClass().getName() + " is not a generated ref, so it doesn't refer to an actor");
     }
 
     /** Returns the generated descriptor of the actor's class. */
@@ -117,7 +117,7 @@ public abstract class GeneratedRef implements ActorRef {
     public final <M> Recipient<M> as(Class<M> message) {
         if (!type().messages().takesAll(Objects.requireNonNull(message, "type"))) {
             throw new IllegalArgumentException(
-                    this + " does not take every " + message.getName() + "; it takes " + type().messages());
+                    this + " does not accept every " + message.getName() + "; it accepts " + type().messages());
         }
         return new Narrowed<>(this);
     }

@@ -19,7 +19,7 @@ public final class MessageCodecs {
 
     /** The placeholder codec for the reply of a handler that only acknowledges. Such a reply is written as nil. */
     public static final Codec<Void> ACKNOWLEDGEMENT =
-            unencodable("an acknowledgement", "Void", "there is nothing to write");
+            unencodable("an acknowledgement", "Void", "an acknowledgement has no value to serialize");
 
     private final List<Entry> entries;
     private final List<ExceptionType<?>> exceptions;
@@ -123,7 +123,7 @@ public final class MessageCodecs {
      * @param reason why that type is not serializable
      */
     public static <T> Codec<T> unencodable(String what, String path, String reason) {
-        return new Unencodable<>(what + " can be neither written nor read: " + reason + " (" + path + ")");
+        return new Unencodable<>(what + " is not serializable: " + reason + " (" + path + ")");
     }
 
     /** Casts a codec to a type that differs only in its wildcards. For generated code. */

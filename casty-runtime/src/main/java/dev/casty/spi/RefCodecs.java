@@ -170,7 +170,7 @@ public final class RefCodecs {
                 if (Addresses.of(in.surroundings()).unpackRecipient(in, once.get()) instanceof ReplyTo<?> asker) {
                     return (ReplyTo<R>) asker;
                 }
-                throw new CodecException("expected an asker, and there is an actor, which can't be told of a failure");
+                throw new CodecException("expected the reply address of an ask, found an actor, which can't receive a failure");
             }
         };
     }

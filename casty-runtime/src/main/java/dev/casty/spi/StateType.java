@@ -98,12 +98,12 @@ public abstract class StateType<A> {
 
     /** Returns the raw bits of a field that uses {@link Detection#BITS}. */
     public long bits(A actor, int field) {
-        throw new IllegalArgumentException(key(field).name() + " is no primitive");
+        throw new IllegalArgumentException(key(field).name() + " is not primitive");
     }
 
     /** Returns the value of a field that uses {@link Detection#IDENTITY}. */
     public @Nullable Object value(A actor, int field) {
-        throw new IllegalArgumentException(key(field).name() + " can change in place");
+        throw new IllegalArgumentException(key(field).name() + " is mutable");
     }
 
     /**
@@ -112,8 +112,7 @@ public abstract class StateType<A> {
      */
     public @Nullable Object recorded(A actor, int field, Recorder recorder) {
         throw new IllegalArgumentException(
-                "what was written last are edits of a collection, and it is no Map, List, Set or Deque"
-                        + " now. Let it be one again, and put what it holds into a new field");
+                "the journal holds edits of a collection, but the field is no longer a Map, List, Set or Deque." + " Restore its type, and move its contents to a new field");
     }
 
     /** Writes the value of a field. */
@@ -124,13 +123,13 @@ public abstract class StateType<A> {
 
     /** Writes the data that is needed to recreate one of the actor's behaviors. */
     public void writeBehavior(Behavior behavior, Packer out) {
-        throw new IllegalArgumentException(behavior.getClass().getName() + " is no behaviour of " + name());
+        throw new IllegalArgumentException(behavior.getClass().getName() + " is not a behavior of " + name());
     }
 
     /** Recreates a behavior that was written by {@link #writeBehavior}. */
     public Restored<?> readBehavior(A actor, Unpacker in) {
-        in.unpackSingleEntry("a behaviour of " + name());
-        throw new CodecException("there is a behaviour " + in.unpackKey() + ", and the class has none now");
+        in.unpackSingleEntry("a behavior of " + name());
+        throw new CodecException("the stored behavior is " + in.unpackKey() + ", but the class no longer has behaviors");
     }
 
     /** Calls a {@code @SaveState} method, wrapping a checked exception in a {@link StateException}. */
@@ -236,8 +235,7 @@ public abstract class StateType<A> {
     private static void requireConstant(boolean holdsSame, UnsupportedOperationException refusal) {
         if (!holdsSame) {
             throw new IllegalStateException(
-                    "the collection in it can't be changed, and holds something else than was written: if it is a"
-                            + " constant, mark it transient; if it is state, let it be one that can",
+                    "the collection is unmodifiable and differs from the stored value. If it is a constant, mark the" + " field transient; if it is state, use a modifiable collection",
                     refusal);
         }
     }

@@ -58,7 +58,7 @@ final class JournalAuthority implements Authority {
             }
             if (register == null) {
                 result.completeExceptionally(new AuthorityUnavailableException(
-                        "the journal did not say what the register '" + name + "' holds: " + failure));
+                        "the journal could not read the register '" + name + "': " + failure));
             } else {
                 result.complete(register);
             }
