@@ -113,6 +113,12 @@ public record ClusterConfig(
     private static final int MIN_MESSAGE_BYTES = 1024;
     private static final int MAX_MESSAGE_BYTES = 64 * 1024 * 1024;
 
+    /**
+     * Creates a configuration from all of its components.
+     *
+     * @deprecated Use the builder of a preset, such as {@link #lan()}, which also offers the newer settings.
+     */
+    @Deprecated(since = "0.1.0")
     public ClusterConfig {
         if (Objects.requireNonNull(clusterId, "clusterId").isBlank()) {
             throw new IllegalArgumentException("clusterId must not be blank");
@@ -139,7 +145,13 @@ public record ClusterConfig(
         checkFounders(founders, addressOf(bindHost, port, advertisedHost, advertisedPort), journal);
     }
 
-    /** Creates a configuration that advertises the port it listens on, and has the default {@link #leaveTimeout}. */
+    /**
+     * Creates a configuration that advertises the port it listens on, and has the default {@link #leaveTimeout}.
+     *
+     * @deprecated Use the builder of a preset, such as {@link #lan()}, which also offers the newer settings.
+     */
+    @Deprecated(since = "0.1.0")
+    @SuppressWarnings("InlineMeSuggester") // the replacement is the builder, not the other constructor
     public ClusterConfig(
             String clusterId,
             String bindHost,
@@ -186,7 +198,13 @@ public record ClusterConfig(
                 LEAVE_TIMEOUT);
     }
 
-    /** Creates a configuration without an explicit {@link #authority} and without dependency bindings. */
+    /**
+     * Creates a configuration without an explicit {@link #authority} and without dependency bindings.
+     *
+     * @deprecated Use the builder of a preset, such as {@link #lan()}, which also offers the newer settings.
+     */
+    @Deprecated(since = "0.1.0")
+    @SuppressWarnings("InlineMeSuggester") // the replacement is the builder, not the other constructor
     public ClusterConfig(
             String clusterId,
             String bindHost,

@@ -19,6 +19,7 @@ final class TrainingRun {
     }
 
     /** Returns the configuration of a single node on the loopback interface, with an in-memory journal. */
+    @SuppressWarnings("deprecation") // the builder can't copy the bindings of a configuration
     static ClusterConfig isolate(ClusterConfig config) {
         return new ClusterConfig(
                 config.clusterId(),
