@@ -17,7 +17,10 @@ import dev.casty.spi.Target;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** What the actors of this machine do, and ask of their host: passed on to the directory, or to those who look after replicas. Any thread. */
+/**
+ * Handles the callbacks of the local actor system, such as journal lookups, stops and wake-ups, by passing them to the
+ * directory or to the replication components. Thread-safe.
+ */
 final class ActorEvents implements Host {
     private final Wiring wiring;
     private final RefCodec refsInOwnStates;
@@ -58,7 +61,7 @@ final class ActorEvents implements Host {
         if (ReplicaName.isKey(path)) {
             return wiring.replication().journal();
         }
-        // Nobody would know which node's it is.
+        // In a shared journal, the state of a node-local actor could not be attributed to its node.
         return wiring.sharesJournal() ? null : own;
     }
 
@@ -70,7 +73,7 @@ final class ActorEvents implements Host {
     @Override
     public CompletableFuture<Stored> look(String path) {
         if (!ReplicaName.isKey(path)) {
-            return Host.super.look(path); // an actor of this node alone, where all share one journal
+            return Host.super.look(path); // a node-local actor, on a node with a shared journal
         }
         var found = new CompletableFuture<Stored>();
         wiring.loop().execute(() -> {
@@ -85,7 +88,7 @@ final class ActorEvents implements Host {
         return found;
     }
 
-    /** An actor that is known to one machine alone is always there, so its askers there see what it has thrown. */
+    /** A node-local actor is never remote, so its callers see the original exception. */
     @Override
     public AskException asSeenAnywhere(Participant asked, AskException why) {
         return ActorPaths.isOfCluster(asked.path()) ? failures.asSeenAnywhere(why) : why;
@@ -134,7 +137,7 @@ final class ActorEvents implements Host {
         });
     }
 
-    /** The names of actors without replicas stand in the keys of the journal; those of others are the business of replicas. */
+    /** The journal keys of actors without replicas contain their names; all other keys belong to replicas. */
     @Override
     public void wake(String key) {
         var names = ActorPaths.namesOfPath(key);

@@ -7,36 +7,36 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Numbers of one node's part in the cluster, for its operator. Any thread. */
+/** Collects a node's cluster metrics. Thread-safe. */
 final class ClusterFigures {
     private static final Measure MEMBERS =
             Measure.level("casty.cluster.members", "nodes", "Members of the cluster, as this node sees them.");
     private static final Measure LINKS =
-            Measure.level("casty.cluster.links", "nodes", "Other nodes that this node can send to.");
+            Measure.level("casty.cluster.links", "nodes", "Other nodes that this node can reach.");
     private static final Measure RECEIVED =
-            Measure.count("casty.cluster.received", "bytes", "Bytes that have come from other nodes.");
+            Measure.count("casty.cluster.received", "bytes", "Bytes received from other nodes.");
     private static final Measure SENT =
-            Measure.count("casty.cluster.sent", "bytes", "Bytes that were sent to other nodes.");
+            Measure.count("casty.cluster.sent", "bytes", "Bytes sent to other nodes.");
     private static final Measure FOUNDERS = Measure.level(
             "casty.cluster.founders",
             "nodes",
-            "Founders that are members. Without a majority of them nobody owns replicated actors.");
+            "Founders that are members. Without a majority of them, no node can own replicated actors.");
     private static final Measure OWNED =
             Measure.level("casty.cluster.shards.owned", "shards", "Shards of replicated actors that this node owns.");
     private static final Measure MISSING =
-            Measure.level("casty.cluster.copies.missing", "copies", "Copies that replicated actors of this node lack.");
+            Measure.level("casty.cluster.copies.missing", "copies", "Replicas that this node's replicated actors are missing.");
     private static final Measure CHANGES = Measure.count(
             "casty.cluster.replica.changes",
             "changes",
-            "Changes of replicated actors of this node that were sent to another node.");
+            "Changes to this node's replicated actors that were sent to another node.");
     private static final Measure BEHIND = Measure.level(
             "casty.cluster.replica.lag",
             "changes",
-            "Changes of replicated actors of this node that another node has not confirmed.");
+            "Changes to this node's replicated actors that another node has not acknowledged.");
     private static final Measure LEASE = Measure.level(
             "casty.cluster.lease",
             "seconds",
-            "How long this node may still own actors if it hears nothing more from the founders.");
+            "Time until this node's lease expires unless it is renewed.");
 
     private static final double NANOS = TimeUnit.SECONDS.toNanos(1);
 

@@ -7,16 +7,15 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * The founders of a node whose configuration names none: its seeds. They meet only when somebody needs them, which is a node that spawns an
- * actor with replicas, or another one that has done so and asks. A cluster without such actors does nothing for it.
+ * Uses the seeds as founders when the configuration names none. They bootstrap only on demand: when this node spawns a
+ * replicated actor, or when another node that has done so contacts it.
  *
- * <p>One seed is not enough. It may be a name that stands for several nodes, of which each would take itself for the only founder. Two clusters
- * of one founder each could also meet later, and then there would be two majorities.
+ * <p>One seed is not enough. Its name may resolve to several nodes, each of which would consider itself the only
+ * founder. Two clusters with one founder each could also meet later, and there would be two majorities.
  *
- * <p>Any thread.
+ * <p>Thread-safe.
  */
 final class DefaultFounders {
-    /** One is not enough, as said above. */
     static final int FEWEST = 2;
 
     private final List<NodeAddress> names;
@@ -25,11 +24,6 @@ final class DefaultFounders {
     private final Executor blocking;
     private final AtomicBoolean begun = new AtomicBoolean();
 
-    /**
-     * Of one node.
-     *
-     * @param blocking runs what blocks
-     */
     DefaultFounders(ClusterConfig config, Node node, Executor blocking) {
         names = config.founders().isEmpty() ? of(config) : List.of();
         hasJournal = config.journal() != null;
@@ -37,7 +31,7 @@ final class DefaultFounders {
         this.blocking = blocking;
     }
 
-    /** The founders that a configuration names, or those by default. */
+    /** Returns the configured founders, or the seeds if there are none. */
     static List<NodeAddress> of(ClusterConfig config) {
         return config.founders().isEmpty()
                 ? config.seeds().stream()
@@ -47,12 +41,12 @@ final class DefaultFounders {
                 : config.founders();
     }
 
-    /** Whether this node would be one of them, and what it agreed to would be lost with its process. */
+    /** Returns whether this node would be a founder, but has no journal to keep its promises across a restart. */
     boolean lacksJournal() {
         return names.size() >= FEWEST && !hasJournal && node.seeds().isSeed();
     }
 
-    /** Lets them meet, unless they do already. False if there can't be any. */
+    /** Starts the bootstrap unless it has started. Returns false if the seeds can't act as founders. */
     boolean begin() {
         if (names.size() < FEWEST || lacksJournal()) {
             return false;

@@ -10,9 +10,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
-/** Why this node has no connection with others: the last reason of each, and since when there is none. Any thread. */
+/**
+ * Records, for each unreachable node, why the last connection attempt failed and since when attempts have been failing.
+ * Thread-safe.
+ */
 final class Difficulties {
-    /** Whoever looks wants to know of some seeds and founders. */
+    /** Only the seeds and founders are ever reported, so a small limit is enough. */
     private static final int MAX_NODES = 100;
 
     private final LongSupplier wallMillis;
@@ -29,7 +32,6 @@ final class Difficulties {
         this.wallMillis = wallMillis;
     }
 
-    /** An attempt to reach a node has failed. */
     void met(NodeAddress node, Unreached why) {
         if (known.size() < MAX_NODES || known.containsKey(node)) {
             var now = Instant.ofEpochMilli(wallMillis.getAsLong()).truncatedTo(ChronoUnit.SECONDS);
@@ -37,15 +39,14 @@ final class Difficulties {
         }
     }
 
-    /** There is a connection. */
     void over(NodeAddress node) {
         known.remove(node);
     }
 
-    /** What is known of these nodes, for people. */
+    /** Describes the failures of these nodes for an error message. */
     String with(List<NodeAddress> nodes) {
         return nodes.stream()
-                .map(each -> each + " (" + (known.containsKey(each) ? known.get(each) : "there is no answer") + ")")
+                .map(each -> each + " (" + (known.containsKey(each) ? known.get(each) : "no response") + ")")
                 .collect(Collectors.joining(", "));
     }
 }

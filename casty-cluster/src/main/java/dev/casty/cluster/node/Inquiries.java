@@ -20,7 +20,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Takes questions of programs that look into nodes to other nodes, and brings the answers. Any thread, but for what has arrived. */
+/** Sends inspection requests, such as the dashboard's, to other nodes, and answers theirs. Thread-safe. */
 final class Inquiries implements OtherNodes {
     private static final int MAX_QUESTION_BYTES = 16 * 1024;
     private static final long ANSWER_SECONDS = 5;
@@ -35,10 +35,10 @@ final class Inquiries implements OtherNodes {
     private volatile @Nullable Function<String, String> answers;
 
     /**
-     * Of one node.
+     * Creates the endpoint of one node.
      *
-     * @param callbacks where answers are made
-     * @param understood whether a process knows what a question is
+     * @param callbacks runs the request handler and completes responses
+     * @param understood whether a peer's Casty version supports inspection requests
      */
     Inquiries(MembershipView view, PeerLinks links, Executor callbacks, Limits limits, Predicate<Peer> understood) {
         this.view = view;
@@ -60,10 +60,10 @@ final class Inquiries implements OtherNodes {
                 .findFirst()
                 .orElse(null);
         if (peer == null) {
-            return failed(node + " is no member of the cluster at this moment");
+            return failed(node + " is not currently a member of the cluster");
         }
         if (!understood.test(peer)) {
-            return failed(node + " runs an earlier version of Casty, which can't be asked");
+            return failed(node + " runs an earlier version of Casty, which can't be inspected remotely");
         }
         long number = lastNumber.incrementAndGet();
         var answer = new CompletableFuture<String>();
@@ -81,9 +81,8 @@ final class Inquiries implements OtherNodes {
         return CompletableFuture.failedFuture(new IllegalStateException(why));
     }
 
-    // ---- what has arrived: on the loop
 
-    /** Another node asks. */
+    /** Handles another node's request, on the event loop. */
     void asked(PeerLink from, ByteBuf item) {
         long number = Primitives.readNumber(item);
         var question = Primitives.readText(item, MAX_QUESTION_BYTES);
@@ -101,7 +100,7 @@ final class Inquiries implements OtherNodes {
         }
     }
 
-    /** Another node answers. */
+    /** Handles another node's response, on the event loop. */
     void answered(ByteBuf item) {
         var answer = waiting.remove(Primitives.readNumber(item));
         if (answer != null) {

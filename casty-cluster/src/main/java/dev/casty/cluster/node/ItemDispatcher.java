@@ -18,20 +18,7 @@ import dev.casty.cluster.routing.RemoteWatches;
 import dev.casty.cluster.wire.MalformedException;
 import io.netty.buffer.ByteBuf;
 
-/**
- * Gives each item from another node to the part that it is for. On the loop.
- *
- * @param actors the actors of this node
- * @param messages what takes messages and asks
- * @param replies what takes replies
- * @param barriers what follows messages when an actor moves
- * @param watches the watches from node to node
- * @param deadlocks what looks for circles of asks
- * @param targets the clustered actors, as this node sees them
- * @param directory what stands behind actors without replicas
- * @param replication what stands behind actors with replicas
- * @param inquiries what takes questions of programs that look into nodes
- */
+/** Dispatches each message from another node to the component that handles its kind. Runs on the event loop. */
 record ItemDispatcher(
         LocalActors actors,
         InboundMessages messages,
@@ -43,7 +30,6 @@ record ItemDispatcher(
         DirectoryServices directory,
         ReplicationServices replication,
         Inquiries inquiries) {
-    /** An item from there. */
     void received(PeerLink from, ByteBuf item) {
         int kind = readByte(item);
         switch (kind) {
@@ -82,7 +68,7 @@ record ItemDispatcher(
             case ItemKind.COMPARED -> directory.comparisons().compared(from, item);
             case ItemKind.INQUIRE -> inquiries.asked(from, item);
             case ItemKind.INQUIRY_ANSWERED -> inquiries.answered(item);
-            default -> throw new MalformedException("there is no item of the kind " + kind);
+            default -> throw new MalformedException("unknown item kind " + kind);
         }
     }
 

@@ -5,13 +5,16 @@ import dev.casty.cluster.JoinTimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The wait of a node that has begun, until it has joined others, or is the first of its seeds and goes on alone. */
+/**
+ * Blocks a starting node until it has joined the cluster, or has concluded that it is the first seed and can start the
+ * cluster alone.
+ */
 final class Joining {
     private static final Logger LOG = LoggerFactory.getLogger(Joining.class);
     private static final long CHECK_NANOS = 2_000_000;
-    /** Nodes that are no seeds may remember this one from before, and look for it every five periods. */
+    /** Nodes that are not seeds may remember this node from an earlier run, and contact it every five periods. */
     private static final int PERIODS_TO_BE_FOUND = 6;
-    /** In this part of the time to join, name services learn of new hosts. */
+    /** DNS is given a third of the join timeout to learn about new hosts. */
     private static final int PARTS_FOR_NAMES = 3;
 
     private final Node node;
@@ -25,9 +28,9 @@ final class Joining {
     }
 
     /**
-     * Waits.
+     * Waits for the join.
      *
-     * @throws JoinTimeoutException if no seed has let this node in, and it can't be the first
+     * @throws JoinTimeoutException if no seed has admitted this node, and it can't be the first node
      */
     void await() {
         if (seeds.others().isEmpty()) {
@@ -39,7 +42,7 @@ final class Joining {
             long waited = local.nanoTime() - began;
             if (isFirst(waited)) {
                 LOG.info(
-                        "{} is the first node of its cluster, and goes on alone until others come ({})",
+                        "{} is the first node of its cluster, and runs alone until others join ({})",
                         node.id(),
                         seeds);
                 return;
@@ -49,9 +52,7 @@ final class Joining {
             }
             if (waited > config.joinTimeout().toNanos()
                     || Thread.currentThread().isInterrupted()) {
-                throw new JoinTimeoutException(node.id() + " could not join the cluster '" + config.clusterId()
-                        + "' within " + config.joinTimeout() + ", because no seed has let it in. " + seeds
-                        + ". A node begins a cluster if it is one of its own seeds, or has none");
+                throw new JoinTimeoutException(node.id() + " could not join the cluster '" + config.clusterId() + "' within " + config.joinTimeout() + ", because no seed has let it in. " + seeds + ". A node starts a new cluster only if it is one of its own seeds, or has none");
             }
             local.park(CHECK_NANOS);
         }
@@ -62,8 +63,7 @@ final class Joining {
         boolean isTimeToBeFound = waited
                 > Math.min(most, PERIODS_TO_BE_FOUND * config.protocolPeriod().toNanos());
         return isTimeToBeFound && seeds.isFirst()
-                // An authority may still know nodes that have died. With one nobody decides alone, and nodes look for
-                // each other.
+                // An external store may still list dead nodes. Starting alone is safe there, and nodes keep searching.
                 || isTimeToBeFound && !node.hasFounders() && seeds.mayBeFirst()
                 || waited > most / PARTS_FOR_NAMES && seeds.isFirstOfThoseKnown()
                 || waited > most && seeds.mayBeFirst();

@@ -12,15 +12,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How a node leaves while others stay. It remains a member until the end, so that all it still has to do can be done: its replicated actors finish what they have
- * begun, and go on elsewhere; a founder gives its seat to one that stays; what came for them here late is sent on, and the answers come back through here; then its own actors handle what they have, and stop.
+ * Takes a node out of a running cluster gracefully. The node remains a member until the last step:
+ *
+ * <ol>
+ *   <li>Its replicated actors finish their work and move to other nodes.
+ *   <li>If it is a founder, it hands its seat to a node that stays.
+ *   <li>It forwards late messages, and relays their replies.
+ *   <li>Its remaining actors process their queued messages and stop.
+ * </ol>
  */
 final class Leaving {
     private static final Logger LOG = LoggerFactory.getLogger(Leaving.class);
 
     private static final long CHECK_NANOS = 1_000_000;
 
-    /** How long others may take to say that nothing is on its way any more, and what was sent on may take to be answered. */
+    /** The timeout of each final step, such as flushing the links or waiting for replies to forwarded asks. */
     private static final long LAST_MESSAGES_NANOS = 5_000_000_000L;
 
     private final Wiring wiring;
@@ -30,10 +36,10 @@ final class Leaving {
     private final long takeoverNanos;
 
     /**
-     * Of one node.
+     * Prepares the procedure.
      *
-     * @param workNanos how long actors may finish what they have begun
-     * @param takeoverNanos how long others may take after that
+     * @param workNanos how long actors may take to finish their work
+     * @param takeoverNanos how long other nodes may take afterwards to take over
      */
     Leaving(Wiring wiring, long workNanos, long takeoverNanos) {
         this.wiring = wiring;
@@ -43,7 +49,7 @@ final class Leaving {
         local = wiring.local();
     }
 
-    /** Blocks until the others need this node no more, or time is over. */
+    /** Blocks until the other nodes no longer need this node, or the timeouts have expired. */
     void run() {
         long began = local.nanoTime();
         boolean isLast = isAlone();
@@ -62,12 +68,12 @@ final class Leaving {
         await(LAST_MESSAGES_NANOS, this::meetAll);
     }
 
-    /** Whether nobody is there to whom anything could be given: all others have left, or are gone. Then the disks have what goes on at the next start. */
+    /** Returns whether no node is left to take over. The actors then resume from the journals at the next start. */
     private boolean isAlone() {
         return wiring.view().members().size() == 1;
     }
 
-    /** Whoever begins next need not wait until the lease has run out. */
+    /** Releases the lease, so that the next node to start need not wait for it to expire. */
     private void resign() {
         var resigned = new AtomicBoolean();
         loop.execute(() -> wiring.replication().resign(() -> resigned.set(true)));
@@ -79,7 +85,7 @@ final class Leaving {
                 LAST_MESSAGES_NANOS,
                 abandoned -> wiring.replication().abandon(left -> {
                     LOG.warn(
-                            "{} ends, but not all went to other nodes: {}",
+                            "{} is stopping before its handover to other nodes is complete: {}",
                             wiring.self().address(),
                             left);
                     abandoned.run();
@@ -92,7 +98,7 @@ final class Leaving {
         await(LAST_MESSAGES_NANOS, () -> wiring.isQuiet(last));
     }
 
-    /** Goes on when all that others have sent here has come, and all that was sent to them has arrived. On the loop. */
+    /** Runs a task once all messages in flight to and from the other nodes have arrived. Runs on the event loop. */
     private void meetAll(Runnable met) {
         var others = wiring.view().others();
         var left = new int[] {others.size() + 1};
@@ -110,7 +116,7 @@ final class Leaving {
         one.run();
     }
 
-    /** Waits until something that begins on the loop is done. False if that took longer, or nobody is there any more who could take part. */
+    /** Starts a task on the event loop and waits for it. Returns false on timeout, or if no other node is left. */
     private boolean await(long nanos, Consumer<Runnable> task) {
         var done = new AtomicBoolean();
         loop.execute(() -> task.accept(() -> done.set(true)));

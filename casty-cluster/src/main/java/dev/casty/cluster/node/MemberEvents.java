@@ -18,10 +18,10 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells subscribers what happens to members: on threads for callbacks, one event after the other. */
+/** Logs membership changes and delivers them to subscribers, in order, on the callback executor. */
 final class MemberEvents {
     private static final Logger LOG = LoggerFactory.getLogger(MemberEvents.class);
-    /** So many events may wait for a slow subscriber. */
+    /** How many events may be queued for a slow subscriber before further ones are dropped. */
     private static final int MAX_WAITING = 10_000;
 
     private final List<Consumer<? super MemberEvent>> subscribers = new CopyOnWriteArrayList<>();
@@ -31,7 +31,7 @@ final class MemberEvents {
 
     private final Executor callbacks;
     private final LongSupplier clock;
-    /** The last ones, for people who look when it has happened. On the loop. */
+    /** The most recent events, for inspection. Confined to the event loop. */
     private final Deque<Move> last = new ArrayDeque<>();
 
     MemberEvents(Executor callbacks, LongSupplier clock) {
@@ -39,7 +39,7 @@ final class MemberEvents {
         this.clock = clock;
     }
 
-    /** The last ones, the oldest first. On the loop. */
+    /** Returns the most recent events, oldest first. Runs on the event loop. */
     List<Move> last() {
         return List.copyOf(last);
     }
@@ -49,7 +49,7 @@ final class MemberEvents {
         return () -> subscribers.remove(subscriber);
     }
 
-    /** Called on the node's loop, which must not wait. */
+    /** Runs on the event loop, so it must not block. */
     void happened(Change change) {
         var event = new MemberEvent(
                 switch (change.kind()) {
@@ -80,7 +80,7 @@ final class MemberEvents {
                         each.accept(event);
                     }
                 } catch (RuntimeException e) {
-                    LOG.error("a subscriber to what happens to members failed at {}", event, e);
+                    LOG.error("A member event subscriber threw an exception on {}; it remains subscribed", event, e);
                 }
             }
         } while (count.decrementAndGet() > 0);

@@ -30,17 +30,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node: how it begins and ends, and what users do with it. What it is made of is in its {@link Wiring}. What other nodes send arrives on the loop and is
- * handled there; actors and other threads send by themselves, and leave all that needs a decision to the loop.
+ * The lifecycle and operations of one cluster node, whose components are in its {@link Wiring}. Messages from other
+ * nodes are handled on the event loop. Actors and other threads send directly, and leave everything that needs a
+ * decision to the loop. The methods of this class can be called on any thread.
  */
 public final class Node {
-    /** How long it may take to say good-bye. */
+    /** The timeout of each shutdown step. */
     private static final long GOOD_BYE_NANOS = 1_000_000_000;
 
-    /** How long the founders may take to replace some of them. */
     private static final long REPLACE_NANOS = 5_000_000_000L;
 
-    /** How long an authority may take to say where other nodes are. A node that does not know yet begins alone, and looks again. */
+    /** How long to wait for the coordination store. A node that gets no peers from it starts alone and asks again. */
     private static final long FIND_NANOS = 5_000_000_000L;
 
     private static final long GOOD_BYE_CHECK_NANOS = 1_000_000;
@@ -87,37 +87,34 @@ public final class Node {
                 wiring, parts.ownership().workNanos(), parts.ownership().takeoverNanos());
     }
 
-    /** What it is made of. */
     Wiring wiring() {
         return wiring;
     }
 
-    // ---- its life: any thread
 
-    /** Begins, and introduces itself to these nodes. */
+    /** Starts the node and contacts the seeds. */
     public void start(List<NodeAddress> seeds) {
         wiring.lookFor(seeds);
         wiring.transport().start(self(), wiring.peers());
         loop.execute(wiring::start);
     }
 
-    /** What was heard of the seeds. */
     SeedSearch seeds() {
         return wiring.seeds();
     }
 
-    /** Whether it has met somebody and knows what they know. */
+    /** Returns whether this node has met a peer and has synchronized its directory. */
     public boolean hasJoined() {
         return members().size() > 1 && wiring.directory().comparisons().isSynced();
     }
 
-    /** Gives away what it owns, stops its actors, says good-bye, and closes its connections. */
+    /** Hands over its shards, stops its actors, announces its departure and closes its connections. */
     public void close() {
         leaving.run();
         closeWithOthers();
     }
 
-    /** As {@link #close}, when all nodes end and nobody is left to take over. */
+    /** Closes without a handover, for when all nodes stop together. */
     public void closeWithOthers() {
         wiring.close();
         onLoop(wiring.replication()::stop);
@@ -127,10 +124,10 @@ public final class Node {
         wiring.transport().close();
     }
 
-    /** Ends at once, as if the process were killed: nobody is told. */
+    /** Stops immediately without notifying any peer, as if the process were killed. */
     public void kill() {
         wiring.close();
-        // Else actors would wait for what nobody can say any more.
+        // Otherwise actors would wait for replies that can no longer arrive.
         onLoop(() -> {
             wiring.replication().stop();
             wiring.end();
@@ -146,7 +143,7 @@ public final class Node {
         });
     }
 
-    /** Waits until something that begins on the loop is done, and what it has sent is on its way; or for so long. */
+    /** Starts a task on the event loop, and waits until it is done and its messages are sent, or until the timeout. */
     private void await(long nanos, Consumer<Runnable> task) {
         var done = new AtomicBoolean();
         loop.execute(() -> task.accept(() -> loop.execute(() -> done.set(true))));
@@ -184,20 +181,19 @@ public final class Node {
         return wiring.replication().participation().liveFounders();
     }
 
-    // ---- for users: any thread
 
-    /** Whether all other members have said how their actors are made. */
+    /** Returns whether all other members have reported their actor constructors. */
     boolean hasHeardFromOthers() {
         var others = members().stream().filter(each -> !each.equals(self())).toList();
         return wiring.match().hasHeardFrom(others);
     }
 
-    /** Why this program can't run the actors of others, or they its own; empty if they can. */
+    /** Returns why this application version and another node's can't run each other's actors, if so. */
     Optional<String> misfit() {
         return wiring.match().misfit();
     }
 
-    /** Why this node is no replica until it is started anew; empty if it is one. */
+    /** Returns why this node must not host replicas, if so. */
     Optional<String> outdated() {
         return foreignJournal().or(wiring.replication()::outdated);
     }
@@ -215,7 +211,7 @@ public final class Node {
         }
     }
 
-    /** Numbers for the operator: those of the actors of this machine, and of its part in the cluster. */
+    /** Returns the metrics of the local actors and of the cluster. */
     List<Figure> figures() {
         return Stream.concat(local.figures().stream(), ClusterFigures.of(wiring).stream())
                 .toList();
@@ -226,13 +222,13 @@ public final class Node {
         return wiring.difficulties();
     }
 
-    /** For how long no majority of the founders has let this node own anything any more; 0 if one does, or none ever has. */
+    /** Returns how long this node has been without a lease, or 0 if it has one or never had one. */
     long lackingNanos() {
         var owners = wiring.replication().owners();
         return owners == null ? 0 : owners.lackingNanos();
     }
 
-    /** Whether it has just begun, and will take part in replicated actors in a moment. */
+    /** Returns whether this node has just started and is about to take part in shard ownership. */
     boolean isArriving() {
         return !wiring.replication().hold().isHeld()
                 && wiring.replication().participation().isArriving();
@@ -254,12 +250,12 @@ public final class Node {
         wiring.replication().found(founders);
     }
 
-    /** Lets others take the places of founders that are away. Blocks until none is away, or that has failed. */
+    /** Replaces the founders that are down. Blocks until all founders are alive, or the replacement has failed. */
     boolean replaceFounders() {
         return replace(wiring.replication().participation()::replaceFounders);
     }
 
-    /** The same, and lets there be so many from then on. */
+    /** Like {@link #replaceFounders()}, and also changes the number of founders. */
     boolean replaceFounders(int number) {
         return replace(done -> wiring.replication().participation().replaceFounders(number, done));
     }
@@ -275,7 +271,7 @@ public final class Node {
         return replaced.get();
     }
 
-    /** The nodes that may be there already, as far as the authority knows, and this one. Blocks for a moment; before the start. */
+    /** Returns this node and the nodes that the coordination store lists. Blocks briefly; call it before the start. */
     List<NodeAddress> findNodes() {
         var found = new AtomicReference<>(List.<NodeAddress>of());
         await(
@@ -302,27 +298,24 @@ public final class Node {
         return wiring.replication().isFounded();
     }
 
-    /** All members, this node among them. */
+    /** Returns all members, including this node. */
     public List<Peer> members() {
         return wiring.view().members();
     }
 
-    /** This process. */
     public Peer self() {
         return wiring.self();
     }
 
-    /** How this node is called. */
     public String id() {
         return self().address().toString();
     }
 
-    /** The actors of this machine. */
     public HostedSystem local() {
         return local;
     }
 
-    /** The clustered actor of this name: the one that exists, or a new one. */
+    /** Returns the clustered actor with this name, creating it if necessary. */
     public <R extends ActorRef> R actor(String name, ActorSpec<R> spec) {
         return wiring.targets().actor(name, spec);
     }

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Whether a node can serve: what its own system says, its place in the cluster, and whether founders answer. Any thread. */
+/** Computes a node's health from its local actor system, its cluster membership and its lease. Thread-safe. */
 final class NodeHealth {
     private final Node node;
     private final List<NodeAddress> founders;
@@ -19,7 +19,6 @@ final class NodeHealth {
     private volatile boolean joined;
     private volatile @Nullable Instant leaving;
 
-    /** Of a node that has not joined yet. */
     NodeHealth(Node node, List<NodeAddress> founders) {
         this.node = node;
         this.founders = List.copyOf(founders);
@@ -34,7 +33,6 @@ final class NodeHealth {
         joined = true;
     }
 
-    /** It gives its actors to others, and ends. */
     void leaves() {
         leaving = leaving == null ? wallTime() : leaving;
     }
@@ -61,7 +59,7 @@ final class NodeHealth {
         var since = leaving;
         if (since != null) {
             return Optional.of(
-                    new Reason("this node leaves the cluster: other nodes take over its actors", since, false));
+                    new Reason("this node is leaving the cluster, and other nodes are taking over its actors", since, false));
         }
         return joined
                 ? Optional.empty()
@@ -71,16 +69,15 @@ final class NodeHealth {
     private Optional<Reason> arrival() {
         return leaving == null && node.isArriving()
                 ? Optional.of(new Reason(
-                        "this node has just begun, and has yet to get its part of the actors that may run on any node."
-                                + " That takes some seconds",
+                        "this node has just started, and has yet to get its share of the clustered actors." + " This takes a few seconds",
                         begun,
                         false))
                 : Optional.empty();
     }
 
     /**
-     * Who leaves has given the right to own something back. A node that has just begun is ready without a majority: Kubernetes, say, starts the others only
-     * then.
+     * Reports a lost lease, unless the node is leaving and has released it. A node that has just started is ready
+     * without a majority, because Kubernetes may start the other nodes only then.
      */
     private Optional<Reason> majority() {
         long nanos = leaving == null ? node.lackingNanos() : 0;
@@ -89,20 +86,18 @@ final class NodeHealth {
         }
         if (!node.hasFounders()) {
             return Optional.of(new Reason(
-                    authority() + " does not answer this node. Until it does, asks to the cluster's durable actors fail"
-                            + " here",
+                    authority() + " does not answer this node. Until it does, asks to the cluster's durable actors fail" + " on this node",
                     wallTime().minusNanos(nanos),
                     false));
         }
         var members = node.members().stream().map(Peer::address).toList();
         var missing = founders.stream().filter(each -> !members.contains(each)).toList();
-        var text = "no majority of the founders " + founders + " answers this node. Until one does, actors with QUORUM"
-                + " and ALL refuse what is asked here";
+        var text = "no majority of the founders " + founders + " answers this node. Until one does, asks to actors with" + " QUORUM or ALL fail on this node";
         return Optional.of(new Reason(
                 text
                         + (missing.isEmpty()
-                                ? "; this node sees them all, so it may take some seconds more"
-                                : ". Missing are " + node.difficulties().with(missing) + ": start what has stopped"),
+                                ? "; all of them are members, so this may resolve in a few seconds"
+                                : ". Unreachable: " + node.difficulties().with(missing) + ". Start the nodes that have stopped"),
                 wallTime().minusNanos(nanos),
                 false));
     }

@@ -29,9 +29,9 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** Looks into a node: its actors, as in any system, and its place in the cluster. */
+/** The {@link Inspector} of a cluster node, which adds a cluster report to the inspector of its local actors. */
 record NodeInspector(Wiring wiring, Inspector local, MemberEvents events) implements Inspector {
-    /** So many names tell how large a share is, to a percent. */
+    /** Enough sample names to estimate each node's share of the hash ring to within one percent. */
     private static final int SAMPLES = 10_000;
 
     @Override

@@ -19,18 +19,20 @@ import io.netty.buffer.ByteBuf;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What other nodes send, and what happens to them: passed on to the parts of this node that it concerns. On the loop. */
+/**
+ * Passes frames from other nodes, connection events and membership changes to the components that they concern. Runs on
+ * the event loop.
+ */
 final class PeerEvents implements Transport.Receiver, PeerLinks.Listener, MembershipView.Listener {
     private final Wiring wiring;
     private final Consumer<Change> listener;
 
-    /** Tells the listener of changes of the membership. */
     PeerEvents(Wiring wiring, Consumer<Change> listener) {
         this.wiring = wiring;
         this.listener = listener;
     }
 
-    // ---- what arrives
+    // ---- incoming frames
 
     @Override
     public void received(Peer from, Lane lane, ByteBuf frame) {
@@ -57,7 +59,7 @@ final class PeerEvents implements Transport.Receiver, PeerLinks.Listener, Member
         }
     }
 
-    /** There is one to who has joined, or is about to. A stranger must not leave one behind; what it means, it sends again. */
+    /** Returns the link to a known or joining peer. An unknown sender gets none, so it leaves no state; it resends. */
     private @Nullable PeerLink linkOf(Peer origin) {
         var known = wiring.links().known(origin);
         return known == null && wiring.view().remembers(origin) ? wiring.links().to(origin) : known;
@@ -73,7 +75,7 @@ final class PeerEvents implements Transport.Receiver, PeerLinks.Listener, Member
         wiring.lost().lost(item);
     }
 
-    // ---- what happens to other nodes: on the loop
+    // ---- connections and membership
 
     @Override
     public void connected(Peer peer) {
@@ -140,11 +142,11 @@ final class PeerEvents implements Transport.Receiver, PeerLinks.Listener, Member
         }
     }
 
-    /** It is gone, or will not know any more what was said: nobody waits for it any longer. */
+    /** Stops waiting for a peer that has died, or has forgotten its session with this node. */
     void gone(Peer peer) {
         var link = wiring.links().to(peer);
         link.fail();
-        failAsks(peer, link + " is taken for gone");
+        failAsks(peer, link + " was declared dead");
         wiring.barriers().failed(link);
         wiring.watches().failed(peer);
         wiring.directory().search().failed(peer);
@@ -157,8 +159,7 @@ final class PeerEvents implements Transport.Receiver, PeerLinks.Listener, Member
 
     void failAsks(Peer peer, String why) {
         for (var ask : wiring.pending().removeAllOf(peer)) {
-            var text = ask.asked().path() + " did not answer " + Wording.name(ask.message()) + ": " + why
-                    + ". It may have handled it or not";
+            var text = ask.asked().path() + " did not answer " + Wording.name(ask.message()) + ": " + why + ". It may or may not have handled the message";
             boolean replicated = ReplicaName.isKey(ask.asked().path());
             ask.fail(() -> replicated ? new QuorumUnavailableException(text) : new NodeUnreachableException(text));
         }

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Which actors can have which scope on a node. What can't be is refused with what to write. Any thread. */
+/** Validates an actor's scope against the node's configuration when the actor is spawned. Thread-safe. */
 final class ScopeRules {
     private static final Logger LOG = LoggerFactory.getLogger(ScopeRules.class);
 
@@ -20,10 +20,9 @@ final class ScopeRules {
     private final AtomicBoolean warned = new AtomicBoolean();
 
     /**
-     * Of one node.
+     * Creates the rules of one node.
      *
-     * @param founders those that there are if no others were named
-     * @param isDevelopment whether the node may do without any, because nobody depends on it
+     * @param isDevelopment whether the node may fall back to {@code ONE} if it has no founders
      */
     ScopeRules(Node node, DefaultFounders founders, boolean isDevelopment) {
         this.node = node;
@@ -31,19 +30,18 @@ final class ScopeRules {
         this.isDevelopment = isDevelopment;
     }
 
-    /** The spec as it can be spawned here. */
+    /** Validates a spec, and returns the spec to spawn. */
     <R extends ActorRef> ActorSpec<R> checked(String name, ActorSpec<R> spec) {
         if (!(spec.scope() instanceof ClusterScope scope)) {
-            throw new IllegalArgumentException(spec.scope() + " is no scope of a cluster; see ClusterScope");
+            throw new IllegalArgumentException(spec.scope() + " is not a cluster scope; see ClusterScope");
         }
         if (scope.isSingleton() && spec.passivateAfter().isPresent()) {
             throw new IllegalArgumentException(
-                    "a singleton always runs, so it does not leave memory: leave passivateAfter out of its spec");
+                    "a singleton always runs, so it must not be passivated: leave passivateAfter out of its spec");
         }
         if (scope.passivateAfter().or(spec::passivateAfter).isPresent() && !spec.durable()) {
             throw new IllegalArgumentException(spec.type().name()
-                    + " has no state that would be there when it comes back to memory: annotate the class with"
-                    + " @Durable, or leave passivateAfter out");
+                    + " has no durable state to be reactivated from: annotate the class with @Durable, or leave" + " passivateAfter out");
         }
         if (node.sharesJournal() && (spec.durable() || scope.isSingleton())) {
             return shared(spec, scope);
@@ -55,34 +53,33 @@ final class ScopeRules {
         return spec;
     }
 
-    /** Its state is in one place, whatever the scope says of replicas, and each node can go on with it. */
+    /** The state is stored once, regardless of the scope's replica count, and any node can resume from it. */
     private static <R extends ActorRef> ActorSpec<R> shared(ActorSpec<R> spec, ClusterScope scope) {
         if (scope.isPinned()) {
             throw new IllegalArgumentException(spec.type().name()
-                    + " is @Durable, and the nodes share one journal, so its state is bound to none of them: leave"
-                    + " onThisNode() out, or spawn it with .durable(false)");
+                    + " is @Durable, and the nodes share one journal, so it can't be pinned to a node: leave" + " onThisNode() out, or spawn it with .durable(false)");
         }
         return spec;
     }
 
-    /** Refuses a durable actor of this node alone if the nodes share one journal: that of another node would have the same place there. */
+    /**
+     * Rejects a durable node-local actor if the journal is shared, because each node's actor would have the same key.
+     */
     void checkLocal(ActorSpec<?> spec) {
         if (node.sharesJournal() && spec.durable()) {
             throw new IllegalArgumentException(spec.type().name()
-                    + " is @Durable, and the nodes share one journal, in which an actor of one node alone has no place:"
-                    + " spawn it with .scope(ClusterScope.cluster()), or with .durable(false)");
+                    + " is @Durable, and the nodes share one journal, which can't store node-local actors:" + " spawn it with .scope(ClusterScope.cluster()), or with .durable(false)");
         }
     }
 
     private <R extends ActorRef> ActorSpec<R> replicated(ActorSpec<R> spec, ClusterScope scope) {
         if (!spec.durable() && !scope.isSingleton()) {
             throw new IllegalArgumentException(spec.type().name()
-                    + " has no state that could have replicas: annotate the class with @Durable, or leave replicas("
-                    + scope.replicas() + ") out");
+                    + " has no durable state to replicate: annotate the class with @Durable, or leave replicas(" + scope.replicas() + ") out");
         }
         if (scope.replicas() > Shard.MAX_REPLICAS) {
             throw new IllegalArgumentException(
-                    "an actor has at most " + Shard.MAX_REPLICAS + " replicas, not " + scope.replicas());
+                    "replicas must be at most " + Shard.MAX_REPLICAS + ", but was " + scope.replicas());
         }
         if (scope.consistency() == Consistency.ONE || node.isFounded() || founders.begin()) {
             return spec;
@@ -90,22 +87,17 @@ final class ScopeRules {
         if (isDevelopment && !scope.isSingleton()) {
             return withoutFounders(spec, scope);
         }
-        throw new IllegalStateException(spec.type().name() + " with " + scope
-                + " needs nodes that agree on its owner: "
+        throw new IllegalStateException(spec.type().name() + " with " + scope + " needs founders to agree on its owner: "
                 + (founders.lacksJournal()
-                        ? "this node is one of them, and needs a journal for that, as with"
-                                + " journal(FileJournal.at(path))"
-                        : "name one to five that are always there, the same on all nodes, as with"
-                                + " ClusterConfig.lan().founders(\"node-1:7100\", \"node-2:7100\","
-                                + " \"node-3:7100\"), or several seeds"));
+                        ? "this node is one of them, so it needs a journal, as with journal(FileJournal.at(path))"
+                        : "name one to five permanent nodes, the same on all nodes, as with" + " ClusterConfig.lan().founders(\"node-1:7100\", \"node-2:7100\"," + " \"node-3:7100\"), or several seeds"));
     }
 
-    /** With {@code ONE} nobody has to agree, so there can never be two majorities, whatever other nodes this one meets later. */
+    /** Falls back to {@code ONE}, which needs no majority and so stays safe whichever nodes this one meets later. */
     private <R extends ActorRef> ActorSpec<R> withoutFounders(ActorSpec<R> spec, ClusterScope scope) {
         if (warned.compareAndSet(false, true)) {
             LOG.warn(
-                    "{} is a development node without founders: {} with {} has as many copies as there are nodes, and"
-                            + " the consistency ONE. Give all nodes the same seeds, at least two, for {}",
+                    "{} is a development node without founders, so {} with {} is replicated to the available nodes with" + " consistency ONE. Give all nodes the same seeds, at least two, to get {}",
                     node.id(),
                     spec.type().name(),
                     scope,

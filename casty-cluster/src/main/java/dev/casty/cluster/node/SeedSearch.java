@@ -10,13 +10,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * What a node that starts has heard of its seeds: whether one of them can let it in, or whether it is the first of them itself.
+ * Records the outcome of a starting node's attempts to reach its seeds, and decides whether it is the first seed.
  *
- * <p>Each node listens before it looks for others. So of two that start together at least one finds the other, and a node that finds nobody
- * may go on alone: who comes later finds it. That is certain where connections are refused. A name service may know a new host a little
- * later, and where there is no answer at all, nothing is known.
- *
- * <p>Any thread.
+ * <p>Each node listens before it contacts others. Of two nodes that start together, at least one therefore finds the
+ * other, and a node that finds none may start alone, because later nodes will find it. That is only certain if
+ * connections are refused: DNS may learn about a new host late, and silence proves nothing. Thread-safe.
  */
 final class SeedSearch {
     private final List<NodeAddress> others;
@@ -39,29 +37,31 @@ final class SeedSearch {
         isListed = seeds.contains(self);
     }
 
-    /** The seeds but this node, as far as that can be seen from the way it is written. */
+    /** Returns the seeds whose address differs from this node's. One of them may still be an alias of this node. */
     List<NodeAddress> others() {
         return others;
     }
 
-    /** An attempt to reach an address has failed. */
+    /** Records a failed connection attempt. */
     void unreached(NodeAddress address, Unreached why) {
         if (others.contains(address)) {
             found.put(address, why);
         }
     }
 
-    /** Whether this node is one of the seeds and certainly the only one that is there. */
+    /** Returns whether this node is a seed and certainly the only one that is running. */
     boolean isFirst() {
         return isSeed() && all(kind -> kind == Kind.NOBODY || kind == Kind.ITSELF);
     }
 
-    /** The same, if new hosts have had the time to become known. */
+    /**
+     * Like {@link #isFirst}, but assumes that unknown hosts are not running, once DNS has had time to learn of them.
+     */
     boolean isFirstOfThoseKnown() {
         return isSeed() && all(kind -> kind.compareTo(Kind.UNKNOWN_HOST) <= 0);
     }
 
-    /** Whether this node is one of the seeds, and no other has refused it: then those that don't answer are away. */
+    /** Returns whether this node is a seed and no other seed has rejected it. Silent seeds are assumed to be down. */
     boolean mayBeFirst() {
         return isSeed()
                 && found.entrySet().stream()
@@ -73,7 +73,7 @@ final class SeedSearch {
         return Unreached.OTHER_KIND_OF_JOURNAL.equals(found.get(seed));
     }
 
-    /** By the same address, or by another name that has led back to it. */
+    /** Returns whether this node is a seed, by its own address or by an alias that led back to it. */
     boolean isSeed() {
         return isListed || found.values().stream().anyMatch(each -> each.kind() == Kind.ITSELF);
     }
@@ -85,12 +85,12 @@ final class SeedSearch {
         });
     }
 
-    /** What has come of each seed, for people. */
+    /** Describes the outcome for each seed. */
     @Override
     public String toString() {
         return others.stream()
                 .map(each ->
-                        each + ": " + (found.containsKey(each) ? found.get(each).text() : "there is no answer yet"))
+                        each + ": " + (found.containsKey(each) ? found.get(each).text() : "no response yet"))
                 .collect(Collectors.joining("; "));
     }
 }

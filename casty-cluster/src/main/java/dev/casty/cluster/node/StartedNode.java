@@ -31,9 +31,9 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** A node as its users see it. */
+/** The implementation of {@link ClusterSystem}, which creates a {@link Node} from the configuration and joins it. */
 public final class StartedNode implements ClusterSystem {
-    /** A member that has just failed says nothing. */
+    /** How long to wait for the members' actor constructors. A member that has just failed never sends them. */
     private static final int PERIODS_TO_HEAR = 5;
 
     private static final long CHECK_NANOS = 2_000_000;
@@ -46,18 +46,18 @@ public final class StartedNode implements ClusterSystem {
     private final ScopeRules scopes;
     private final FutureTask<Boolean> end = new FutureTask<>(this::leave, true);
 
-    /** A node on this network and these seams, which is to {@link #join}. */
+    /** Creates a node that has yet to {@link #join}. */
     public StartedNode(ClusterConfig config, Transport transport, Seams seams, TypeIndex types) {
         this(config, transport, seams, types, List.of());
     }
 
-    /** As the other one, with listeners that hear of all that happens. */
+    /** Creates a node with listeners that has yet to {@link #join}. */
     public StartedNode(
             ClusterConfig config, Transport transport, Seams seams, TypeIndex types, List<SystemListener> listeners) {
         this(config, transport, seams, types, listeners, false);
     }
 
-    @SuppressWarnings("this-escape") // nothing calls it before the constructor has ended
+    @SuppressWarnings("this-escape") // nothing calls back before the constructor has returned
     private StartedNode(
             ClusterConfig config,
             Transport transport,
@@ -104,7 +104,7 @@ public final class StartedNode implements ClusterSystem {
         scopes = new ScopeRules(node, defaultFounders, isDevelopment(config));
     }
 
-    /** A node on this machine's network, threads and time. */
+    /** Starts a node with the real network, threads and clock. */
     public static ClusterSystem start(
             ClusterConfig config, List<SystemListener> listeners, boolean holdsBackgroundWork) {
         var bind = new NodeAddress(config.bindHost(), config.port());
@@ -123,7 +123,7 @@ public final class StartedNode implements ClusterSystem {
         try {
             started = new StartedNode(config, transport, seams, types, listeners, holdsBackgroundWork);
         } catch (RuntimeException | Error e) {
-            // The journal can't be opened, say. What runs would keep the JVM alive.
+            // For example, the journal can't be opened. The running threads would keep the JVM alive.
             seams.shutdown();
             transport.close();
             throw e;
@@ -132,7 +132,7 @@ public final class StartedNode implements ClusterSystem {
         return started;
     }
 
-    /** Begins, and waits until it has joined others or is the first. If that fails, it has ended. */
+    /** Starts the node and waits until it has joined a cluster or is its first node. Stops the node on failure. */
     public void join() {
         try {
             begin();
@@ -144,7 +144,7 @@ public final class StartedNode implements ClusterSystem {
         health.joined();
     }
 
-    /** Others say soon how their actors are made. A program that can't make them leaves again, in order: they go on. */
+    /** Leaves again gracefully if this application version can't run the actors of the other members. */
     private void requireMatch() {
         var local = node.local();
         long deadline =
@@ -179,7 +179,7 @@ public final class StartedNode implements ClusterSystem {
         });
     }
 
-    /** Those that are configured, and, where an authority knows them, all that are there. */
+    /** Returns the configured seeds, and the nodes that an external coordination store lists. */
     private List<NodeAddress> seeds() {
         return node.hasFounders()
                 ? config.seeds()
@@ -188,7 +188,7 @@ public final class StartedNode implements ClusterSystem {
                         .toList();
     }
 
-    /** Whether no other machine reaches it, and it was not told of several nodes. */
+    /** Returns whether the node is unreachable from other machines and has neither founders nor several seeds. */
     private static boolean isDevelopment(ClusterConfig config) {
         return config.tls() == null
                 && !config.insecure()
@@ -205,18 +205,18 @@ public final class StartedNode implements ClusterSystem {
                 config.leaveTimeout().toNanos());
     }
 
-    /** Ends at once, as if the process were killed: nobody is told. */
+    /** Stops immediately without notifying any peer, as if the process were killed. */
     public void kill() {
         node.kill();
     }
 
-    /** As {@link #close}, when all nodes end and nobody is left to take over. */
+    /** Closes without a handover, for when all nodes stop together. */
     public void closeWithOthers() {
         health.leaves();
         node.closeWithOthers();
     }
 
-    /** What goes on inside of it, for tests. */
+    /** Returns the underlying node, for tests and the development cluster. */
     public Node node() {
         return node;
     }
@@ -247,7 +247,7 @@ public final class StartedNode implements ClusterSystem {
     public boolean replaceFounders(int number) {
         if (number < 1 || number > ClusterConfig.MAX_FOUNDERS) {
             throw new IllegalArgumentException(
-                    "a cluster has 1 to " + ClusterConfig.MAX_FOUNDERS + " founders, not " + number);
+                    "the number of founders must be between 1 and " + ClusterConfig.MAX_FOUNDERS + ", but was " + number);
         }
         return node.replaceFounders(number);
     }
@@ -275,8 +275,7 @@ public final class StartedNode implements ClusterSystem {
     @Override
     public <R extends ActorRef> R actor(ActorSpec<R> spec) {
         if (Objects.requireNonNull(spec, "spec").scope() != null) {
-            throw new IllegalArgumentException("an actor of the cluster is known by its name: spawn "
-                    + spec.type().name() + " with actor(name, spec)");
+            throw new IllegalArgumentException("a clustered actor must have a name: spawn " + spec.type().name() + " with actor(name, spec)");
         }
         return node.local().actor(spec);
     }
@@ -321,7 +320,7 @@ public final class StartedNode implements ClusterSystem {
         return health.health();
     }
 
-    /** A second call waits for the first: to leave once more would wait in vain for nodes that count on this one no longer. */
+    /** A second call waits for the first, because leaving again would wait for nodes that have already moved on. */
     @Override
     public void close() {
         end.run();

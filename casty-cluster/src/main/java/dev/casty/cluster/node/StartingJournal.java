@@ -6,7 +6,10 @@ import dev.casty.journal.OpenJournal;
 import dev.casty.journal.SharedJournal;
 import org.jspecify.annotations.Nullable;
 
-/** The journal of a node that is being made: one that all nodes share is opened as such. If something else fails after it was opened, it is closed again, so that the next attempt finds it free. */
+/**
+ * Opens the configured journal for a node under construction, and can close it again if the construction fails, so that
+ * the next attempt doesn't find it locked. A shared journal is opened as a {@link SharedJournalView}.
+ */
 final class StartingJournal implements Journal {
     private final Journal journal;
     private @Nullable OpenJournal opened;
@@ -26,7 +29,7 @@ final class StartingJournal implements Journal {
         return journal instanceof SharedJournal;
     }
 
-    /** Closes it if it was opened: there is no node, for this reason. */
+    /** Closes the journal if it was opened, and adds any exception to the failure as suppressed. */
     void giveBack(Throwable reason) {
         if (opened != null) {
             try {

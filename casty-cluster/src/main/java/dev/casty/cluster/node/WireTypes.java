@@ -7,14 +7,14 @@ import dev.casty.spi.Protocol;
 import java.util.Collection;
 import java.util.HashMap;
 
-/** The actor types of a program that can be a node: others can ask for each by name, and send it each of its messages by number. */
+/** Loads the application's actor types, and checks that their names and message IDs are unique on the wire. */
 public final class WireTypes {
     private WireTypes() {}
 
     /**
-     * Those of this program. Slow: it loads classes.
+     * Returns the actor types on the class path. This is slow, because it loads classes.
      *
-     * @throws IllegalStateException naming two types that others could not tell apart
+     * @throws IllegalStateException if other nodes could not tell two types apart
      */
     public static TypeIndex load() {
         var types = TypeIndex.load();
@@ -24,7 +24,7 @@ public final class WireTypes {
         return types;
     }
 
-    /** The compiler has seen to it for what it has compiled together, and not for what comes from several jars. */
+    /** The annotation processor only checks types that are compiled together, not those from different jars. */
     static void requireClearNumbers(Collection<Protocol> protocols) {
         var seen = new HashMap<Long, Named>();
         for (var protocol : protocols) {
@@ -48,9 +48,6 @@ public final class WireTypes {
 
     private static IllegalStateException notToldApart(Named own, Named other) {
         return new IllegalStateException(
-                "the messages " + other + " and " + own + " would both travel under the number "
-                        + Long.toHexString(StableHash.of(own.name()))
-                        + ": give one of them another name with @StableName, or leave the one that is not needed out"
-                        + " of this program");
+                "the messages " + other + " and " + own + " would both be sent with the ID " + Long.toHexString(StableHash.of(own.name())) + ": rename one of them with @StableName, or remove the unused one from this application");
     }
 }

@@ -48,13 +48,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the parts of one node, and gives each of them the others that it needs. {@link PeerEvents} and {@link ActorEvents} pass on to them what other nodes and the
- * actors of this machine do.
+ * Creates and connects the components of one node, and runs its periodic housekeeping. {@link PeerEvents} and
+ * {@link ActorEvents} pass events from other nodes and from local actors to these components.
  */
 final class Wiring {
-    /** So many protocol periods pass until two nodes compare what they know of actors. */
+    /** The interval of the directory's anti-entropy comparison, in protocol periods. */
     private static final int PERIODS_TO_COMPARE = 5;
-    /** So many pass at most until all members have heard of an actor: each has compared several times. */
+    /** The most periods until all members know of a registration, by when each has compared several times. */
     private static final int PERIODS_TO_SPREAD = 50;
 
     private final ActorSystem system;
@@ -65,7 +65,7 @@ final class Wiring {
     private final long compareNanos;
     private final long spreadNanos;
     private final PeerEvents peers;
-    /** Those to which there is no link any more, and which may come back. */
+    /** The peers whose link was removed, but which may still return. */
     private final Set<Peer> released = new HashSet<>();
 
     private final MembershipView view;
@@ -93,13 +93,13 @@ final class Wiring {
 
     private final Difficulties difficulties;
     private final ProgramMatch match;
-    /** Whether it leaves: actors without replicas stop, to begin anew elsewhere. */
+    /** Whether the node is leaving, so that its actors without replicas stop in order to restart elsewhere. */
     private volatile boolean leaving;
 
     private volatile boolean closing;
 
     /** Makes them. Blocks while it reads what the journal has. */
-    @SuppressWarnings("this-escape") // nobody calls before start
+    @SuppressWarnings("this-escape") // nothing calls back before the start
     Wiring(Node.Parts parts) {
         system = parts.system();
         transport = parts.transport();
@@ -116,7 +116,7 @@ final class Wiring {
         self = new Peer(transport.address(), isShared ? random.nextLong(1, Long.MAX_VALUE) : random.nextLong());
         seeds = new SeedSearch(self.address(), List.of());
 
-        // Messages between nodes.
+        // Messaging between nodes.
         view = new MembershipView(transport, self, parts.swim(), random, peers);
         var exports = new ExportTable();
         var refs = new RefCodec(self, exports, types, this::targets, RefCodec.Use.MESSAGES);
@@ -134,7 +134,7 @@ final class Wiring {
         lost = new LostMessages(refs, local);
         var replies = new OutboundReplies(loop, refs, limits, local, failures);
 
-        // Actors, as this node sees them.
+        // Routing to actors.
         var context = new TargetContext(
                 self,
                 system,
@@ -151,7 +151,7 @@ final class Wiring {
         match = new ProgramMatch(types);
         var factory = new ActorFactory(local, types, refsInSpecs, match);
 
-        // Where those without replicas are.
+        // Actors without replicas.
         directory = new DirectoryServices(
                 self,
                 loop,
@@ -172,7 +172,7 @@ final class Wiring {
             directory.registrations().recall(journal);
         }
 
-        // Those with replicas.
+        // Replicated actors.
         replication = new ReplicationServices(
                 context,
                 transport,
@@ -192,7 +192,7 @@ final class Wiring {
                 : null;
         transport.origin().setJournalKind(sharedJoin == null ? JournalKind.OWN : JournalKind.SHARED);
 
-        // What comes from other nodes.
+        // Incoming messages.
         inquiries = new Inquiries(view, links, parts.seams().callbacks(), limits, replication::answersInquiries);
         var actors = new LocalActors(exports, directory.cells(), replication.actors(), handovers::olderMail);
         deadlocks = new DeadlockDetector(self, loop, links, pending, actors);
@@ -209,7 +209,7 @@ final class Wiring {
                 inquiries);
     }
 
-    // ---- the parts that the node's life and its events need
+    // ---- components
 
     ActorSystem system() {
         return system;
@@ -227,7 +227,6 @@ final class Wiring {
         return self;
     }
 
-    /** What is to hear of other nodes, and of what they send. */
     PeerEvents peers() {
         return peers;
     }
@@ -273,22 +272,18 @@ final class Wiring {
         return replication;
     }
 
-    /** Questions of programs that look into nodes. */
     Inquiries inquiries() {
         return inquiries;
     }
 
-    /** Whether this program and those of other nodes can run each other's actors. Any thread. */
     ProgramMatch match() {
         return match;
     }
 
-    /** Why there is no connection with others. Any thread. */
     Difficulties difficulties() {
         return difficulties;
     }
 
-    /** What was heard of the seeds. Any thread. */
     SeedSearch seeds() {
         return seeds;
     }
@@ -313,14 +308,16 @@ final class Wiring {
         return watches;
     }
 
-    /** Whether nothing is on its way to an actor that has moved, and nobody waits for an answer who has asked up to this number. Any thread. */
+    /**
+     * Returns whether all asks up to this ID are answered, and no message to a moved actor is in flight. Thread-safe.
+     */
     boolean isQuiet(long lastAsk) {
         return pending.isAnswered(lastAsk)
                 && barriers.isEmpty()
                 && !replication.search().isSearching();
     }
 
-    // ---- its life
+    // ---- lifecycle
 
     /** Finds the addresses that the authority lists. On the loop, before the start. */
     void findListed(Consumer<List<NodeAddress>> found) {
@@ -393,12 +390,12 @@ final class Wiring {
         view.join(List.copyOf(all));
     }
 
-    /** Its actors stop, and others are not to think that nobody wants them any more. Any thread. */
+    /** Marks the node as leaving, so that its actors stay registered when they stop. Thread-safe. */
     void leave() {
         leaving = true;
     }
 
-    /** It ends: what arrives is not looked at any more. Any thread. */
+    /** Marks the node as closing, so that incoming frames are ignored. Thread-safe. */
     void close() {
         closing = true;
     }
@@ -411,16 +408,16 @@ final class Wiring {
         return leaving;
     }
 
-    /** Nothing is sent or received any more: who waits for room, or for an answer, waits no longer. On the loop. */
+    /** Shuts down the links, and releases all callers that wait for capacity or for a reply. Runs on the event loop. */
     void end() {
         links.end();
         for (var link : links.all()) {
-            peers.failAsks(link.peer(), self.address() + " was closed meanwhile");
+            peers.failAsks(link.peer(), self.address() + " was closed in the meantime");
         }
         targets.end();
     }
 
-    /** Lets go of what belongs to processes that will not come back, and to actors that have stopped long ago. Now and then. */
+    /** Periodically drops the state of peers that will not return, and of actors that stopped long ago. */
     private void forgetOld() {
         directory.registrations().forgetOld(spreadNanos, forgetNanos);
         targets.dropUnused();
@@ -435,8 +432,10 @@ final class Wiring {
     }
 
     /**
-     * Whether a process without a link is a member again, or will never be: then what it has said of itself is forgotten. It does not say that again if it doesn't know that it was
-     * taken for gone. Another process at its address proves nothing: that may be the older one, whose end nobody has noticed yet.
+     * Returns whether a peer without a link is a member again or will never return; in the latter case its announcement
+     * is dropped. It must be kept until then, because a peer that doesn't know it was declared dead won't announce
+     * itself again. Another process at the same address proves nothing, since that may be the older one whose death has
+     * not been detected yet.
      */
     private boolean isOver(Peer peer) {
         if (view.isLive(peer)) {

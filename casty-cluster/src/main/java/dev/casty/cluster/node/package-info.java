@@ -1,7 +1,7 @@
 /**
- * One node, put together: {@link dev.casty.cluster.node.Wiring} makes the parts of all other packages and gives each those that it needs,
- * {@link dev.casty.cluster.node.PeerEvents} and {@link dev.casty.cluster.node.ActorEvents} pass on to them what happens. Nothing but the public
- * API's two doors knows this package.
+ * Assembles a cluster node from the components of the other packages, according to its
+ * {@link dev.casty.cluster.node.StorageMode}, and runs its lifecycle. Only {@code ClusterSystem},
+ * {@code DevelopmentCluster} and the test kit depend on this package.
  */
 @NullMarked
 package dev.casty.cluster.node;

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Which founders are away, and since when; and where they were, so that a node that comes back there with another journal is known to have lost the one before. On the loop. */
+/**
+ * Tracks which founders are down and for how long. It also remembers their addresses: a node that returns to such an
+ * address with a different journal has lost its previous one. Confined to the event loop.
+ */
 final class AbsentFounders {
     private final long self;
     private final List<NodeAddress> named;
@@ -16,11 +19,6 @@ final class AbsentFounders {
     private final Map<Long, Long> since = new HashMap<>();
     private final Map<Long, NodeAddress> places = new HashMap<>();
 
-    /**
-     * As the node of a store sees them.
-     *
-     * @param named where the first founders were
-     */
     AbsentFounders(long self, List<NodeAddress> named, StoreLocations stores, long replaceAfterNanos) {
         this.self = self;
         this.named = named;
@@ -28,7 +26,7 @@ final class AbsentFounders {
         this.replaceAfterNanos = replaceAfterNanos;
     }
 
-    /** Looks who is there of these. */
+    /** Updates the absences and addresses of the current founders. */
     void look(Charter charter, long now) {
         since.keySet().retainAll(charter.stores());
         places.keySet().retainAll(charter.stores());
@@ -50,12 +48,12 @@ final class AbsentFounders {
         }
     }
 
-    /** How many were away when that was looked at last. */
+    /** Returns how many founders were down at the last update. */
     int count() {
         return since.size();
     }
 
-    /** One that is to lose its seat: its journal is lost, or it has been away for longer than it may be. */
+    /** Returns the longest-absent founder that has lost its journal or has been down for too long. */
     Optional<Long> gone(long now) {
         return since.entrySet().stream()
                 .filter(each -> hasLostJournal(each.getKey()) || now - each.getValue() > replaceAfterNanos)

@@ -8,12 +8,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The wish that a replicated actor runs.
+ * A request to activate a replicated actor.
  *
- * @param key its key
- * @param type the stable name of its class; null if any will do
- * @param encoded how to make it if there is none; null if only one that is there is wanted
- * @param spec the same, if whoever wants it is here
+ * @param type the stable name of the expected actor class, or null to accept any class
+ * @param encoded the spec to create the actor from, or null to activate only an existing actor
+ * @param spec the decoded spec, if the request was made on this node
  */
 record ActivationRequest(
         String key,
@@ -21,18 +20,17 @@ record ActivationRequest(
         @Nullable EncodedSpec encoded,
         @Nullable ActorSpec<?> spec) {
 
-    /** What became of it. */
     sealed interface Outcome {
-        /** It runs here. */
+        /** The actor is running on this node. */
         record Runs(HostedActor cell) implements Outcome {}
 
-        /** It won't, whoever is asked. */
+        /** The request failed permanently; any other node would refuse it too. */
         record Refused(Supplier<AskException> why) implements Outcome {}
 
-        /** Soon that may be different. */
+        /** The request failed temporarily and can be retried. */
         record NotNow(String why) implements Outcome {}
 
-        /** The node of that store has to say. */
+        /** The node with this storage ID is responsible for the actor. */
         record Elsewhere(long store) implements Outcome {}
     }
 }

@@ -20,10 +20,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * How replicated actors begin on this node, while it owns their shard: with the state that the replicas have, or, if there is none, as soon as
- * they know that there is such an actor. Who wants one that is about to begin waits for the same.
- *
- * <p>On the loop.
+ * Activates replicated actors on the node that owns their shard. An existing actor starts with the state from its
+ * replicas, and a new one starts once the replicas have recorded its creation. Concurrent requests for the same actor
+ * share one activation. Confined to the event loop.
  */
 final class Activations {
     private final ReplicatedCells cells;
@@ -31,14 +30,9 @@ final class Activations {
     private final Loop loop;
     private final NodeAddress self;
     private final int maxBytes;
-    /** Those that are about to begin, and who waits for them. */
+    /** The callers that wait for each activation in progress, by actor key. */
     private final Map<String, List<Waiting>> beginning = new HashMap<>();
 
-    /**
-     * Of one node.
-     *
-     * @param maxBytes how large an entry may be
-     */
     Activations(ReplicatedCells cells, ScopeCheck scopes, Loop loop, NodeAddress self, int maxBytes) {
         this.cells = cells;
         this.scopes = scopes;
@@ -47,10 +41,9 @@ final class Activations {
         this.maxBytes = maxBytes;
     }
 
-    /** Who waits, and how to ask once more. */
     private record Waiting(Consumer<Outcome> asker, Runnable again, boolean knowsHow) {}
 
-    /** Lets an actor of a shard run that is this node's. */
+    /** Activates an actor of a shard that this node owns. */
     void activate(OwnedCopies copies, ActivationRequest request, Consumer<Outcome> asker) {
         if (isHereOrBegins(copies, request, asker)) {
             return;
@@ -79,7 +72,7 @@ final class Activations {
         } else {
             scopes.check(key, wanted, refusal -> {
                 if (refusal == null) {
-                    // Before its first message all replicas that count know that there is such an actor.
+                    // A quorum must have recorded the actor before it handles its first message.
                     copies.append(
                             key,
                             state.sequence() + 1,
@@ -93,8 +86,9 @@ final class Activations {
     }
 
     /**
-     * With the state that it has. Who spawns it now may have a newer program than who was first: if this one can't make it as it was made
-     * then, the state says from now on how it is made. The same holds for the spawn that follows a deletion.
+     * Activates an actor from its stored state. The spawning node may run a newer application version, so the requested
+     * spec replaces the stored one if this version can't instantiate that. It also does in the first spawn after a
+     * deletion.
      */
     private void begin(OwnedCopies copies, ActivationRequest request, Stored state, EncodedSpec known) {
         var key = request.key();
@@ -109,7 +103,7 @@ final class Activations {
         runWithNewSpec(copies, request, state, wanted);
     }
 
-    /** Earlier versions wrote a state without a spec if the journal had lost the actor's first entry. A spawn supplies it. */
+    /** Restores a missing spec from a spawn. Earlier versions wrote a state without one if its first entry was lost. */
     private void repair(OwnedCopies copies, ActivationRequest request, Stored state) {
         var key = request.key();
         var wanted = request.encoded();
@@ -131,13 +125,13 @@ final class Activations {
         var key = request.key();
         var entry = ReplicatedEntry.madeAnew(state.entries(), wanted);
         if (entry.payload().length > maxBytes) {
-            begun(key, run(copies, request, wanted)); // its next whole state says so
+            begun(key, run(copies, request, wanted)); // the next snapshot records the spec
         } else {
             copies.append(key, state.sequence() + 1, entry, birth(key, () -> run(copies, request, wanted)));
         }
     }
 
-    /** Whether there is nothing more to do: it runs, or begins, or ends. */
+    /** Answers or queues the request if the actor is running, starting or stopping; otherwise returns false. */
     private boolean isHereOrBegins(OwnedCopies copies, ActivationRequest request, Consumer<Outcome> asker) {
         var resident = cells.resident(request.key());
         var wanted = request.encoded();
@@ -149,7 +143,7 @@ final class Activations {
             return true;
         }
         if (resident != null || cells.isEvicting(copies.shard())) {
-            asker.accept(new Outcome.NotNow("it ends here just now"));
+            asker.accept(new Outcome.NotNow("it is stopping on this node"));
             return true;
         }
         var waiting = new Waiting(asker, () -> activate(copies, request, asker), request.encoded() != null);
@@ -177,10 +171,10 @@ final class Activations {
         return new Outcome.Refused(() -> absence(key));
     }
 
-    /** Why nothing reaches an actor that nobody has a state of. */
+    /** Returns the failure for a message to an actor that has no state. */
     static ActorStoppedException absence(String key) {
         return new ActorStoppedException(
-                "there is no actor " + key + " now: its state was deleted, or nobody has spawned it", null);
+                "there is no actor " + key + " now: its state was deleted, or it was never spawned", null);
     }
 
     private Receipt birth(String key, Supplier<Outcome> running) {
@@ -207,20 +201,20 @@ final class Activations {
 
     private Outcome run(OwnedCopies copies, ActivationRequest request, EncodedSpec encoded) {
         if (!copies.isOwned() || cells.isEvicting(copies.shard())) {
-            return new Outcome.NotNow("its owner changes");
+            return new Outcome.NotNow("its owner is changing");
         }
         try {
             return new Outcome.Runs(cells.make(copies.shard(), request, encoded));
         } catch (CodecException | IllegalArgumentException e) {
             return new Outcome.Refused(() ->
-                    new UnknownTypeException(request.key() + " can't be made on " + self + ": " + e.getMessage()));
+                    new UnknownTypeException(request.key() + " can't be created on " + self + ": " + e.getMessage()));
         } catch (IllegalStateException ended) {
-            // Its own system takes no new actors any more, though other nodes that end have just given it theirs.
+            // This node is closing, although other closing nodes may have just handed their actors to it.
             return new Outcome.NotNow(self + " ends");
         }
     }
 
-    /** Further spawns are repeated: their spec may work where the first one did not, or replace a stored one. */
+    /** Retries queued spawns, because their spec may work where the first one did not, or replace a stored one. */
     private void begun(String key, Outcome outcome) {
         var all = beginning.remove(key);
         if (all == null) {

@@ -15,8 +15,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 
 /**
- * The journal of a node's store, with its age in it: a number that grows while something is written. Where others remember a greater one, this is an older copy, which has
- * forgotten changes and promises that others rely on. On the loop.
+ * A journal wrapper that keeps a generation number, which increases while the journal is being written to. If the
+ * cluster has seen a higher generation, the journal was restored from a backup and lacks changes and promises that
+ * other nodes rely on. Confined to the event loop.
  */
 final class AgingJournal implements OpenJournal, StoreAge {
     private static final String KEY = "store:/age";
@@ -25,10 +26,10 @@ final class AgingJournal implements OpenJournal, StoreAge {
     private final Loop loop;
     private long age;
     private long records;
-    /** Whether something was written since the age was. */
+    /** Whether the journal was written to since the generation was last increased. */
     private boolean written;
 
-    /** Reads how old it is. Blocks for that. */
+    /** Blocks while it reads the stored generation. */
     AgingJournal(OpenJournal journal, Loop loop) {
         this.journal = journal;
         this.loop = loop;
@@ -39,7 +40,7 @@ final class AgingJournal implements OpenJournal, StoreAge {
         }
     }
 
-    /** The number that it has; 0 if this was never asked for, as in earlier versions. */
+    /** Returns the stored generation, or 0 if none was ever written, as by earlier versions. */
     long age() {
         return age;
     }
@@ -69,7 +70,7 @@ final class AgingJournal implements OpenJournal, StoreAge {
         });
     }
 
-    /** A full disk: the number stays as it is, and the node may go on for those who only read. */
+    /** Keeps the generation after a failed write, so that a node with a full disk can still serve reads. */
     private void reread(LongConsumer then) {
         written = true;
         var unused = journal.readAsync(KEY)

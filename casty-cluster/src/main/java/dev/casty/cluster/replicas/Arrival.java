@@ -5,9 +5,12 @@ import dev.casty.cluster.transport.Loop;
 import java.util.function.BooleanSupplier;
 
 /**
- * Whether a node that has just begun is about to take part: the founders let it own actors, and it gets the founder's seat that is vacant for it. So whoever replaces one disk after the
- * other, and waits until a node is ready, never takes the next founder before this one counts. Without a majority there is nothing to wait for: Kubernetes, say, may start the other
- * founders only when this node is ready. On the loop.
+ * Tracks whether a newly started node is still waiting to take part in shard ownership: to get its lease, and the
+ * founder seat if one is vacant for it. The node is not ready meanwhile, so a rolling replacement of disks never takes
+ * down the next founder before this one can vote.
+ *
+ * <p>Without a majority the node does not wait, because Kubernetes may start the other founders only after this node is
+ * ready. Confined to the event loop.
  */
 final class Arrival {
     private static final long LOOK_NANOS = 100_000_000;
@@ -22,10 +25,10 @@ final class Arrival {
     private boolean ended;
 
     /**
-     * Of the node of a store.
+     * Creates a check that has not started.
      *
-     * @param hasSeatToCome whether it will be a founder, and is none yet
-     * @param canBeDecided whether enough founders are there
+     * @param hasSeatToCome whether this node is about to become a founder
+     * @param canBeDecided whether enough founders are up to make decisions
      */
     Arrival(long store, Owners owners, BooleanSupplier hasSeatToCome, BooleanSupplier canBeDecided, Loop loop) {
         this.store = store;
@@ -35,7 +38,7 @@ final class Arrival {
         this.loop = loop;
     }
 
-    /** Looks until it has arrived. */
+    /** Polls until the node takes part. */
     void begin() {
         look();
         if (!there && !ended) {
@@ -43,7 +46,6 @@ final class Arrival {
         }
     }
 
-    /** Something may have changed. */
     void look() {
         there = there || owners.hasOwned() && owners.isAgreed(store) && !hasSeatToCome.getAsBoolean();
         underWay = !there && !ended && canBeDecided.getAsBoolean();
@@ -54,7 +56,7 @@ final class Arrival {
         underWay = false;
     }
 
-    /** Whether it will take part in a moment, and does not yet. Any thread. */
+    /** Returns whether the node is about to take part, but does not yet. Thread-safe. */
     boolean isUnderWay() {
         return underWay;
     }

@@ -20,8 +20,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves states between the journals of systems, of nodes, and of whole clusters. Each of the three keeps a state under another key and in another form; what the actor itself has written, with its reminders, its
- * deliveries and their numbers, is the same in all of them.
+ * Converts stored actor states between the journal formats of a standalone system, a cluster node and a shared journal.
+ * The three use different keys and framing; the entries that the actor itself wrote, including reminders, deliveries
+ * and their sequence numbers, are the same in all of them.
  */
 final class ClusterMoves implements StateMoves {
     private static final String LOCAL = "/";
@@ -31,7 +32,7 @@ final class ClusterMoves implements StateMoves {
     private final List<JournaledBindings> bindings;
     private final JournaledBindings bound = new JournaledBindings();
 
-    /** An actor on its way. It has replicas, or is written as if it had; or else how it is made may be unknown. */
+    /** A state being converted. If it is not wrapped in the replicated format, its spec may be unknown. */
     private record Traveller(
             ReplicaName name, boolean isWrapped, @Nullable EncodedSpec encoded, List<Entry> entries) {}
 
@@ -111,7 +112,7 @@ final class ClusterMoves implements StateMoves {
                 entries.stream().map(ClusterMoves::withTime).toList());
     }
 
-    /** The first entry is a whole state, whatever it is called: nothing came before it. */
+    /** The first entry is always a complete state, so it becomes a snapshot regardless of its kind. */
     private static List<Entry> wrap(Traveller traveller) {
         var encoded = PlainEntries.isWhole(traveller.encoded())
                 ? Objects.requireNonNull(traveller.encoded())

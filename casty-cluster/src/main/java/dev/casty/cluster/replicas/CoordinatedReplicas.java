@@ -20,8 +20,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replicas with {@code QUORUM} and {@code ALL}, and states in a journal that all nodes share: the nodes agree on one owner of each shard, who sends each change to the others, or writes it
- * there. There are none before this node {@link #begin can own something}.
+ * The replication strategy for {@code QUORUM}, {@code ALL} and shared journals, in which the nodes agree on one owner
+ * for each shard. The owner sends each change to the other replicas, or writes it to the shared journal. No actor can
+ * be activated before {@link #begin}.
  */
 final class CoordinatedReplicas implements Replicas {
     private final NodeAddress self;
@@ -31,11 +32,6 @@ final class CoordinatedReplicas implements Replicas {
     private final Supplier<String> lacking;
     private volatile @Nullable Owners owners;
 
-    /**
-     * Of one node.
-     *
-     * @param lacking why nobody can decide yet; empty if somebody can
-     */
     CoordinatedReplicas(
             NodeAddress self,
             Activations activations,
@@ -49,12 +45,12 @@ final class CoordinatedReplicas implements Replicas {
         this.events = events;
     }
 
-    /** From now on there can be some. Any thread. */
+    /** Enables activations. Thread-safe. */
     void begin(Owners begun) {
         owners = begun;
     }
 
-    /** Who owns what; null before it has begun. Any thread. */
+    /** Returns the shard owners, or null before {@link #begin}. Thread-safe. */
     @Nullable
     Owners owners() {
         return owners;
@@ -80,11 +76,11 @@ final class CoordinatedReplicas implements Replicas {
         });
     }
 
-    /** Lets an actor run that has a state, if it does not yet. Nobody waits for it, so who could help is told if it can't be made. */
+    /** Activates an actor that has a state, unless it is running. No caller waits, so a failure is a dead letter. */
     void activate(EpochOwner owner, String key) {
         activations.activate(new CopiesOfOwner(owner), new ActivationRequest(key, null, null, null), outcome -> {
             if (outcome instanceof Outcome.Refused(var why) && why.get() instanceof UnknownTypeException e) {
-                events.publish(new SystemEvent.DeadLetter(key, "its beginning", String.valueOf(e.getMessage())));
+                events.publish(new SystemEvent.DeadLetter(key, "its activation", String.valueOf(e.getMessage())));
             }
         });
     }
@@ -169,6 +165,6 @@ final class CoordinatedReplicas implements Replicas {
 
     @Override
     public JournalException superseded(String key) {
-        return ReplicatedJournal.lost(key, "its shard is not this node's any more, and nothing of this was written");
+        return ReplicatedJournal.lost(key, "this node no longer owns its shard, and nothing was written");
     }
 }

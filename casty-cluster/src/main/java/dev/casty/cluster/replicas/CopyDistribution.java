@@ -12,14 +12,17 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Which nodes have copies of a shard on which nobody has to agree, as the ring says, and what is sent to them. On the loop. */
+/**
+ * Chooses the replica nodes of {@code ONE} actors from the hash ring, and sends them changes and full states. Confined
+ * to the event loop.
+ */
 final class CopyDistribution {
     private final Peer self;
     private final long store;
     private final StoreLocations stores;
     private final MembershipView view;
     private final VersionMessages messages;
-    /** Those that have said that they leave. */
+    /** The peers that have announced that they are leaving. */
     private final Set<Peer> leaving = new HashSet<>();
 
     private boolean leaves;
@@ -32,13 +35,12 @@ final class CopyDistribution {
         this.messages = messages;
     }
 
-    // ---- whose it is
 
     private List<Peer> replicasOf(Shard shard) {
         return leaves ? stayingReplicasOf(shard) : view.preferenceOf(shard.toString(), shard.replicas());
     }
 
-    /** Whose it is when all have gone that leave now. Until then they run their actors, but nobody may rely on what they have. */
+    /** Returns the replicas once all leaving nodes are gone. Those still run actors, but their data doesn't count. */
     private List<Peer> stayingReplicasOf(Shard shard) {
         var now = view.preferenceOf(shard.toString(), shard.replicas());
         if (!leaves && Collections.disjoint(now, leaving)) {
@@ -50,12 +52,11 @@ final class CopyDistribution {
                 .toList();
     }
 
-    /** This node leaves: what it has belongs to those that stay. */
+    /** Excludes this node from all replica sets, because it is leaving. */
     void leave() {
         leaves = true;
     }
 
-    /** Another node leaves. */
     void leaves(Peer peer) {
         leaving.add(peer);
     }
@@ -64,12 +65,11 @@ final class CopyDistribution {
         return leaves;
     }
 
-    /** A process will not come back. */
     void forget(Peer peer) {
         leaving.remove(peer);
     }
 
-    /** The store of the node that runs the actors of a shard, as far as is known here; 0 if that node has not said. */
+    /** Returns the storage ID of the node that should run a shard's actors, or 0 if that node has not announced it. */
     long ownerOf(Shard shard) {
         var replicas = replicasOf(shard);
         return replicas.isEmpty() ? store : storeOf(replicas.getFirst());
@@ -87,7 +87,7 @@ final class CopyDistribution {
         return other != 0 && other != store;
     }
 
-    /** Whether this node need not keep a copy: it is none of the shard's, and they have all that it has. */
+    /** Returns whether this node is not a replica of the actor, and all replicas have acknowledged its version. */
     boolean isNeedless(String key, Held held) {
         var replicas = stayingReplicasOf(ReplicaName.parse(key).shard());
         return !replicas.contains(self)
@@ -97,9 +97,8 @@ final class CopyDistribution {
                                 .includes(held.current.version()));
     }
 
-    // ---- what they get
 
-    /** Sends a change that was made here. */
+    /** Sends a local change to each replica, or the full state to a replica that lacks the previous version. */
     void change(String key, ReplicaName name, Held held, Version before, Entry entry) {
         for (var each : replicasOf(name.shard())) {
             long other = storeOf(each);
@@ -115,13 +114,12 @@ final class CopyDistribution {
         }
     }
 
-    /** Sends the node of a store all that is here. */
     void copy(Peer to, long other, String key, Held held) {
         held.sent.put(other, held.current.version());
         messages.copy(to, key, held.current, held.base);
     }
 
-    /** Sends others what they lack. */
+    /** Sends the full state to the replicas that lack it. A node that is not the owner sends it only to the owner. */
     void ship(String key, Held held) {
         var replicas = replicasOf(ReplicaName.parse(key).shard());
         boolean isFirst = leaves || !replicas.isEmpty() && replicas.getFirst().equals(self);
@@ -135,7 +133,7 @@ final class CopyDistribution {
         }
     }
 
-    /** Asks all others for what they have of a key. Which stores those are. */
+    /** Asks all other nodes for their version of an actor, and returns their storage IDs. */
     Set<Long> want(String key) {
         var asked = new HashSet<Long>();
         for (var each : view.members()) {

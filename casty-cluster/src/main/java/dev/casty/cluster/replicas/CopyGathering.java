@@ -6,9 +6,12 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Waits until other nodes have said what they have of a key; not for ever. On the loop. */
+/**
+ * Waits, with a timeout, until the other nodes have reported their version of a {@code ONE} actor. Confined to the
+ * event loop.
+ */
 final class CopyGathering {
-    /** So long others are waited for before an actor begins with what is here. */
+    /** How long to wait before an actor starts with the versions received so far. */
     private static final long GATHER_NANOS = 300_000_000;
 
     private final Loop loop;
@@ -20,7 +23,7 @@ final class CopyGathering {
 
     private record Gathering(Set<Long> missing, Runnable then) {}
 
-    /** Goes on when the nodes of these stores have been heard. */
+    /** Runs {@code callback} when all these nodes have responded, or after the timeout. */
     void await(String key, Set<Long> stores, Runnable then) {
         if (stores.isEmpty()) {
             then.run();
@@ -35,7 +38,6 @@ final class CopyGathering {
         });
     }
 
-    /** The node of a store has been heard. */
     void heard(String key, long store) {
         var gathering = gatherings.get(key);
         if (gathering != null

@@ -36,17 +36,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This node's part in the authority of the founders: it proposes, and, if it is a founder itself, accepts. What is said about that goes in frames of its own,
- * ahead of all else. On the loop, but for what says otherwise.
+ * This node's part in the coordination store that the founders run: a Paxos proposer and, on a founder, an acceptor.
+ * Its messages use their own frames on the control lane, ahead of other traffic. Confined to the event loop unless
+ * stated otherwise.
  */
 final class EmbeddedAuthority implements JournalTrust.Memory {
-    /** With which byte frames of the authority begin; those about members begin with smaller ones. */
+    /** The first byte of a frame is its kind. Membership frames use lower values. */
     private static final int REGISTER_FRAME = 64;
 
     private static final int FOUNDING_FRAME = 65;
-    /** A request that counts under the charter before it. Under the first one it is a frame like all others. */
+    /** A request preceded by its voter configuration. The initial configuration uses plain register frames. */
     private static final int AMENDED_FRAME = 66;
-    /** The answer if there is a newer charter. */
+    /** The response to a request whose voter configuration is outdated. */
     private static final int CHARTER_FRAME = 67;
 
     private static final Logger LOG = LoggerFactory.getLogger(EmbeddedAuthority.class);
@@ -64,18 +65,18 @@ final class EmbeddedAuthority implements JournalTrust.Memory {
     private volatile @Nullable Amendments amendments;
     private @Nullable Founding founding;
     private @Nullable Recollection recollection;
-    /** Lets this node found something, because others expect that. */
+    /** Starts the bootstrap when other nodes expect this node to take part. */
     private volatile Runnable invitation = () -> {};
 
     private Runnable learnt = () -> {};
 
-    /** Why nobody decides yet; empty when somebody does. */
+    /** Why no decisions can be made yet; empty once the founders have agreed. */
     private String lacking = "";
 
     /**
-     * With what the journal has. Blocks while it reads that.
+     * Blocks while it recovers the acceptor and the voter configuration from the journal.
      *
-     * @param outlives whether the journal is there after the process
+     * @param outlives whether the journal survives the process
      */
     EmbeddedAuthority(
             Peer self, long store, StoreLocations stores, Transport transport, OpenJournal journal, boolean outlives) {
@@ -96,14 +97,14 @@ final class EmbeddedAuthority implements JournalTrust.Memory {
         acceptor.votes(on);
     }
 
-    /** Asks other founders, as many as make a majority with this node. Once. */
+    /** Asks enough other founders to form a majority with this node. Call it once. */
     @Override
     public void recall(String name, Consumer<Collection<Register>> told) {
         recollection = new Recollection(name, self.uid(), store, this::charter, loop, this::ask, told);
         recollection.begin();
     }
 
-    /** From now on this node proposes, as soon as there are founders. Any thread, once. */
+    /** Creates the proposer, which works as soon as the founders are known. Call it once, on any thread. */
     RegisterAuthority begin(RandomGenerator random, long patienceNanos) {
         var made = new RegisterAuthority(self.uid(), loop, random, patienceNanos, this::ask);
         amendments = new Amendments(self.uid(), loop, made, patienceNanos, this::ask);
@@ -112,7 +113,7 @@ final class EmbeddedAuthority implements JournalTrust.Memory {
         return made;
     }
 
-    /** Finds out which stores the founders have. Blocks for the journal; once. */
+    /** Agrees with the founders on their storage IDs. Blocks while it reads the journal. Call it once. */
     void found(List<NodeAddress> founders, Consumer<List<Long>> founded) {
         var named = founders.contains(self.address())
                 ? self.address()
@@ -161,17 +162,16 @@ final class EmbeddedAuthority implements JournalTrust.Memory {
         invitation = task;
     }
 
-    /** Others expect this node to take part: it does if it can. */
+    /** Starts the bootstrap if possible, because other nodes expect this node to take part. */
     void invited() {
         invitation.run();
     }
 
-    /** Why nobody decides yet, for those who wait; empty when the founders have agreed. */
+    /** Returns why no decisions can be made yet, or an empty string once the founders have agreed. */
     String lacking() {
         return lacking;
     }
 
-    /** Founds nothing more. */
     void stop() {
         if (founding != null) {
             founding.stop();
@@ -186,27 +186,27 @@ final class EmbeddedAuthority implements JournalTrust.Memory {
         return StoreAnnouncement.of(store, hasJournal, charter());
     }
 
-    /** Changes who decides; null before this node has begun to propose. */
+    /** Returns the component that reconfigures the voters, or null before {@link #begin}. */
     @Nullable
     Amendments amendments() {
         return amendments;
     }
 
-    /** Who decides, as far as this node knows. */
+    /** Returns the newest voter configuration that this node knows. */
     Charter charter() {
         var known = proposer;
         return known == null ? charters.newest() : known.charter();
     }
 
-    /** Those who have no use for founders have to know, too, to which cluster they belong. */
+    /** Also reaches the nodes that don't use the founders, because they too must know their cluster. */
     private void tellOthers() {
         learn(charter());
         stores.readersOfCharters().forEach(each -> tell(each, charter()));
     }
 
     /**
-     * Another node says by which charter it goes: so does this one, if it is newer than the one that it knows. False if that is none of its cluster. Then the two
-     * part.
+     * Adopts a peer's voter configuration if it is newer. If it belongs to a separately bootstrapped cluster, rejects
+     * the peer and returns false.
      */
     boolean learn(Peer from, Charter charter) {
         if (transport.origin().fits(charter.origin())) {
@@ -234,7 +234,7 @@ final class EmbeddedAuthority implements JournalTrust.Memory {
         loop.execute(learnt);
     }
 
-    /** What to do when another node has said who the founders are, and what it has said of itself is known, too. */
+    /** Sets a task that runs after a peer has reported the founders and the rest of its announcement was processed. */
     void whenLearnt(Runnable task) {
         learnt = task;
     }
@@ -246,7 +246,7 @@ final class EmbeddedAuthority implements JournalTrust.Memory {
         }
         var peer = stores.liveWith(founder);
         if (request instanceof Recall recall && peer != null && !stores.knowsCharters(peer)) {
-            // Its version does not know the question.
+            // The peer's Casty version does not support this request.
             answered(founder, Recalled.nothing(recall));
         } else if (peer != null && charter.number() <= 0) {
             send(peer, request);
@@ -299,12 +299,11 @@ final class EmbeddedAuthority implements JournalTrust.Memory {
         transport.send(to, Lane.CONTROL, frame);
     }
 
-    /** Whether a frame is one for {@link #received}. */
+    /** Returns whether a control frame is meant for {@link #received}. */
     static boolean isForIt(ByteBuf frame) {
         return frame.isReadable() && frame.getByte(frame.readerIndex()) >= REGISTER_FRAME;
     }
 
-    /** A frame of the authority has come. */
     void received(Peer from, ByteBuf frame) {
         int kind = frame.readByte();
         switch (kind) {
@@ -330,7 +329,7 @@ final class EmbeddedAuthority implements JournalTrust.Memory {
                 }
             }
             case CHARTER_FRAME -> learn(from, Charter.read(frame));
-            default -> throw new MalformedException("there is no frame of the kind " + kind);
+            default -> throw new MalformedException("unknown frame kind " + kind);
         }
     }
 

@@ -13,20 +13,20 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /**
- * How the actors of a shard end here because it goes to another node:
+ * Stops the actors of a shard gracefully before the shard moves to another node. An eviction has three stages:
  *
  * <pre>
- *  WORKING     they go on as ever, until none has begun anything that nobody else could end
- *  FINISHING   what comes for them waits for the next node, while they finish what they have begun since
- *  STOPPING    they stop, and hand on the mail that they have
+ * WORKING     the actors run normally, until none has unfinished work that another node could not resume
+ * FINISHING   new messages are held for the next owner while the actors finish the work they started since
+ * STOPPING    the actors stop and forward their queued messages
  * </pre>
  *
- * <p>Who always has something to do is interrupted after a while. On the loop.
+ * <p>An actor that is always busy is interrupted after a timeout. Confined to the event loop.
  */
 final class Evictions {
     private static final long FIRST_PAUSE_NANOS = 10_000_000;
     private static final long LONGEST_PAUSE_NANOS = 160_000_000;
-    /** Of how many shards the actors are interrupted at the same time, unless there is no time left: so asks meanwhile wait for few. */
+    /** How many shards may be past WORKING at once, unless time runs out. This limits how many asks are held. */
     private static final int MAX_INTERRUPTED = 64;
 
     private final Loop loop;
@@ -60,7 +60,7 @@ final class Evictions {
             return evictions.get(shard) == this;
         }
 
-        /** Goes on when the actors have nothing that they would lose. */
+        /** Advances to the next stage once no actor has unfinished work. */
         private void look() {
             var looked = stage;
             var all = actors.apply(shard);
@@ -123,11 +123,11 @@ final class Evictions {
     }
 
     /**
-     * Those of one node.
+     * Creates the evictions of one node.
      *
-     * @param limitNanos how long actors may finish what they have begun
-     * @param finishNanos for how much of that others may have to wait for them
-     * @param actors those of a shard that are here
+     * @param limitNanos the total time that actors have to finish their work
+     * @param finishNanos the part of that time during which new messages may be held
+     * @param actors returns the local actors of a shard
      */
     Evictions(Loop loop, long limitNanos, long finishNanos, Function<Shard, List<HostedActor>> actors) {
         this.loop = loop;
@@ -136,12 +136,7 @@ final class Evictions {
         this.actors = actors;
     }
 
-    /**
-     * Begins.
-     *
-     * @param stop stops all actors of the shard
-     * @param evicted called when they have stopped
-     */
+    /** Starts an eviction, which calls {@code stop} to stop the shard's actors and {@code evicted} once they have. */
     void begin(Shard shard, Runnable stop, Runnable evicted) {
         var eviction = new Eviction(shard, stop, evicted);
         evictions.put(shard, eviction);
@@ -149,13 +144,12 @@ final class Evictions {
         eviction.look();
     }
 
-    /** Whether no actor of a shard may begin. */
+    /** Returns whether the shard's actors must not be activated. */
     boolean isEnding(Shard shard) {
         var eviction = evictions.get(shard);
         return eviction != null && eviction.stage != Stage.WORKING;
     }
 
-    /** An actor has stopped. */
     void stopped(Shard shard, String key) {
         var eviction = evictions.get(shard);
         if (eviction != null && eviction.left.remove(key) && eviction.left.isEmpty()) {
@@ -163,7 +157,7 @@ final class Evictions {
         }
     }
 
-    /** The shard is another node's now. */
+    /** Forgets an eviction when the shard's handover is over. */
     void end(Shard shard) {
         if (isEnding(shard)) {
             interrupted--;

@@ -22,10 +22,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An authority that is no part of the nodes, such as a database. It has a number of its own in a register. Nodes with different ones don't talk, so there are never two owners. And each
- * node's journal remembers the number: another authority knows nothing of the copies there, and new owners would drop them.
- *
- * <p>On the loop, but for what says otherwise.
+ * Connects a node to a coordination store outside the cluster, such as a database, and verifies that it is the right
+ * one. The store holds a random ID in a register. Nodes with different IDs reject each other, so a shard never has two
+ * owners. The node's journal records the ID too, because a different store would know nothing about the replicas in it,
+ * and new owners would drop them. Confined to the event loop unless stated otherwise.
  */
 final class ExternalAuthority implements JournalTrust.Memory {
     private static final Logger LOG = LoggerFactory.getLogger(ExternalAuthority.class);
@@ -44,18 +44,14 @@ final class ExternalAuthority implements JournalTrust.Memory {
     private volatile @Nullable String misfit;
 
     /**
-     * That of one node. Blocks while it reads what the journal remembers.
+     * Blocks while it reads the recorded ID from the journal.
      *
-     * @throws IllegalStateException if the journal has copies of which founders decide
+     * @throws IllegalStateException if the journal belongs to a cluster with founders
      */
     ExternalAuthority(
             Authority authority, OpenJournal journal, Loop loop, Origin origin, RandomGenerator random, String node) {
         if (Charters.known(journal).number() >= 0) {
-            throw new IllegalStateException("the journal of " + node + " belongs to a cluster whose founders decide"
-                    + " who owns its actors, and the authority that"
-                    + " is configured knows nothing of them: leave"
-                    + " authority(...) out, or give the node an empty"
-                    + " journal");
+            throw new IllegalStateException("the journal of " + node + " belongs to a cluster whose founders decide who owns its actors, which the" + " configured authority knows nothing about: leave authority(...) out, or give the node an empty" + " journal");
         }
         this.authority = authority;
         this.journal = journal;
@@ -75,12 +71,10 @@ final class ExternalAuthority implements JournalTrust.Memory {
         return Unpooled.wrappedBuffer(bytes).readLong();
     }
 
-    /** Makes sure that no authority but the founders knows of the copies in a journal. Blocks. */
+    /** Fails if the journal belongs to a cluster with an external coordination store. Blocks. */
     static void requireNone(OpenJournal journal, String node) {
         if (known(journal) != 0) {
-            throw new IllegalStateException("the journal of " + node + " belongs to a cluster with an authority that"
-                    + " decides who owns its actors, and founders would know nothing of them: configure authority(...)"
-                    + " as before, or give the node an empty journal");
+            throw new IllegalStateException("the journal of " + node + " belongs to a cluster in which an authority decides who owns its actors," + " which founders would know nothing about: configure authority(...) as before, or give the node an" + " empty journal");
         }
     }
 
@@ -88,7 +82,7 @@ final class ExternalAuthority implements JournalTrust.Memory {
         return authority;
     }
 
-    /** Finds out which authority it is, and goes on if it is the right one. */
+    /** Reads or creates the store's ID, and runs the callback once it matches the journal. */
     void begin(Runnable known) {
         tell(
                 authority.read(REGISTER),
@@ -134,13 +128,11 @@ final class ExternalAuthority implements JournalTrust.Memory {
         known.run();
     }
 
-    /** It may be the right one later, as when a database is put back. */
+    /** Keeps retrying, because the right store may come back, for example when a database is restored. */
     private void complain(Runnable known) {
         if (misfit == null) {
             var text =
-                    "the authority that " + node + " is configured with is not the one that knows who owns the actors"
-                            + " in its journal, so this node takes no part in replicated actors."
-                            + " Give it the authority that it had, or an empty journal";
+                    "The authority configured for " + node + " is not the one that records the owners of the actors in its" + " journal, so this node will not host replicated actors or their replicas." + " Give it the authority that it had, or an empty journal";
             LOG.error("{}", text);
             misfit = text;
         }
@@ -157,12 +149,12 @@ final class ExternalAuthority implements JournalTrust.Memory {
 
             @Override
             public void failed(JournalException cause) {
-                LOG.warn("{}: its journal does not remember its authority: {}", node, cause.getMessage());
+                LOG.warn("{}: could not record the authority in the journal, so a restart won't notice if it has changed: {}", node, cause.getMessage());
             }
         });
     }
 
-    /** Why this node takes no part. Any thread. */
+    /** Returns why this node can't use the coordination store, if it can't. Thread-safe. */
     Optional<String> misfit() {
         return Optional.ofNullable(misfit);
     }

@@ -15,14 +15,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sees to it that there are as many founders as in the beginning. One that is away for long, or has lost its journal, loses its seat, if a node with a journal is there to take it. The
- * first founder that lives does that; if two think that they are, no harm is done. On the loop.
+ * Keeps the number of founders constant by replacing a founder that has been down for too long or has lost its journal,
+ * provided that another node with a journal can take its seat. The first live founder does this; it is harmless if two
+ * nodes both believe they are first. Confined to the event loop.
  */
 final class FounderSeats {
     private static final Logger LOG = LoggerFactory.getLogger(FounderSeats.class);
     private static final int CHECKS = 8;
     private static final long MAX_INTERVAL_NANOS = 1_000_000_000;
-    /** Who waits for a change is told of so many failures that it has not come. */
+    /** A requested replacement is reported as failed after this many failed attempts. */
     private static final int MAX_FAILURES = 2;
 
     private final long self;
@@ -34,17 +35,17 @@ final class FounderSeats {
     private final long intervalNanos;
     private final AbsentFounders absent;
     private volatile int live;
-    /** How many founders somebody wants to have; 0 for as many as there are to be anyway. */
+    /** The number of founders requested by a replacement in progress, or 0 to keep the current number. */
     private int wanted;
 
     private boolean leaving;
     private boolean ended;
 
     /**
-     * Of one node.
+     * Creates the monitor of one node.
      *
-     * @param named the founders of the configuration: if the seat of one is vacant it is the first to get it
-     * @param stays whether the node of a store is not about to leave
+     * @param named the configured founders, which are preferred for a vacant seat
+     * @param stays whether the node with a storage ID is not about to leave
      */
     FounderSeats(
             long self,
@@ -88,7 +89,7 @@ final class FounderSeats {
             return;
         }
         if (charter.stores().size() > charter.seats()) {
-            // Somebody was to go, and ended before that.
+            // A replacement was interrupted after it had added the new founder.
             amend(charter, charter.without(leastNeeded(charter)));
             return;
         }
@@ -110,17 +111,16 @@ final class FounderSeats {
                 .orElse(charter.stores().getLast());
     }
 
-    /** Whether enough live for it to decide anything. */
     private boolean hasMajority(Charter charter) {
         return charter.stores().stream().filter(this::isLive).count() >= charter.majority();
     }
 
-    /** The same of the present founders. */
+    /** Returns whether a majority of the current founders is alive. */
     boolean hasMajority() {
         return hasMajority(authority.charter());
     }
 
-    /** Whether a seat is vacant, or will be, and this node is the one to get it. */
+    /** Returns whether this node will get a seat that is vacant or about to be. */
     boolean isNext() {
         var charter = authority.charter();
         absent.look(charter, loop.nanoTime());
@@ -138,7 +138,7 @@ final class FounderSeats {
             amendments.amend(now -> now.equals(seen) ? next : now, good -> {
                 if (good && authority.charter().equals(next)) {
                     LOG.info(
-                            "the founders have changed: they are now {}",
+                            "The founders have changed: they are now {}",
                             next.stores().stream().map(this::name).toList());
                 }
             });
@@ -149,10 +149,10 @@ final class FounderSeats {
         var peer = stores.liveWith(store);
         return store == self
                 ? "this node"
-                : peer == null ? "one that is away" : peer.address().toString();
+                : peer == null ? "an unreachable node" : peer.address().toString();
     }
 
-    /** How many founders seemed to live when that was looked at last. Any thread. */
+    /** Returns how many founders were alive at the last check. Thread-safe. */
     int live() {
         return live;
     }
@@ -161,7 +161,7 @@ final class FounderSeats {
         return store == self || stores.takesPart(store);
     }
 
-    /** Who leaves changes nothing but its own seat. */
+    /** Skips leaving nodes, which only give up their own seat. */
     private boolean isFirst(Charter charter) {
         return charter.stores().stream()
                 .filter(each -> isLive(each) && stays.test(each))
@@ -170,7 +170,7 @@ final class FounderSeats {
                 .isPresent();
     }
 
-    /** A node that can become a founder; null if there is none. */
+    /** Returns the best node to become a founder, or null if there is none. */
     private @Nullable Long candidate(Charter charter) {
         var there = new HashSet<>(stores.live());
         there.removeIf(each -> !stores.isJournal(each));
@@ -189,8 +189,9 @@ final class FounderSeats {
     }
 
     /**
-     * Gives up this node's own seat, if there is somebody to take it. First come the seats of those that are away: without them and this node there might be
-     * no majority. If there would be none, this node stays for as long as it may, so that one that has just come can take part.
+     * Hands this node's seat to another node, if one can take it. Founders that are down are replaced first, because
+     * without them and this node there might be no majority. In that case this keeps retrying, so that a node that has
+     * just joined can take the seat.
      */
     void give(Runnable given) {
         leaving = true;
@@ -220,12 +221,12 @@ final class FounderSeats {
                 || stores.live().stream().anyMatch(each -> stores.isJournal(each) && !founders.contains(each));
     }
 
-    /** Gives the seats of all founders that are away to others, however long they have been. Says whether none of them is away then. */
+    /** Replaces all founders that are down, however briefly, and reports whether all founders are then alive. */
     void replaceAway(Consumer<Boolean> done) {
         replace(each -> !isLive(each), 0, done);
     }
 
-    /** The same, and lets there be so many from then on. */
+    /** Like {@link #replaceAway(Consumer)}, and also changes the number of founders. */
     void replaceAway(int number, Consumer<Boolean> done) {
         wanted = number;
         replaceAway(good -> {
@@ -235,8 +236,9 @@ final class FounderSeats {
     }
 
     /**
-     * The next step of a replacement. A founder that is away goes before another takes its seat, if enough others live. One that still votes goes after the new one
-     * has come: another founder may have died, unnoticed so far, and those that are left could never decide again.
+     * Returns the next step of a replacement. A founder that is down is removed before its successor is added, if
+     * enough others are alive. A founder that still votes is removed afterwards, because another founder may have died
+     * unnoticed, and the remaining ones could then never reach a majority again.
      */
     private Charter next(Charter charter, LongPredicate goes, @Nullable Long candidate) {
         int seats = seats(charter);
@@ -261,7 +263,7 @@ final class FounderSeats {
         return wanted == 0 ? charter.seats() : wanted;
     }
 
-    /** One after the other. A vacant seat is filled before the next one is: so there is never more than one. */
+    /** Replaces founders one at a time, so that at most one seat is ever vacant. */
     private void replace(LongPredicate goes, int failures, Consumer<Boolean> done) {
         var charter = authority.charter();
         var amendments = authority.amendments();
@@ -280,7 +282,7 @@ final class FounderSeats {
             loop.schedule(intervalNanos / CHECKS, () -> replace(goes, failures, done));
         } else {
             amendments.amend(now -> now.equals(charter) ? next : now, good -> {
-                // Another node may have changed them at the same time.
+                // Another node may have reconfigured the founders concurrently.
                 boolean isBetter = good || !authority.charter().equals(charter);
                 loop.schedule(
                         good ? 0 : intervalNanos / CHECKS,

@@ -13,8 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether this node's journal has all that it has told others. One that was put back from a backup has not. So a node that was started anew first asks the founders what they
- * remember of its age; before that it votes for nobody, and is no replica. On the loop, but for what says otherwise.
+ * Detects at startup whether this node's journal was restored from a backup, and so lacks writes that it has
+ * acknowledged. It compares the journal's generation with the one in the coordination store; until then the node
+ * neither votes nor acts as a replica. Confined to the event loop unless stated otherwise.
  */
 final class JournalTrust {
     private static final Logger LOG = LoggerFactory.getLogger(JournalTrust.class);
@@ -28,16 +29,16 @@ final class JournalTrust {
     private boolean decided;
     private volatile @Nullable String outdated;
 
-    /** What others remember. */
+    /** The coordination store, which records the generation of each node. */
     interface Memory {
-        /** Whether this node takes part in decisions. */
+        /** Enables or disables this node's vote. */
         void votes(boolean on);
 
-        /** Tells what those hold of a register who decide, when so many have said it that none of them can have something newer. */
+        /** Reports a register's values from enough voters that no other voter can have a newer value. */
         void recall(String name, Consumer<Collection<Register>> told);
     }
 
-    /** Of one node, which can be reached when it {@link #begin begins}. */
+    /** Disables voting unless the journal is new. The transport must be running before {@link #begin} is called. */
     JournalTrust(long store, AgingJournal journal, Loop loop, Memory authority, String name) {
         this.store = store;
         this.journal = journal;
@@ -64,9 +65,7 @@ final class JournalTrust {
             trust();
             return;
         }
-        var text = "the journal of " + name + " is an older copy of what it was (number " + journal.age()
-                + ", and others remember " + newest + "), as from a backup. It lacks what others rely on, so this node"
-                + " takes no part in replicated actors. Start it again: then it gets new copies from the others";
+        var text = "The journal of " + name + " is stale (generation " + journal.age() + ", but the cluster has seen " + newest + "); it was probably restored from a backup. This node will not host replicated actors or their" + " replicas. Restart it to resynchronize from the other nodes";
         LOG.error("{}", text);
         OutdatedStore.mark(journal);
         outdated = text;
@@ -84,7 +83,7 @@ final class JournalTrust {
         waiting.clear();
     }
 
-    /** Tells on the loop whether the journal can be relied on, as soon as that is known. Any thread. */
+    /** Reports on the event loop whether the journal is current, as soon as that is known. Thread-safe. */
     void whenDecided(Consumer<Boolean> told) {
         loop.execute(() -> {
             if (decided) {
@@ -95,7 +94,7 @@ final class JournalTrust {
         });
     }
 
-    /** Why it can't be relied on. Any thread. */
+    /** Returns the error message if the journal is stale. Thread-safe. */
     Optional<String> outdated() {
         return Optional.ofNullable(outdated);
     }

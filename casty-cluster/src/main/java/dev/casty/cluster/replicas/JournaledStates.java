@@ -19,15 +19,18 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What nodes keep in their journals, for programs that look into one without a node: copies of replicated actors, and what nodes remember. */
+/**
+ * Lets offline tools, such as the journal CLI, read and edit the records that cluster nodes write to their journals:
+ * replicas of actors and node metadata.
+ */
 public final class JournaledStates implements StateForm {
-    /** Actors without replicas are kept as they write, under their paths. */
+    /** Excludes actors without replicas, which are stored under their paths in the plain format. */
     @Override
     public boolean covers(String key) {
         return isShared(key) || !key.startsWith("/") && !ActorPaths.isOfCluster(key);
     }
 
-    /** In a journal that all nodes share, actors are kept as their replicas would be, but without numbers of copies. */
+    /** A shared journal stores actors in the replicated format, but without replica positions. */
     private static boolean isShared(String key) {
         return ReplicaName.isKey(key) && ReplicaName.parse(key).isShared();
     }
@@ -60,19 +63,19 @@ public final class JournaledStates implements StateForm {
                 : JournaledCopy.read(journaled).entries();
     }
 
-    /** What a reading gives of what may be anything. */
+    /** Runs a reader on untrusted bytes, and reports malformed input as a {@link CodecException}. */
     static <T extends @Nullable Object> T parse(Supplier<T> reading) {
         try {
             return reading.get();
         } catch (MalformedException | IndexOutOfBoundsException e) {
-            throw new CodecException("it is not what a cluster writes: " + e.getMessage(), e);
+            throw new CodecException("not a valid cluster record: " + e.getMessage(), e);
         }
     }
 
     @Override
     public Entry next(String key, List<Entry> journaled, Entry entry) {
         return parse(() -> {
-            var made = Objects.requireNonNull(ReplicatedEntry.encodedSpec(copy(key, journaled)), "how it is made");
+            var made = Objects.requireNonNull(ReplicatedEntry.encodedSpec(copy(key, journaled)), "spec");
             var wrapped = ReplicatedEntry.wrap(entry.kind(), entry.payload(), made);
             if (isShared(key)) {
                 return wrapped;
@@ -81,7 +84,10 @@ public final class JournaledStates implements StateForm {
         });
     }
 
-    /** It has seen all that this journal has, and one change by somebody who makes no other: so no version has the same number and is another one. */
+    /**
+     * Returns the successor of this journal's version. Its author is random and makes no other change, so no different
+     * state can have the same version.
+     */
     private static Entry nextVersion(List<Entry> journaled, Entry entry) {
         var last = UncoordinatedStore.copyOf(journaled);
         long author = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
@@ -108,11 +114,10 @@ public final class JournaledStates implements StateForm {
     @Override
     public String advice(String key) {
         if (isShared(key)) {
-            return "Do it while no node runs: one that has the actor in memory would refuse what is written then.";
+            return "Stop all nodes first: a node that has the actor in memory would reject the change.";
         }
         return isVersioned(key)
-                ? "Its other replicas take this over when the nodes run again. Do it in no other journal."
-                : "Do the same in the journals of its other replicas before any of these nodes runs again. Else those"
-                        + " with the older state may outvote this one.";
+                ? "The other replicas adopt this change when the nodes restart. Don't repeat it in their journals."
+                : "Repeat this in the journals of its other replicas before you restart any of these nodes. Otherwise" + " the replicas with the older state may outvote this one.";
     }
 }

@@ -23,12 +23,6 @@ final class KeptStates {
     private final @Nullable OpenJournal journal;
     private final @Nullable SharedStates shared;
 
-    /**
-     * Of one node.
-     *
-     * @param journal where the states of actors without replicas are; null if nowhere
-     * @param shared the states in the journal that all nodes share; null if each has one of its own
-     */
     KeptStates(
             Store copies, UncoordinatedStore versions, @Nullable OpenJournal journal, @Nullable SharedStates shared) {
         this.shared = shared;
@@ -37,7 +31,9 @@ final class KeptStates {
         this.journal = journal;
     }
 
-    /** The path of an actor of this class that has the name of the one at {@code path} and another scope; null if there is none. On any thread. */
+    /**
+     * Finds an actor of this type with the same name but another scope. Completes on any thread, with its path or null.
+     */
     CompletableFuture<@Nullable String> findOther(String path, String type) {
         var name = ActorPaths.withoutScope(path);
         var found = new ArrayList<CompletableFuture<@Nullable String>>();
@@ -71,12 +67,12 @@ final class KeptStates {
         return encoded == null ? null : encoded.type();
     }
 
-    /** An actor without replicas writes its class into its first entry, beside its fields. */
+    /** An actor without replicas stores its type in its first entry, along with its fields. */
     private static @Nullable String plainType(List<Entry> entries) {
         try {
             return PlainEntries.type(entries);
         } catch (CodecException unreadable) {
-            return null; // whoever owns it is told
+            return null; // reported when the actor itself is activated
         }
     }
 
@@ -84,7 +80,7 @@ final class KeptStates {
         return type.equals(known) ? path : null;
     }
 
-    /** What can't be read keeps nobody from beginning. */
+    /** Ignores unreadable states, which must not prevent an activation. */
     private static @Nullable String firstOf(List<CompletableFuture<@Nullable String>> found) {
         for (var each : found) {
             var path = each.isCompletedExceptionally() ? null : each.join();

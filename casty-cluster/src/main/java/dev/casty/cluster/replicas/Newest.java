@@ -20,7 +20,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Finds the newest state of an actor in the journals of several nodes, by the rules by which the nodes themselves find it. */
+/**
+ * Selects the newest state of an actor from the journals of several stopped nodes, by the same rules as a running
+ * cluster.
+ */
 final class Newest {
     private static final int FIRST = 5;
 
@@ -28,7 +31,7 @@ final class Newest {
     private final StaleReplicas stale;
     private final Map<String, Count> doubts = new TreeMap<>();
 
-    /** Of how many actors something is said, and which are the first. */
+    /** The number of actors that a warning applies to, and the first few of them. */
     static final class Count {
         long all;
         final List<String> first = new ArrayList<>();
@@ -60,7 +63,7 @@ final class Newest {
         return ReplicaName.parse(replicaKey.substring(JournaledCopy.PREFIX.length()));
     }
 
-    /** What there is to say of the states that were found. */
+    /** Returns the warnings about the states selected so far, by their text. */
     Map<String, Count> doubts() {
         return doubts;
     }
@@ -73,7 +76,7 @@ final class Newest {
         }
     }
 
-    /** Whether a journal before this one has something under a key: then that was the time to choose. */
+    /** Returns whether an earlier journal has this key, in which case its state has already been selected. */
     boolean wasFound(int journal, String key) {
         return journals.subList(0, journal).stream()
                 .anyMatch(each -> !each.read(key).entries().isEmpty());
@@ -104,14 +107,14 @@ final class Newest {
         if (verdict == Verdict.DELETED) {
             return List.of();
         } else if (heads.size() < shard.replicas() - shard.needed() + 1) {
-            doubt("may lack the last changes, because too few of their copies are here", name.key());
+            doubt("may lack the last changes, because too few of their replicas are here", name.key());
         } else if (verdict == Verdict.POSSIBLY_DELETED) {
             doubt("may have been deleted, because only stale replicas of them are here", name.key());
         }
         return newest.entries();
     }
 
-    /** The entries of the version that has seen all others; if none has, of the one that was written last. */
+    /** Returns the entries of the newest {@code ONE} version. Among concurrent versions, the last write wins. */
     List<Entry> version(int journal, String key, Stored stored) {
         var newest = UncoordinatedStore.copyOf(stored.entries());
         boolean apart = false;
@@ -132,7 +135,10 @@ final class Newest {
         return newest.entries();
     }
 
-    /** The entries of an actor that has no replicas. One node alone has its state, unless it was made on both sides of a partition. */
+    /**
+     * Returns the state of an actor without replicas. Only one node has it, unless it was created on both sides of a
+     * partition.
+     */
     Stored only(int journal, String key, Stored stored, String name, List<JournaledBindings> bindings) {
         var chosen = stored;
         var others = others(journal, key);
@@ -146,7 +152,7 @@ final class Newest {
                 }
             }
             if (version < 0) {
-                doubt("have a state on several nodes, and only that of the first journal goes along", key);
+                doubt("have a state on several nodes, and only the one in the first journal is copied", key);
             }
         }
         return chosen;

@@ -8,24 +8,25 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * What becomes of a store whose journal is an older copy. Nobody may rely on it any more, so at the next start its node forgets all that others rely on, and gets copies from
- * them under a new number. The states of actors without replicas stay, which nobody else has.
+ * Resets a journal that was found to be stale. At its next start the node deletes everything that other nodes relied
+ * on, takes a new storage ID, and receives fresh replicas. The states of actors without replicas are kept, because no
+ * other node has them.
  */
 final class OutdatedStore {
     private static final String KEY = "store:/outdated";
-    /** What the node has promised to owners and other founders. */
+    /** The key prefixes of the promises that the node has made to shard owners and other founders. */
     private static final List<String> PROMISES = List.of("epoch:/", "authority:/", "founding:/charter");
 
     private static final List<String> FORGOTTEN = List.of("replica:/", "store:/");
 
     private OutdatedStore() {}
 
-    /** Says so to the next process. */
+    /** Marks the journal to be reset at the next start. If this write fails, the staleness is detected again. */
     static void mark(OpenJournal journal) {
         append(journal, KEY, 1, Entry.Kind.SNAPSHOT);
     }
 
-    /** Forgets what is to be forgotten, if the last process has said so. Blocks. */
+    /** Resets the journal if it is marked. Blocks. */
     static void clear(OpenJournal journal) {
         if (journal.read(KEY).entries().isEmpty()) {
             return;
@@ -34,13 +35,13 @@ final class OutdatedStore {
         forget(journal, FORGOTTEN);
     }
 
-    /** Forgets what its node has promised and who it was, but not its copies. Blocks. */
+    /** Deletes the node's promises and voter configuration, but not its replicas. Blocks. */
     static void forgetPromises(OpenJournal journal) {
         forget(journal, PROMISES);
     }
 
     private static void forget(OpenJournal journal, List<String> beginnings) {
-        // The mark goes last: who is interrupted begins again.
+        // The mark is deleted last, so that an interrupted reset is repeated.
         journal.keys().stream()
                 .filter(each -> beginnings.stream().anyMatch(each::startsWith))
                 .sorted(Comparator.comparing(KEY::equals))

@@ -7,16 +7,16 @@ import dev.casty.journal.Stored;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The copies of a shard, for actors that are to begin on this node. On the loop. */
+/** Reads and writes the actor states of one shard while its owner activates an actor. Confined to the event loop. */
 interface OwnedCopies {
     Shard shard();
 
-    /** Reads what there is of a key. The reader gets null if the shard has another owner meanwhile. */
+    /** Reads an actor's state. The reader receives null if the shard's owner has changed meanwhile. */
     void read(String key, Consumer<@Nullable Stored> reader);
 
-    /** Writes the first entry of an actor. */
+    /** Writes the entry that records an actor's spec. */
     void append(String key, long sequence, Entry entry, Receipt receipt);
 
-    /** Whether the shard is this node's at this moment. */
+    /** Returns whether this node still owns the shard. */
     boolean isOwned();
 }

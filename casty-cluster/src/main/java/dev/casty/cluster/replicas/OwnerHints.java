@@ -5,11 +5,10 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Where the owners of shards were the last time, by their stores. On the loop. */
+/** Caches the storage ID of each shard's last known owner. Confined to the event loop. */
 final class OwnerHints {
     private final Map<Shard, Long> stores = new HashMap<>();
 
-    /** The store of a shard's owner; null if nothing is known. */
     @Nullable
     Long of(Shard shard) {
         return stores.get(shard);
@@ -23,7 +22,6 @@ final class OwnerHints {
         stores.remove(shard);
     }
 
-    /** The node of a store owns nothing any more. */
     void forgetAllOf(long store) {
         stores.values().removeIf(each -> each == store);
     }

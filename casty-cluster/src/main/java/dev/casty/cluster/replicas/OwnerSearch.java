@@ -26,13 +26,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds replicated actors: the node that owns an actor's shard is asked to let it run, and answers that it does, or who owns the shard instead. If this
- * node is the owner, the actor runs here. See {@code HomeSearch} for actors without replicas.
- *
- * <p>On the loop, but for what says otherwise.
+ * Locates a replicated actor by asking the owner of its shard to activate it. The owner, which may be this node, either
+ * confirms or redirects to another node. {@link dev.casty.cluster.directory.HomeSearch} does the same for actors
+ * without replicas. Confined to the event loop unless stated otherwise.
  */
 public final class OwnerSearch implements ActorSearch {
-    /** So long after a singleton could not be found. */
+    /** The delay before a singleton that could not be located is tried again. */
     private static final long AGAIN_NANOS = 50_000_000;
 
     private static final int MAX_WHY_BYTES = 8192;
@@ -54,14 +53,7 @@ public final class OwnerSearch implements ActorSearch {
     private final Function<ReplicaName, Replicas> replicas;
     private final SearchTable<Long> searches;
 
-    /**
-     * Of one node.
-     *
-     * @param store the number of its store
-     * @param replicas how those of an actor are kept
-     * @param addresses how refs in specs are written
-     */
-    @SuppressWarnings("this-escape") // nobody is looked for before the node has begun
+    @SuppressWarnings("this-escape") // no lookup starts before the node does
     OwnerSearch(
             long store,
             TargetContext context,
@@ -80,12 +72,11 @@ public final class OwnerSearch implements ActorSearch {
         searches = new SearchTable<>(loop, addresses, limits, context.handoverNanos(), this::locate);
     }
 
-    /** Whether somebody is looked for. Any thread. */
+    /** Returns whether any lookup is in progress. Thread-safe. */
     public boolean isSearching() {
         return !searches.isEmpty();
     }
 
-    // ---- for those who send from here
 
     @Override
     public void locate(NamedTarget target) {
@@ -124,7 +115,7 @@ public final class OwnerSearch implements ActorSearch {
         }
     }
 
-    /** It is to begin whether somebody waits or not. */
+    /** A singleton must start even if no caller is waiting for it. */
     private void goOnIfSingleton(NamedTarget target) {
         var spec = target.wanted();
         if (spec != null && ReplicaName.parse(target.name()).isSingleton()) {
@@ -154,11 +145,11 @@ public final class OwnerSearch implements ActorSearch {
                 },
                 () -> {
                     hints.forget(shard);
-                    locateAgain(target, "its owner does not answer");
+                    locateAgain(target, "its owner did not respond");
                 });
     }
 
-    /** An owner has answered. */
+    /** Handles an owner's response to an activation request. */
     public void activated(PeerLink from, ByteBuf item) {
         var search = searches.answered(Primitives.readNumber(item), stores.of(from.peer()));
         if (search == null) {
@@ -180,7 +171,7 @@ public final class OwnerSearch implements ActorSearch {
                 } else {
                     hints.remember(shard, owner);
                 }
-                locateAgain(target, "two nodes don't agree on its owner");
+                locateAgain(target, "two nodes disagree about its owner");
             }
             default -> {
                 hints.forget(shard);
@@ -189,9 +180,8 @@ public final class OwnerSearch implements ActorSearch {
         }
     }
 
-    // ---- for this node and others
 
-    /** Another node wants an actor to run here. */
+    /** Handles another node's activation request. */
     public void activate(PeerLink from, ByteBuf item) {
         long number = Primitives.readNumber(item);
         var key = Primitives.readText(item, MessageCodec.MAX_KEY_BYTES);
@@ -216,17 +206,16 @@ public final class OwnerSearch implements ActorSearch {
         replicas.apply(name).activate(name, request, asker);
     }
 
-    // ---- when nodes go
 
-    /** A node has given away all that it owned. */
+    /** Handles a peer's announcement that it has handed over all its shards. */
     void leaving(Peer peer) {
         hints.forgetAllOf(stores.of(peer));
     }
 
-    /** A process is taken for gone. */
+    /** Restarts the lookups that were waiting for a peer that has been declared dead. */
     public void failed(Peer peer) {
         long other = stores.of(peer);
         hints.forgetAllOf(other);
-        searches.failed(other).forEach(each -> locateAgain(each.target(), "its owner is taken for gone"));
+        searches.failed(other).forEach(each -> locateAgain(each.target(), "its owner was declared dead"));
     }
 }

@@ -4,8 +4,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far this node takes part in deciding who owns what: whether it has arrived, and its seat among the founders, if founders decide. On the loop, but for
- * what says otherwise.
+ * Holds a node's startup readiness and founder replacement, which exist only once the node takes part in shard
+ * ownership, and supplies defaults until then. Confined to the event loop unless stated otherwise.
  */
 public final class Participation {
     private volatile @Nullable FounderSeats seats;
@@ -13,31 +13,29 @@ public final class Participation {
 
     Participation() {}
 
-    /** The node begins to take part. */
     void arrive(Arrival arriving) {
         arrival = arriving;
         arriving.begin();
     }
 
-    /** There are founders. */
     void sit(FounderSeats begun) {
         seats = begun;
         begun.begin();
     }
 
-    /** Whether this node has just begun, and will take part in replicated actors in a moment. Any thread. */
+    /** Returns whether this node has just started and is about to take part in shard ownership. Thread-safe. */
     public boolean isArriving() {
         var arriving = arrival;
         return arriving != null && arriving.isUnderWay();
     }
 
-    /** How many founders are there, as this node knows them. Any thread. */
+    /** Returns how many founders this node considers alive. Thread-safe. */
     public int liveFounders() {
         var known = seats;
         return known == null ? 0 : known.live();
     }
 
-    /** Lets others take the places of founders that are away, and says whether none is away any more. */
+    /** Replaces the founders that are down, and reports whether all founders are then alive. */
     public void replaceFounders(Consumer<Boolean> done) {
         var known = seats;
         if (known == null) {
@@ -47,7 +45,7 @@ public final class Participation {
         }
     }
 
-    /** The same, and lets there be so many founders from then on. */
+    /** Like {@link #replaceFounders(Consumer)}, and also changes the number of founders. */
     public void replaceFounders(int number, Consumer<Boolean> done) {
         var known = seats;
         if (known == null) {
@@ -57,7 +55,7 @@ public final class Participation {
         }
     }
 
-    /** If this node is a founder, a node that stays becomes one instead. If there is none, nothing changes. */
+    /** Hands this node's founder seat, if it has one, to a node that stays, if there is one. */
     void giveSeat(Runnable given) {
         var known = seats;
         if (known == null) {

@@ -13,17 +13,16 @@ import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
 /**
- * The replicated actors that are due, until this node has woken them or sees that they have changed. Each node with a copy looks who runs such an actor, and takes its shard
- * over if nobody does. The owner may be dead though nobody knows that yet, or give the shard away just then. So the node looks again when that shows: a reminder waits for
- * a failover no longer than an ask does.
- *
- * <p>On the loop.
+ * Retries the wake-up of replicated actors that are due, until this node has woken them or sees their state change.
+ * Each node with a replica finds the actor's owner, and takes over the shard if it has none. The owner may be dead but
+ * not yet detected, or may be handing the shard over, so the node retries when that becomes apparent. A reminder
+ * therefore waits no longer for a failover than an ask does. Confined to the event loop.
  */
 final class PendingWakeUps {
     private static final long LOOK_NANOS = 100_000_000;
-    /** By then the journal tells of the actor again, if it is still due. */
+    /** After this time the journal reports the actor again if it is still due. */
     private static final long KEPT_NANOS = TimeUnit.MILLISECONDS.toNanos(Waker.AGAIN_MILLIS);
-    /** Further actors are tried once, and then wait for the journal. */
+    /** Actors beyond this limit are tried once, and then wait for the journal to report them again. */
     private static final int MAX_PENDING = 10_000;
 
     private static final long NOBODY = 0;
@@ -36,11 +35,10 @@ final class PendingWakeUps {
     private boolean isLooking;
 
     /**
-     * Of one node.
+     * Creates an empty set of wake-ups.
      *
-     * @param replicas how those of an actor are kept
-     * @param isLive whether the node of another store seems to live
-     * @param isPostponed whether an actor is known not to be spawned by its parent
+     * @param isLive whether the node with a storage ID is alive
+     * @param isPostponed whether an actor is known not to have been spawned by its parent
      */
     PendingWakeUps(
             Function<ReplicaName, Replicas> replicas, LongPredicate isLive, Predicate<String> isPostponed, Loop loop) {
@@ -50,7 +48,6 @@ final class PendingWakeUps {
         this.loop = loop;
     }
 
-    /** The actor of a key is due. */
     void add(String key) {
         if (isPostponed.test(key)) {
             return;
@@ -63,7 +60,7 @@ final class PendingWakeUps {
         lookLater();
     }
 
-    /** The actor of a key has changed. If it is still due, the journal says so. */
+    /** Cancels the wake-up of an actor whose state has changed. The journal reports it again if it is still due. */
     void remove(String key) {
         pending.remove(key);
     }
@@ -85,12 +82,12 @@ final class PendingWakeUps {
 
     private final class WakeUp {
         private final String key;
-        /** The topmost parent, which is what a node runs. */
+        /** The top-level ancestor, which is the actor that a node activates. */
         private final ReplicaName top;
 
         private final long dueNanos = loop.nanoTime();
         private boolean isUnderWay;
-        /** The store to whose node the last attempt has left the actor. */
+        /** The storage ID of the owner that the last attempt was redirected to. */
         private long leftTo = NOBODY;
 
         WakeUp(String key) {

@@ -16,13 +16,16 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The entries of an actor without replicas, as it has written them itself: its class and how it is made are among its fields. */
+/**
+ * Reads and builds journal entries in the plain format of actors without replicas, in which the actor's type and spec
+ * are stored among its fields.
+ */
 final class PlainEntries {
     private static final String TYPE = "@type";
 
     private PlainEntries() {}
 
-    /** The actor's class; null if the first entry does not name it. */
+    /** Returns the actor's type, or null if the first entry does not name it. */
     static @Nullable String type(List<Entry> entries) {
         if (entries.isEmpty()) {
             return null;
@@ -41,7 +44,10 @@ final class PlainEntries {
         return null;
     }
 
-    /** How the actor is made, or its topmost parent. If the entries don't say it, the program does when it spawns the actor. */
+    /**
+     * Returns the spec of the actor or of its top-level ancestor. If none is stored, the result has only the type, and
+     * the next spawn supplies the rest.
+     */
     static EncodedSpec encodedSpec(List<Entry> entries) {
         var reminders = new StoredReminders();
         entries.forEach(each -> reminders.add(each.payload()));
@@ -54,12 +60,14 @@ final class PlainEntries {
         return MadeAgain.inCluster(in.unpackBinary());
     }
 
-    /** Whether it says more than the class. */
+    /** Returns whether the spec contains more than the type. */
     static boolean isWhole(@Nullable EncodedSpec encoded) {
         return encoded != null && encoded.bytes().length > 0;
     }
 
-    /** The entries of a copy, with or without replicas. An actor that has begun, and changed nothing yet, has its class at least. */
+    /**
+     * Converts replicated entries to plain ones. An actor that has not changed anything gets an entry with its type.
+     */
     static List<Entry> of(List<Entry> copy, EncodedSpec encoded) {
         var entries = ReplicatedEntry.unwrap(copy);
         return type(entries.subList(0, 1)) == null && entries.size() == 1
@@ -67,7 +75,7 @@ final class PlainEntries {
                 : entries;
     }
 
-    /** The same entries, and one that says how the actor is made: nobody but its journal knows that in a system without a cluster. */
+    /** Appends an entry with the actor's spec, which a standalone system can only get from its journal. */
     static List<Entry> madeBy(List<Entry> entries, EncodedSpec encoded) {
         var recipe = MadeAgain.alone(encoded);
         var payload = map(StoredState.RECIPE, out -> {

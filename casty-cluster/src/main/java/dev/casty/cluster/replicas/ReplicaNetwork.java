@@ -13,8 +13,8 @@ import io.netty.buffer.ByteBuf;
 import java.util.Set;
 
 /**
- * What passes between nodes that keep copies, and know each other by their stores: who has which, what is said about shards, and who does not answer.
- * On the loop.
+ * Carries replication traffic between nodes. It addresses peers by their storage ID, exchanges storage announcements,
+ * and passes incoming messages and membership changes to the replication components. Confined to the event loop.
  */
 public final class ReplicaNetwork implements StoreNetwork {
     private final EmbeddedAuthority authority;
@@ -29,7 +29,6 @@ public final class ReplicaNetwork implements StoreNetwork {
     private final boolean sharesJournal;
     private boolean outdated;
 
-    /** Of one node. */
     ReplicaNetwork(
             EmbeddedAuthority authority,
             StoreLocations stores,
@@ -53,7 +52,7 @@ public final class ReplicaNetwork implements StoreNetwork {
         this.match = match;
     }
 
-    // ---- for those who own shards
+    // ---- outgoing
 
     @Override
     public boolean isLive(long store) {
@@ -106,9 +105,9 @@ public final class ReplicaNetwork implements StoreNetwork {
         }
     }
 
-    // ---- what other nodes say
+    // ---- incoming
 
-    /** Another node says which store it has. */
+    /** Handles a peer's storage announcement. */
     public void announced(PeerLink from, ByteBuf item) {
         var announced = StoreAnnouncement.read(item);
         if (!authority.learn(from.peer(), announced.charter())) {
@@ -119,9 +118,7 @@ public final class ReplicaNetwork implements StoreNetwork {
             scopes.understoodBy(from.peer());
         }
         if (announced.sharesJournal() != sharesJournal) {
-            match.differs("this node keeps its durable actors in " + placeOfStates(sharesJournal) + ", and "
-                    + from.peer().address() + " in " + placeOfStates(announced.sharesJournal())
-                    + ", so there could be two of one name: give all nodes the same kind of journal");
+            match.differs("this node keeps its durable actors in " + placeOfStates(sharesJournal) + ", and " + from.peer().address() + " in " + placeOfStates(announced.sharesJournal()) + ", so two actors could have the same name: give all nodes the same kind of journal");
         }
         match.heard(from.peer(), item);
         reachable(announced.store());
@@ -129,8 +126,7 @@ public final class ReplicaNetwork implements StoreNetwork {
             failed(from.peer());
         }
         if (coordinated.owners() == null && !announced.charter().stores().isEmpty()) {
-            // Where there are founders, a node takes part before somebody needs it: it may have to take the place of
-            // one of them.
+            // Take part before any actor needs it, because this node may have to replace a founder.
             authority.invited();
         }
     }
@@ -139,7 +135,7 @@ public final class ReplicaNetwork implements StoreNetwork {
         return isShared ? "a journal that all nodes share" : "a journal of its own";
     }
 
-    /** Something about copies. */
+    /** Handles a message of the quorum replication protocol. */
     public void replication(PeerLink from, ByteBuf item) {
         long sender = stores.of(from.peer());
         var owners = coordinated.owners();
@@ -150,7 +146,7 @@ public final class ReplicaNetwork implements StoreNetwork {
         }
     }
 
-    /** A shard is to be taken, or copied, because another node leaves. */
+    /** Handles a request to take over or re-replicate a shard, as when another node is leaving. */
     public void take(ByteBuf item) {
         var shard = Shard.read(item);
         var owners = coordinated.owners();
@@ -164,20 +160,20 @@ public final class ReplicaNetwork implements StoreNetwork {
         });
     }
 
-    /** Something about a version of a copy on which nobody has to agree. */
+    /** Handles a message about the version of a {@code ONE} actor. */
     public void version(PeerLink from, ByteBuf item) {
         uncoordinated.received(from, item);
     }
 
-    // ---- who is there
+    // ---- membership
 
-    /** A process is there, for the first time or again. */
+    /** Handles a peer that has joined or recovered. */
     public void appeared(Peer peer) {
         announce(peer);
         reachable(stores.of(peer));
     }
 
-    /** This node's journal is an older copy: others are to go on as if its store were gone. */
+    /** Announces that this node's journal is stale, so that the peers treat its replicas as lost. */
     void withdraw() {
         outdated = true;
         stores.others().forEach(this::announce);
@@ -192,7 +188,7 @@ public final class ReplicaNetwork implements StoreNetwork {
                 .asOutdated(outdated);
         links.to(peer).say(out -> {
             announcement.write(out.writeByte(ItemKind.STORE));
-            match.write(out); // behind all that older nodes read
+            match.write(out); // last, because older versions stop reading before it
         });
     }
 
@@ -204,7 +200,7 @@ public final class ReplicaNetwork implements StoreNetwork {
         }
     }
 
-    /** A process does not answer. */
+    /** Handles a peer that is suspected of having failed. */
     public void doubted(Peer peer) {
         long other = stores.of(peer);
         var owners = coordinated.owners();
@@ -213,13 +209,13 @@ public final class ReplicaNetwork implements StoreNetwork {
         }
     }
 
-    /** A process is taken for gone: what was on its way to it is lost. */
+    /** Handles a peer that was declared dead, so that messages in flight to it are lost. */
     public void interrupted(Peer peer) {
         scopes.failed(peer);
         uncoordinated.interrupted(stores.of(peer));
     }
 
-    /** The same, after all else has been told. */
+    /** Starts the failover from a dead peer. Called after all other components have been notified. */
     public void failed(Peer peer) {
         doubted(peer);
         if (stores.of(peer) != 0) {
@@ -227,7 +223,7 @@ public final class ReplicaNetwork implements StoreNetwork {
         }
     }
 
-    /** A process will not come back. */
+    /** Forgets a peer that will not return. */
     public void forget(Peer peer) {
         stores.forget(peer);
         match.forget(peer);

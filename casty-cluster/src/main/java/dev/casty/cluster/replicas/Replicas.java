@@ -13,51 +13,50 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the replicas of actors are kept, by what the actors promise: with {@code QUORUM} and {@code ALL} by {@link CoordinatedReplicas}, with {@code ONE}
- * by {@link UncoordinatedReplicas}. On the loop, but for what says otherwise.
+ * The way an actor's state is replicated, which depends on its consistency level: with an agreed owner for
+ * {@code QUORUM} and {@code ALL}, or without one for {@code ONE}. Confined to the event loop unless stated otherwise.
  */
 interface Replicas {
-    /** Lets an actor run if that falls to this node; else says whose it is. */
+    /** Activates an actor if this node is responsible for it, and otherwise reports which node is. */
     void activate(ReplicaName name, ActivationRequest request, Consumer<Outcome> asker);
 
-    /** Whether this node knows for certain that there is no such actor. */
+    /** Returns whether this node knows for certain that the actor does not exist. */
     default boolean isUnknown(ReplicaName name) {
         return false;
     }
 
-    /** Whether the actors of a shard run on this node. */
+    /** Returns whether the shard's actors run on this node. */
     boolean isHere(Shard shard);
 
     /**
-     * Stands for this node's uninterrupted ownership of a state: the same object as long as that lasts. Null if this node may not answer for the state
-     * at this moment. Any thread.
+     * Returns a token that stays the same object for as long as this node owns the state without interruption, or null
+     * if it does not own the state now. Thread-safe.
      */
     @Nullable
     Object ownership(String key, ReplicaName name);
 
-    /** The epoch of that ownership, 0 if there is none; empty if ownerships have no epochs. Any thread. */
+    /** Returns the ownership epoch: 0 if the shard is not owned, empty if the strategy has no epochs. Thread-safe. */
     OptionalLong epoch(Shard shard);
 
-    /** Reads a state for the actor that begins with it. */
+    /** Reads the state of an actor that is being activated. */
     void read(String key, ReplicaName name, Reader reader);
 
-    /** With which other version the actor brings its state together at this moment; null if with none. On the actor's thread. */
+    /** Returns the concurrent version that the actor is merging now, or null. Called on the actor's thread. */
     default @Nullable Versioned merging(String key) {
         return null;
     }
 
-    /** Makes a change of an actor that runs here. */
+    /** Writes a change of an actor that runs on this node. */
     void append(StateChange change);
 
-    /** Why nothing was written of a change that rests on an older state. */
+    /** Returns the failure for a change that was rejected because it is based on an outdated state. */
     JournalException superseded(String key);
 
     /**
-     * A change of an actor's state.
+     * A change to an actor's state.
      *
-     * @param sequence the number of the entry among those of the key
-     * @param ownership under which the actor has read its state; null if it has not
-     * @param merged the version that it has brought its state together with; null if this is no such change
+     * @param ownership the token under which the actor read its state, or null if it has not read it
+     * @param merged the concurrent version that this change merges, or null
      */
     record StateChange(
             String key,
@@ -68,15 +67,14 @@ interface Replicas {
             @Nullable Versioned merged,
             Receipt receipt) {}
 
-    /** Who reads a state. */
+    /** A callback for reading a state. */
     interface Reader {
-        /** The state is read under this ownership. */
+        /** Receives the ownership token, before the state. */
         void owned(Object ownership);
 
-        /** Here it is. */
         void read(Stored state);
 
-        /** The state is not this node's any more. */
+        /** Reports that this node no longer owns the state. */
         void lost();
     }
 }

@@ -33,13 +33,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicated actors that run on this node, and those that did. One that has left memory begins again with the next message; one whose shard has gone
- * to another node is remembered, so that what it has not handled, and what comes late, can go after it.
- *
- * <p>On the loop, but for what says otherwise.
+ * The registry of the replicated actors that run, or recently ran, on this node. A passivated actor is reactivated by
+ * its next message. An actor whose shard has moved is remembered, so that its unprocessed and late messages can be
+ * forwarded. Confined to the event loop unless stated otherwise.
  */
 final class ReplicatedCells implements ShardActors, HostedActors {
-    /** Who was here once is remembered, so that what comes late can be sent on. */
+    /** How many actors are remembered for forwarding late messages. */
     private static final int MAX_REMEMBERED = 10_000;
 
     private final NodeAddress self;
@@ -49,14 +48,14 @@ final class ReplicatedCells implements ShardActors, HostedActors {
     private final Function<ReplicaName, Replicas> replicas;
     private final StateJournal journal;
     private final Map<String, Resident> residents = new ConcurrentHashMap<>();
-    /** How those are made that run here, or are about to: they may write before they are residents. */
+    /** The specs of running and starting actors. An actor may write before it is registered as a resident. */
     private final Map<String, EncodedSpec> specs = new ConcurrentHashMap<>();
 
     private final Evictions evictions;
-    /** Of each shard that is this node's, who has left memory: others still send here what is for them. */
+    /** The passivated actors of each owned shard. Other nodes still send their messages here. */
     private final Map<Shard, Map<String, ActorType<?, ?>>> passivated = new HashMap<>();
 
-    /** By class, which is all that has to be known: with its target a cell would stay in memory. */
+    /** Holds only the type, because a reference to the target would keep the actor's cell in memory. */
     private final Map<String, ActorType<?, ?>> remembered = new LinkedHashMap<>() {
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, ActorType<?, ?>> eldest) {
@@ -64,14 +63,6 @@ final class ReplicatedCells implements ShardActors, HostedActors {
         }
     };
 
-    /**
-     * Of one node.
-     *
-     * @param replicas how those of an actor are kept
-     * @param wakesActors whether the journal of this node does
-     * @param shared the states in the journal that all nodes share; null if each has one of its own
-     * @param closing whether the node ends
-     */
     ReplicatedCells(
             TargetContext context,
             ActorFactory factory,
@@ -96,7 +87,7 @@ final class ReplicatedCells implements ShardActors, HostedActors {
                 : new SharedStateJournal(shared, replicas, this::spec, closing, deletions::announce);
     }
 
-    /** An actor that runs here. */
+    /** An actor that runs on this node. */
     record Resident(HostedActor cell, EncodedSpec encoded, NamedTarget target, Shard shard) {}
 
     /** Where their states are kept. Any thread. */
@@ -104,9 +95,8 @@ final class ReplicatedCells implements ShardActors, HostedActors {
         return journal;
     }
 
-    // ---- who is here
 
-    /** Lets an actor run. Throws {@link CodecException} or {@link IllegalArgumentException} if it can't be made on this node. */
+    /** Creates an actor, or throws {@link CodecException} or {@link IllegalArgumentException} if this node can't. */
     HostedActor make(Shard shard, ActivationRequest request, EncodedSpec encoded) {
         var key = request.key();
         var type = factory.typeOf(encoded);
@@ -123,7 +113,7 @@ final class ReplicatedCells implements ShardActors, HostedActors {
             throw e;
         }
         residents.put(key, new Resident(cell, encoded, target, shard));
-        // Also if nobody of this node has asked for it: what comes for it when it moves must not overtake its mail.
+        // Needed even without local senders: when the actor moves, new messages must not overtake its queued ones.
         handovers.began(cell, target);
         forgetPassivated(shard, key);
         var idle = factory.passivateAfter(encoded);
@@ -133,7 +123,7 @@ final class ReplicatedCells implements ShardActors, HostedActors {
         return cell;
     }
 
-    /** Whether this program has a constructor for these arguments. */
+    /** Returns whether this application version has a constructor for the spec's arguments. */
     boolean canMake(EncodedSpec encoded) {
         return factory.canMake(encoded);
     }
@@ -152,33 +142,30 @@ final class ReplicatedCells implements ShardActors, HostedActors {
         });
     }
 
-    /** The actor of this key, also if it is about to end; null if it is not here. */
+    /** Returns the actor with this key, even if it is stopping, or null if it is not on this node. */
     @Nullable
     Resident resident(String key) {
         return residents.get(key);
     }
 
-    /** The actor of this key that runs here. */
     @Override
     public @Nullable HostedActor hosted(String key) {
         var resident = residents.get(key);
         return resident == null || resident.cell().endsSoon() ? null : resident.cell();
     }
 
-    /** How the actor of a key, or whose child has it, is made; null if it does not run here. Any thread. */
+    /** Returns the spec of a local actor, or of its top-level ancestor; null if it does not run here. Thread-safe. */
     @Nullable
     private EncodedSpec spec(String key) {
         return specs.get(ReplicaName.parse(key).root());
     }
 
-    // ---- who was here
 
-    /** How many actors run here, or did so and are remembered. */
+    /** Returns how many actors are running or remembered. */
     int known() {
         return remembered.size();
     }
 
-    /** Who knows where what came here in vain is to go; null if nobody does. */
     @Override
     public @Nullable NamedTarget forwarder(String key) {
         var resident = residents.get(key);
@@ -193,7 +180,7 @@ final class ReplicatedCells implements ShardActors, HostedActors {
         return passivated.getOrDefault(shard, Map.of());
     }
 
-    /** Who begins the actor of a name again that has left memory here; null if there is none. */
+    /** Returns the target that reactivates an actor passivated on this node, or null if there is no such actor. */
     @Nullable
     NamedTarget asleep(String name) {
         return ReplicaName.isKey(name) && sleepsHere(name) ? forwarder(name) : null;
@@ -208,7 +195,6 @@ final class ReplicatedCells implements ShardActors, HostedActors {
                 && replicas.apply(name).isHere(name.shard());
     }
 
-    /** Who sends something for an actor that is not here is told to look for it; not if it begins here again. */
     @Override
     public void notHere(PeerLink from, String key) {
         if (!sleepsHere(key)) {
@@ -220,7 +206,6 @@ final class ReplicatedCells implements ShardActors, HostedActors {
         from.say(out -> Primitives.writeText(out.writeByte(ItemKind.NOT_HERE), key));
     }
 
-    /** Why a message could not be sent on. */
     @Override
     public AskException absence(PeerLink from, String key) {
         sayNotHere(from, key);
@@ -229,14 +214,14 @@ final class ReplicatedCells implements ShardActors, HostedActors {
             return Activations.absence(key);
         }
         return new OwnerUnavailableException(
-                key + " is not on " + self + " any more. Nobody has handled the message: ask again");
+                key + " is no longer on " + self + ". The message was not handled, so it is safe to ask again");
     }
 
-    // ---- ending
+    // ---- stopping
 
     /**
-     * It is not to run here any more, or not as it is: what it has not handled goes on where it belongs. A child ends with its topmost
-     * parent, as nobody else can begin it again.
+     * Stops an actor and forwards its unprocessed messages. A child is stopped through its top-level ancestor, because
+     * only its parent can recreate it.
      */
     void retire(String key) {
         var resident = residents.get(ReplicaName.parse(key).root());
@@ -245,13 +230,13 @@ final class ReplicatedCells implements ShardActors, HostedActors {
         }
     }
 
-    /** It belongs to another node now, also if it has left memory. */
+    /** Retires an actor, running or passivated, that now belongs to another node. */
     void movedAway(Shard shard, String key) {
         forgetPassivated(shard, key);
         retire(key);
     }
 
-    /** An actor's state is somebody else's. */
+    /** Stops an actor that has lost the ownership of its state. */
     void lost(HostedActor cell) {
         var resident = residents.get(cell.path());
         if (resident != null && resident.cell() == cell) {
@@ -261,7 +246,6 @@ final class ReplicatedCells implements ShardActors, HostedActors {
         }
     }
 
-    /** An actor that ran here has stopped. */
     void stopped(HostedActor cell) {
         var key = cell.path();
         var resident = residents.get(key);
@@ -271,7 +255,7 @@ final class ReplicatedCells implements ShardActors, HostedActors {
         residents.remove(key);
         specs.remove(key);
         journal.forget(key);
-        // The shard may have been lost since it left.
+        // The shard may have been lost since the actor was passivated.
         if (cell.hasPassivated() && replicas.apply(ReplicaName.parse(key)).isHere(resident.shard())) {
             passivated.computeIfAbsent(resident.shard(), any -> new HashMap<>()).put(key, cell.actorType());
         }
@@ -282,7 +266,7 @@ final class ReplicatedCells implements ShardActors, HostedActors {
         evictions.stopped(resident.shard(), key);
     }
 
-    /** Nothing that comes late can go on to a deleted actor. */
+    /** Late messages to a deleted actor need no forwarding. */
     @Override
     public void forgotten(String key) {
         if (!residents.containsKey(key)) {
@@ -312,7 +296,6 @@ final class ReplicatedCells implements ShardActors, HostedActors {
                 .toList();
     }
 
-    /** Whether the actors of a shard end, so that none may begin. */
     boolean isEvicting(Shard shard) {
         return evictions.isEnding(shard);
     }

@@ -12,39 +12,39 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the entries of a replicated actor are kept: with each whole state goes how the actor is made, so that any node that has a copy can
- * make it. A byte in front says what there is.
+ * The format of a replicated actor's journal entries. Each snapshot includes the actor's spec, so that any node with a
+ * replica can create the actor. The first byte of an entry is its kind.
  */
 final class ReplicatedEntry {
     private static final int CHANGE = 0;
-    /** The actor has begun, and has no state yet. */
+    /** The actor was created and has no state yet. */
     private static final int BIRTH = 1;
 
     private static final int STATE = 2;
 
-    /** What an actor would write that has changed nothing: there is something that can be deleted. */
+    /** The payload of an actor that has changed nothing (an empty map), so that there is a state to delete. */
     private static final byte[] UNCHANGED = {(byte) 0x80};
 
     private ReplicatedEntry() {}
 
-    /** The first entry of all. */
+    /** Returns the first entry of a new actor. */
     static Entry birth(EncodedSpec encoded) {
         var out = Unpooled.buffer();
         encoded.write(out.writeByte(BIRTH));
         return new Entry(Entry.Kind.SNAPSHOT, ByteBufUtil.getBytes(out));
     }
 
-    /** The same state in one entry, of an actor that is made in another way now. */
+    /** Returns a single entry with the same state and a new spec. */
     static Entry madeAnew(List<Entry> copy, EncodedSpec encoded) {
         if (copy.size() == 1 && copy.getFirst().payload()[0] == BIRTH) {
             return birth(encoded);
         }
-        // Behind a whole state there may be changes.
+        // A snapshot's payload may be followed by changes.
         var payload = WakeTime.join(unwrap(copy).stream().map(Entry::payload).toList());
         return wrap(Entry.Kind.SNAPSHOT, payload, encoded);
     }
 
-    /** An entry as the actor has made it, ready for replicas. */
+    /** Adds the replicated framing to an entry that the actor wrote. */
     static Entry wrap(Entry.Kind kind, byte[] payload, EncodedSpec encoded) {
         return switch (kind) {
             case CHANGE ->
@@ -67,7 +67,7 @@ final class ReplicatedEntry {
         return !copy.isEmpty() && copy.getFirst().payload()[0] == CHANGE;
     }
 
-    /** How the actor of a copy is made; null if there is none. */
+    /** Returns the stored spec, or null if there are no entries. */
     static @Nullable EncodedSpec encodedSpec(List<Entry> copy) {
         if (copy.isEmpty()) {
             return null;
@@ -80,7 +80,7 @@ final class ReplicatedEntry {
                 Unpooled.wrappedBuffer(copy.getFirst().payload()).skipBytes(1));
     }
 
-    /** When the actor wants to be woken whose last entry this is. */
+    /** Returns the wake-up time recorded in an actor's last entry. */
     static long wakeMillis(Entry last) {
         if (last.kind() == Entry.Kind.DELETION) {
             return WakeTime.NEVER;
@@ -92,7 +92,7 @@ final class ReplicatedEntry {
         return WakeTime.of(in.nioBuffer());
     }
 
-    /** What the actor itself has written. */
+    /** Returns the entries as the actor wrote them. */
     static List<Entry> unwrap(List<Entry> copy) {
         var entries = new ArrayList<Entry>();
         for (var each : copy) {

@@ -19,8 +19,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The journal of actors with replicas: their entries go to the owner of their shard, which is this node as long as they run here. An entry is
- * safe when as many replicas have it as the actor's consistency asks for.
+ * The journal that replicated actors write to. It passes their entries to the {@link Replicas}, and an entry is
+ * committed once as many replicas have it as the actor's consistency level requires.
  */
 final class ReplicatedJournal implements StateJournal {
     private final Function<ReplicaName, Replicas> replicas;
@@ -30,17 +30,14 @@ final class ReplicatedJournal implements StateJournal {
     private final boolean wakesActors;
     private final BooleanSupplier closing;
     private final Consumer<String> deleting;
-    /** Under which ownership each state was read: of another one it is an old state, whoever owns the shard now. */
+    /** The ownership token under which each state was read. Under any other token the state is outdated. */
     private final Map<String, Object> ownerships = new ConcurrentHashMap<>();
 
     /**
-     * Of one node.
+     * Creates the journal of one node.
      *
-     * @param replicas how those of an actor are kept
-     * @param specs how the actor of a key, or whose child has it, is made; null if it does not run here
-     * @param wakesActors whether the journal of this node does
-     * @param closing whether the node ends
-     * @param deleting told the key of a state that is about to be deleted
+     * @param wakesActors whether the node's own journal supports wake-ups
+     * @param deleting called with the key of a state that is about to be deleted
      */
     ReplicatedJournal(
             Function<ReplicaName, Replicas> replicas,
@@ -76,7 +73,7 @@ final class ReplicatedJournal implements StateJournal {
 
             @Override
             public void lost() {
-                read.completeExceptionally(ReplicatedJournal.lost(key, "its shard is not this node's any more"));
+                read.completeExceptionally(ReplicatedJournal.lost(key, "this node no longer owns its shard"));
             }
         }));
         return read;
@@ -88,14 +85,12 @@ final class ReplicatedJournal implements StateJournal {
             deleting.accept(key);
         }
         if (closing.getAsBoolean()) {
-            receipt.failed(lost(key, "its node ends, and nothing of this was written"));
+            receipt.failed(lost(key, "its node is closing, and nothing was written"));
             return;
         }
         int max = limits.maxMessageBytes();
         if (payload.length > max) {
-            receipt.failed(new JournalException("an entry of " + key + " has " + payload.length
-                    + " bytes, and replicas take at most " + max + " at once: change less with one message, split the"
-                    + " state over several actors, or raise maxMessageBytes on all nodes"));
+            receipt.failed(new JournalException("an entry of " + key + " has " + payload.length + " bytes, but replicas take at most " + max + " at once: change less per message, split the state over several actors, or raise" + " maxMessageBytes on all nodes"));
             return;
         }
         var name = ReplicaName.parse(key);
@@ -122,7 +117,7 @@ final class ReplicatedJournal implements StateJournal {
         var ownership = kept.ownership(key, name);
         return ownership != null && ownership == ownerships.get(key)
                 ? null
-                : lost(key, "its shard is not this node's any more");
+                : lost(key, "this node no longer owns its shard");
     }
 
     @Override
@@ -130,7 +125,7 @@ final class ReplicatedJournal implements StateJournal {
         var name = ReplicaName.parse(key);
         var kept = replicas.apply(name);
         var epoch = kept.epoch(name.shard());
-        // Only now: if it is still the same ownership, the epoch was one of it.
+        // Checked after reading the epoch: if the ownership is unchanged, the epoch belongs to it.
         var lost = epoch.isPresent() ? lost(key, name, kept) : null;
         if (lost != null) {
             throw lost;
@@ -139,10 +134,9 @@ final class ReplicatedJournal implements StateJournal {
     }
 
     static JournalException lost(String key, String why) {
-        return new ReplicationException("the state of " + key + " is not here: " + why);
+        return new ReplicationException("the state of " + key + " is unavailable on this node: " + why);
     }
 
-    /** Each node's own journal says which of its copies are due. */
     @Override
     public boolean wakesActors() {
         return wakesActors;
@@ -153,7 +147,6 @@ final class ReplicatedJournal implements StateJournal {
         ownerships.remove(key);
     }
 
-    /** With a snapshot goes how the actor is made. */
     @Override
     public int maxPayloadBytes(String key) {
         var spec = specs.apply(key);
@@ -168,6 +161,6 @@ final class ReplicatedJournal implements StateJournal {
 
     @Override
     public void close() {
-        // Its stores are closed with the node.
+        // The underlying stores are closed with the node.
     }
 }

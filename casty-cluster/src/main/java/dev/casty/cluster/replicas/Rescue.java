@@ -28,12 +28,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a new cluster of the journals that are left when a majority of the founders is gone for good, or of the copies of a shard. The first journal gets the newest copy of each replicated actor, and
- * decides alone until other nodes take the vacant seats. The others forget their copies, and begin as new stores. It has an origin of its own, so nodes of the former
- * cluster that come back after all are refused.
+ * Builds a new cluster from the surviving journals after a majority of the founders, or of a shard's replicas, is
+ * permanently lost. The first journal receives the newest replica of each actor, and its node is the only founder until
+ * other nodes take the vacant seats. The other journals drop their replicas and get new storage IDs. The new cluster
+ * has its own bootstrap ID, so it rejects nodes of the old cluster that return.
  */
 final class Rescue {
-    /** Far above what stores may have promised that are gone: fencing tokens must not go back. */
+    /** Far above any epoch that a lost node may have promised, because fencing tokens must never decrease. */
     private static final long EPOCHS_AHEAD = 1_000_000;
 
     private static final int MAX_NAMED = 20;
@@ -43,20 +44,20 @@ final class Rescue {
     private final StaleReplicas stale;
     private final OpenJournal first;
     private final Charter charter;
-    /** Which stores the journals are, before anything is changed. */
+    /** The storage ID of each journal before the rescue. */
     private final List<Long> stores;
 
     private final Map<String, Found> copies = new TreeMap<>();
-    /** The stores that count for each shard, as the founders have agreed. */
+    /** The storage IDs of each shard's replicas, as agreed by the founders. */
     private final Map<Shard, List<Long>> holders = new TreeMap<>();
 
     private volatile @Nullable JournalException failure;
 
     /**
-     * What is left of an actor.
+     * The surviving replicas of an actor.
      *
-     * @param heads the head of each copy, by the index of its journal
-     * @param place which of them has the newest
+     * @param heads the head of each replica, by the index of its journal
+     * @param place the index of the journal with the newest replica
      */
     private record Found(Copy newest, Map<Integer, Head> heads, int place) {
         Found or(Found other) {
@@ -82,11 +83,10 @@ final class Rescue {
     }
 
     /**
-     * Does it.
+     * Performs the rescue and returns the lines of its report.
      *
-     * @param changes false only to say what it would do
-     * @return what there is to say
-     * @throws IllegalStateException if there is no need, with the reason
+     * @param changes false for a dry run
+     * @throws IllegalStateException if no rescue is needed
      */
     List<String> run(boolean changes) {
         for (int place = 0; place < journals.size(); place++) {
@@ -108,17 +108,14 @@ final class Rescue {
 
     private void requireNeed() {
         if (charter.number() < 0) {
-            throw new IllegalStateException("no journal here knows of any founders, so there are no replicated actors"
-                    + " that need them: just start the nodes");
+            throw new IllegalStateException("none of these journals knows of any founders, so there are no replicated actors to rescue:" + " just start the nodes");
         }
         long here = countHere(charter.stores());
         var shards =
                 copies.keySet().stream().map(each -> ReplicaName.parse(each).shard());
         if (here >= charter.majority() && shards.distinct().allMatch(this::canBeOpened)) {
             throw new IllegalStateException(
-                    "the journals of " + here + " of the " + charter.stores().size()
-                            + " founders are here, and these can decide: start their nodes, and the others are"
-                            + " replaced after replaceAfter");
+                    "the journals of " + here + " of the " + charter.stores().size() + " founders are here, which is a majority: start their nodes, and the other founders will be" + " replaced after replaceAfter");
         }
     }
 
@@ -126,7 +123,7 @@ final class Rescue {
         return wanted.stream().filter(stores::contains).count();
     }
 
-    /** Whether an owner finds enough of its copies. Known only where a majority of the founders is here. */
+    /** Returns whether a read quorum of the shard survives. Reliable only if a majority of the founders does. */
     private boolean canBeOpened(Shard shard) {
         var theirs = holdersOf(shard);
         return countHere(theirs) >= shard.readQuorum(theirs.size());
@@ -150,7 +147,7 @@ final class Rescue {
         }
     }
 
-    /** Forgets the actors that were deleted while their remaining replicas were away, and returns their keys. */
+    /** Drops the actors that were deleted while their surviving replicas were down, and returns their keys. */
     private List<String> removeDeleted() {
         var deleted = copies.entrySet().stream()
                 .filter(each -> stale.judge(
@@ -163,7 +160,7 @@ final class Rescue {
         return deleted;
     }
 
-    /** Brings the newest copies into the first journal. */
+    /** Copies the newest replicas into the first journal. */
     private void collect() {
         copies.forEach((key, found) -> {
             if (found.place() != 0) {
@@ -173,7 +170,7 @@ final class Rescue {
         requireWritten(first);
     }
 
-    /** Lets the first journal's node decide, by registers that say who has what. */
+    /** Makes the first journal's node the only founder, and the only holder of every shard. */
     private void begin(long store) {
         OutdatedStore.forgetPromises(first);
         var next = new Charter(charter.number() + 1, List.of(store), charter.seats(), List.of(store));
@@ -192,7 +189,7 @@ final class Rescue {
         write(first, Acceptor.keyOf(register), Acceptor.entryOf(new Register(1, value), store));
     }
 
-    /** Its node joins the new cluster with what only it has. */
+    /** Prepares a journal to join the new cluster with only its unreplicated states. */
     private void release(OpenJournal journal) {
         OutdatedStore.mark(journal);
         write(journal, Charters.KEY, new Entry(Entry.Kind.DELETION, new byte[0]));
@@ -215,11 +212,11 @@ final class Rescue {
     }
 
     private void requireWritten(OpenJournal journal) {
-        journal.read(StoreNumber.KEY); // comes after all that was written
+        journal.read(StoreNumber.KEY); // a read waits for all earlier writes
         var cause = failure;
         if (cause != null) {
             throw new JournalException(
-                    "not all could be written; mend that, and run this again: " + cause.getMessage());
+                    "a write failed; fix the cause and run the rescue again: " + cause.getMessage());
         }
     }
 
@@ -229,9 +226,9 @@ final class Rescue {
                 .filter(each -> isUncertain(ReplicaName.parse(each.getKey()), each.getValue()))
                 .map(Map.Entry::getKey)
                 .toList();
-        lines.add(copies.size() + " replicated actors have a copy here. Others, of which none has, begin anew");
+        lines.add(copies.size() + " replicated actors have a replica here. Any others will start with empty state");
         if (!uncertain.isEmpty()) {
-            lines.add(uncertain.size() + " of them may lack their last changes, because too few copies are here:");
+            lines.add(uncertain.size() + " of them may lack their last changes, because too few replicas are here:");
             uncertain.stream().limit(MAX_NAMED).forEach(each -> lines.add("  " + each));
             if (uncertain.size() > MAX_NAMED) {
                 lines.add("  and " + (uncertain.size() - MAX_NAMED) + " more");
@@ -240,10 +237,10 @@ final class Rescue {
         return lines;
     }
 
-    /** Whether a quorum may have had something newer. */
+    /** Returns whether a quorum may have had a newer state. */
     private boolean isUncertain(ReplicaName name, Found found) {
         var shard = name.shard();
-        // A store keeps its copies when it is no replica any more, and they get old.
+        // A node keeps its data when it stops being a replica, so only the current holders count, if they are known.
         long here = countHere(charter.stores()) >= charter.majority()
                 ? countHere(holdersOf(shard))
                 : found.heads().size();

@@ -23,11 +23,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks all nodes, before a durable actor begins blank, whether they keep a state of its name in another scope. A node that does not answer is
- * waited for once, and not again before it has answered. On the loop.
+ * Prevents a durable actor from starting with empty state when its name has a state in another scope, by asking all
+ * nodes first. A node that does not respond is waited for once, and then skipped until it responds. Confined to the
+ * event loop.
  */
 public final class ScopeInquiry implements ScopeCheck {
-    /** So long others are waited for that seem to live. */
     private static final long ANSWER_NANOS = 2_000_000_000;
 
     private final KeptStates states;
@@ -35,9 +35,9 @@ public final class ScopeInquiry implements ScopeCheck {
     private final MembershipView view;
     private final Loop loop;
     private final Peer self;
-    /** The processes that understand the question. */
+    /** The peers whose Casty version supports the query. */
     private final Set<Peer> able = new HashSet<>();
-    /** Those that owe an answer. */
+    /** The peers that have let a query time out. */
     private final Set<Peer> silent = new HashSet<>();
 
     private final Map<Long, Inquiry> inquiries = new HashMap<>();
@@ -51,7 +51,6 @@ public final class ScopeInquiry implements ScopeCheck {
         this.self = self;
     }
 
-    /** A question to several nodes, and who has yet to answer. */
     private record Inquiry(Set<Peer> missing, Consumer<@Nullable Found> then) {}
 
     /** A state in another scope. */
@@ -60,7 +59,7 @@ public final class ScopeInquiry implements ScopeCheck {
     @Override
     public void check(String path, EncodedSpec wanted, Consumer<@Nullable Supplier<AskException>> done) {
         if (!wanted.bound()) {
-            done.accept(null); // it has no state
+            done.accept(null); // the actor is not durable
             return;
         }
         inquire(path, wanted.type(), found -> done.accept(found == null ? null : () -> refusal(path, found)));
@@ -68,10 +67,7 @@ public final class ScopeInquiry implements ScopeCheck {
 
     private static UnknownTypeException refusal(String path, Found found) {
         var name = ActorPaths.withoutScope(path);
-        return new UnknownTypeException("'" + name + "' has its state in another scope, as " + found.path() + " on "
-                + found.host().address() + ", and would begin blank as " + path
-                + ". Spawn it with the scope that it had, or move it: ask the old one for what it knows, let"
-                + " it call ctx.deleteState(), and tell the new one");
+        return new UnknownTypeException("'" + name + "' has its state in another scope, as " + found.path() + " on " + found.host().address() + ", and would start with empty state as " + path + ". Spawn it with its previous scope, or migrate it: read the old actor's state, have it call" + " ctx.deleteState(), and send the state to the new actor");
     }
 
     private void inquire(String path, String type, Consumer<@Nullable Found> then) {
@@ -94,7 +90,7 @@ public final class ScopeInquiry implements ScopeCheck {
         }
     }
 
-    /** On all but this node, whose journal answers as soon as it can. */
+    /** Stops waiting for other nodes. This node's own journal is always waited for. */
     private void giveUp(long number) {
         var inquiry = inquiries.get(number);
         if (inquiry != null) {
@@ -131,22 +127,21 @@ public final class ScopeInquiry implements ScopeCheck {
         }
     }
 
-    // ---- other nodes
 
-    /** A process is there that understands the question. */
+    /** Registers a peer that supports the query. */
     void understoodBy(Peer peer) {
         able.add(peer);
         silent.remove(peer);
     }
 
-    /** A process is taken for gone. */
+    /** Stops waiting for a peer that was declared dead. */
     void failed(Peer peer) {
         able.remove(peer);
         silent.remove(peer);
         Map.copyOf(inquiries).forEach((number, inquiry) -> miss(number, inquiry, peer));
     }
 
-    /** Another node asks. */
+    /** Answers another node's query. */
     public void asked(PeerLink from, ByteBuf item) {
         long number = Primitives.readNumber(item);
         var path = Primitives.readText(item, MessageCodec.MAX_KEY_BYTES);
@@ -158,7 +153,7 @@ public final class ScopeInquiry implements ScopeCheck {
                 }));
     }
 
-    /** Another node answers. */
+    /** Handles another node's response. */
     public void answered(PeerLink from, ByteBuf item) {
         long number = Primitives.readNumber(item);
         var found = Primitives.readText(item, MessageCodec.MAX_KEY_BYTES);

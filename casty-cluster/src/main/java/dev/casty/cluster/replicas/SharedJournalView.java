@@ -18,24 +18,23 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * A journal that all nodes share, as the system of one of them has it: it closes the journal, and asks for actors that want to be woken, but only for those that this node owns. Their states
- * go another way, with tokens.
+ * One node's view of the shared journal, as given to its local actor system. The system closes the journal and polls it
+ * for due actors, which this view limits to the shards that the node owns. Actor states are written through
+ * {@link SharedStateJournal} instead, with fencing tokens.
  */
 public final class SharedJournalView implements OpenJournal {
     private final OpenSharedJournal journal;
     private volatile Supplier<Set<Integer>> owned = Set::of;
 
-    /** Of a node that owns nothing yet. */
     public SharedJournalView(OpenSharedJournal journal) {
         this.journal = journal;
     }
 
-    /** Returns the journal itself. */
     public OpenSharedJournal journal() {
         return journal;
     }
 
-    /** From now on the node may own some ranges. */
+    /** Sets the source of the ranges that this node owns. Until then it owns none. */
     void owns(Supplier<Set<Integer>> ranges) {
         owned = ranges;
     }

@@ -21,8 +21,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The journal of actors whose states all nodes share. An actor's thread hands each change straight to the owner of the shard, who writes it with its token. See {@link
- * ReplicatedJournal} for actors with replicas.
+ * The journal that actors write to when all nodes share one database. The actor's thread passes each change directly to
+ * the shard's owner, which writes it with its fencing token. {@link ReplicatedJournal} is the counterpart for nodes
+ * with their own journals.
  */
 final class SharedStateJournal implements StateJournal {
     private final SharedStates states;
@@ -37,17 +38,9 @@ final class SharedStateJournal implements StateJournal {
      */
     private final Set<String> withoutSpec = ConcurrentHashMap.newKeySet();
 
-    /** Under which owner a state was read: of another one it is an old state, whoever owns the shard now. */
+    /** The owner and journal generation under which a state was read. Under any other owner the state is outdated. */
     private record Reading(ReplicaName name, FencedPrimary owner, long generation) {}
 
-    /**
-     * Of one node.
-     *
-     * @param replicas who owns an actor
-     * @param specs how the actor of a key, or whose child has it, is made; null if it does not run here
-     * @param closing whether the node ends
-     * @param deleting told the key of a state that is about to be deleted
-     */
     SharedStateJournal(
             SharedStates states,
             Function<ReplicaName, Replicas> replicas,
@@ -91,11 +84,11 @@ final class SharedStateJournal implements StateJournal {
     private static JournalException readFailure(String key, ReplicaName name, Throwable failure) {
         return !name.root().equals(key) && failure.getCause() instanceof JournalUnavailableException unavailable
                 ? unavailable
-                : ReplicatedJournal.lost(key, "the journal does not answer: " + failure.getMessage());
+                : ReplicatedJournal.lost(key, "the journal did not respond: " + failure.getMessage());
     }
 
     private static JournalException moved(String key) {
-        return ReplicatedJournal.lost(key, "its shard is not this node's any more");
+        return ReplicatedJournal.lost(key, "this node no longer owns its shard");
     }
 
     @Override
@@ -126,23 +119,22 @@ final class SharedStateJournal implements StateJournal {
         }
     }
 
-    /** Who writes the changes of an actor; null if nobody does, and the receipt says why. */
+    /** Returns the owner that writes an actor's changes, or fails the receipt and returns null. */
     private @Nullable FencedPrimary owner(String key, @Nullable EncodedSpec spec, Receipt receipt) {
         var reading = readings.get(key);
         if (closing.getAsBoolean()) {
-            receipt.failed(ReplicatedJournal.lost(key, "its node ends, and nothing of this was written"));
+            receipt.failed(ReplicatedJournal.lost(key, "its node is closing, and nothing was written"));
         } else if (spec == null || reading == null || lost(key) != null) {
             receipt.failed(ReplicatedJournal.lost(
-                    key, "its shard is not this node's any more, and nothing of this was written"));
+                    key, "this node no longer owns its shard, and nothing was written"));
         } else {
             return reading.owner();
         }
         return null;
     }
 
-    /** A change as the journal is to have it. */
+    /** Adds the replicated framing to a coalescing write. */
     private record WrappedChange(Draft change, EncodedSpec spec) implements Draft {
-        /** A byte in front. */
         private static final int MORE_BYTES = 1;
 
         @Override
@@ -188,7 +180,7 @@ final class SharedStateJournal implements StateJournal {
         return reading.owner().epoch();
     }
 
-    /** A key without a reading has lost its state, so it gets a generation that no live actor shares. */
+    /** A key that was not read has lost its state, so it gets a generation that no live actor shares. */
     @Override
     public long generation(String key) {
         var reading = readings.get(key);
@@ -215,7 +207,6 @@ final class SharedStateJournal implements StateJournal {
         return states.journal().snapshotThresholdBytes();
     }
 
-    /** With a snapshot goes how the actor is made. */
     @Override
     public int maxPayloadBytes(String key) {
         var spec = specs.apply(key);
@@ -234,7 +225,7 @@ final class SharedStateJournal implements StateJournal {
         withoutSpec.remove(key);
     }
 
-    /** The node closes what all share. */
+    /** The node closes the shared journal. */
     @Override
     public void close() {}
 }

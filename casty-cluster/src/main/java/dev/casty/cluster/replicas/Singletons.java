@@ -10,9 +10,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sees to it that singletons run, though nobody sends them anything. Each node that has a copy of one, or all nodes if they share the journal, looks now and then whether somebody
- * owns its shard, and owns it if nobody does and it falls to this node; and the owner begins those of its singletons that don't run. On the
- * loop.
+ * Keeps cluster singletons running even if they receive no messages. Each node with a replica of a singleton, or every
+ * node with a shared journal, periodically checks that the singleton's shard has an owner, and takes the shard if it is
+ * next in line. The owner activates the singletons that are not running. Confined to the event loop.
  */
 final class Singletons {
     private final Loop loop;
@@ -21,12 +21,6 @@ final class Singletons {
     private final BooleanSupplier closing;
     private final @Nullable SharedStates shared;
 
-    /**
-     * Those of which one node has copies, or all.
-     *
-     * @param shared the states in the journal that all nodes share; null if each has one of its own
-     * @param closing whether the node ends
-     */
     Singletons(
             Loop loop,
             Store copies,
@@ -40,7 +34,7 @@ final class Singletons {
         this.closing = closing;
     }
 
-    /** From now on looks once in this time. */
+    /** Starts the periodic check. */
     void begin(long periodNanos) {
         if (!closing.getAsBoolean()) {
             lookAfterAll();
@@ -48,7 +42,6 @@ final class Singletons {
         }
     }
 
-    /** After something has happened to a node, say. */
     void lookAfterAll() {
         copies.shards().stream().filter(Shard::isOfSingletons).sorted().toList().forEach(this::lookAfter);
         if (shared != null) {
@@ -62,7 +55,7 @@ final class Singletons {
         }
     }
 
-    /** Begins the singletons of a shard, if it is this node's then. */
+    /** Finds the shard's owner, and activates its singletons if that is this node. */
     void lookAfter(Shard shard) {
         var owners = replicas.owners();
         if (owners == null || owners.isHeld()) {

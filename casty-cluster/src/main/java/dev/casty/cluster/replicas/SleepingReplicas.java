@@ -9,19 +9,15 @@ import dev.casty.runtime.host.Waker;
 import java.util.Objects;
 
 /**
- * Wakes replicated actors that have reminders. The journal of each node with a copy knows when that is; if all nodes share one, the actor's owner asks it. A journal tells
- * of an actor again until the actor has changed, and {@link PendingWakeUps} sees to it in between.
+ * Wakes replicated actors whose reminders or deliveries are due. Every node with a replica learns the time from its own
+ * journal; with a shared journal, only the owner polls for it. The journal reports an actor repeatedly until its state
+ * changes, and {@link PendingWakeUps} retries in between.
  */
 final class SleepingReplicas {
     private final PendingWakeUps wakeUps;
     private final Loop loop;
     private final Waker waker;
 
-    /**
-     * Of one node.
-     *
-     * @param journal where its copies are
-     */
     SleepingReplicas(HostedSystem local, OpenJournal journal, PendingWakeUps wakeUps, Loop loop) {
         this.wakeUps = wakeUps;
         this.loop = loop;
@@ -30,17 +26,16 @@ final class SleepingReplicas {
                 : Objects.requireNonNull(local.ownWaker(), "waker");
     }
 
-    /** From now on actors are woken. */
     void begin() {
         waker.begin();
     }
 
-    /** The journal is about to know when an actor wants to be woken. */
+    /** Announces a wake-up time that is about to be written to the journal. */
     void expect(long wakeMillis) {
         waker.expect(wakeMillis);
     }
 
-    /** The same with a record of this node's copy, after which the journal's earlier word of the actor counts no more. On the loop. */
+    /** Like {@link #expect}, and cancels the actor's pending wake-up, which the new record supersedes. On the loop. */
     void changed(String key, long wakeMillis) {
         wakeUps.remove(key);
         waker.expect(wakeMillis);
@@ -50,7 +45,7 @@ final class SleepingReplicas {
         waker.stop();
     }
 
-    /** Wakes the actor of which the journal has a copy under this key. Any thread. */
+    /** Wakes the actor whose replica is stored under this journal key. Thread-safe. */
     void wake(String key) {
         if (ReplicaName.isKey(key)) {
             wakeActor(key);

@@ -22,13 +22,13 @@ final class StaleReplicas {
 
     enum Verdict {
         CURRENT,
-        /** No store of the baseline has the actor. */
+        /** No node of the baseline has the actor. */
         DELETED,
         /** Only stale replicas have the actor, but a journal of the baseline is missing. */
         POSSIBLY_DELETED
     }
 
-    /** Takes the function that reads a key for each journal. */
+    /** Takes a function that reads a key for each journal. */
     StaleReplicas(List<Function<String, Stored>> journals) {
         this.journals = journals;
         stores = journals.stream().map(StoreNumber::known).toList();
@@ -39,7 +39,7 @@ final class StaleReplicas {
         baseline(shard);
     }
 
-    /** An outdated grant is good enough, because its baseline was complete at the time. */
+    /** An outdated shard assignment is good enough, because its baseline was complete at the time. */
     private Baseline baseline(Shard shard) {
         return baselines.computeIfAbsent(
                 shard, any -> SoleCopies.baseline(Acceptor.newest(journals, SoleCopies.register(shard))));
@@ -51,7 +51,7 @@ final class StaleReplicas {
         if (heads.entrySet().stream().anyMatch(each -> baseline.accepts(stores.get(each.getKey()), each.getValue()))) {
             return Verdict.CURRENT;
         }
-        // One store would do, unless it was restored from a backup. Dropping a live actor is the worse mistake.
+        // One node would be enough, unless it was restored from a backup. Dropping a live actor is the worse mistake.
         return stores.containsAll(baseline.stores()) ? Verdict.DELETED : Verdict.POSSIBLY_DELETED;
     }
 }

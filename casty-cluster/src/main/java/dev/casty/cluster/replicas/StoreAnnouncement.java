@@ -5,17 +5,17 @@ import dev.casty.cluster.wire.Primitives;
 import io.netty.buffer.ByteBuf;
 
 /**
- * What a node says of its store to each node that it meets. One of an earlier version says nothing but the number, and reads no more.
+ * The message in which a node tells each new peer its storage ID and capabilities. Early Casty versions send and read
+ * only the ID.
  *
- * @param store its number
- * @param knowsScopes whether it can be asked for states in other scopes
- * @param knowsCharters whether it understands that founders change
- * @param hasJournal whether what it has promised outlives its process: so it may become a founder
- * @param answersInquiries whether programs that look into nodes can ask it
- * @param sharesJournal whether its journal is one that all nodes have
- * @param isNew whether it has yet to be added to those between which shards are shared out
- * @param isOutdated whether it has found that its journal is an older copy. It says so to all as soon as it knows
- * @param charter who decides, as far as it knows
+ * @param knowsScopes whether the node answers queries for states in other scopes
+ * @param knowsCharters whether it supports changes to the founders
+ * @param hasJournal whether its promises survive a restart, which qualifies it as a founder
+ * @param answersInquiries whether it answers inspection requests
+ * @param sharesJournal whether it uses a shared journal
+ * @param isNew whether it has yet to be added to the nodes that shards are assigned to
+ * @param isOutdated whether it has found its journal to be stale, which it announces to all peers immediately
+ * @param charter the newest voter configuration that it knows
  */
 record StoreAnnouncement(
         long store,
@@ -91,7 +91,7 @@ record StoreAnnouncement(
         }
     }
 
-    /** Reads one. It is hostile. */
+    /** Reads an announcement from untrusted input. */
     static StoreAnnouncement read(ByteBuf in) {
         long store = Primitives.readLong(in);
         int said = in.isReadable() ? Primitives.readByte(in) : 0;

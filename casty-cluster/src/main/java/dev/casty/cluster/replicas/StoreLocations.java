@@ -12,17 +12,19 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Which process has which store, as they have said themselves. On the loop. */
+/**
+ * Maps storage IDs to the peers that have announced them, and back. Confined to the event loop unless stated otherwise.
+ */
 final class StoreLocations {
-    /** Of so many journals whose processes are gone it is remembered where they were. */
+    /** How many journals of departed peers have their last address remembered. */
     private static final int MAX_FORMER = 1_000;
 
     private final Peer self;
     private final MembershipView view;
     private final Map<Long, Peer> peers = new HashMap<>();
-    /** Any thread may look for one. */
+    /** Read by any thread. */
     private final Map<Peer, StoreAnnouncement> stores = new ConcurrentHashMap<>();
-    /** The oldest first. */
+    /** Oldest first. */
     private final LinkedHashMap<Long, NodeAddress> formerPlaces = new LinkedHashMap<>();
 
     StoreLocations(Peer self, MembershipView view) {
@@ -39,7 +41,7 @@ final class StoreLocations {
         formerPlaces.remove(announcement.store());
     }
 
-    /** The process will not come back. */
+    /** Forgets a peer that will not return. */
     void forget(Peer peer) {
         var announced = stores.remove(peer);
         if (announced != null && peers.remove(announced.store(), peer) && announced.hasJournal()) {
@@ -50,21 +52,21 @@ final class StoreLocations {
         }
     }
 
-    /** The process that has a store, if it seems to live. */
+    /** Returns the live peer with this storage ID, or null. */
     @Nullable
     Peer liveWith(long store) {
         var peer = peers.get(store);
         return peer != null && (peer.equals(self) || view.isLive(peer)) ? peer : null;
     }
 
-    /** Whether another store can own shards, have copies and vote: its process seems to live, and has not found it outdated. */
+    /** Returns whether a peer can own shards, hold replicas and vote: it is alive and its journal is not stale. */
     boolean takesPart(long store) {
         var peer = liveWith(store);
         var announced = peer == null ? null : stores.get(peer);
         return announced != null && !announced.isOutdated();
     }
 
-    /** Whether a journal is lost, as far as anybody can tell: it takes no part, and a node with a journal is where it was. */
+    /** Returns whether a journal appears to be lost: it is inactive, and a node with a journal is at its address. */
     boolean isReplaced(long store) {
         var place = placeOf(store);
         return place != null && !takesPart(store) && hasJournalAt(place);
@@ -75,26 +77,25 @@ final class StoreLocations {
         return peer == null ? formerPlaces.get(store) : peer.address();
     }
 
-    /** Where this node is, for people. */
     String ownName() {
         return self.address().toString();
     }
 
-    /** Where a store is or was last, for people. */
+    /** Describes a storage ID for logs and reports, by its current or last address. */
     String nameOf(long store) {
         var place = placeOf(store);
         if (place == null) {
-            return "the node of the journal " + Long.toHexString(store);
+            return "the node with journal " + Long.toHexString(store);
         }
         return isReplaced(store) ? "the former journal of " + place : place.toString();
     }
 
-    /** The stores that {@linkplain #takesPart take part}. */
+    /** Returns the storage IDs of the {@linkplain #takesPart active} peers. */
     Set<Long> live() {
         return peers.keySet().stream().filter(this::takesPart).collect(Collectors.toSet());
     }
 
-    /** Those of them that have yet to be added to the list of all, as they have said. */
+    /** Returns the active storage IDs that, according to their announcement, have yet to be added to the roster. */
     Set<Long> newOnes() {
         return stores.entrySet().stream()
                 .filter(each ->
@@ -103,52 +104,48 @@ final class StoreLocations {
                 .collect(Collectors.toSet());
     }
 
-    /** The store of a process; 0 if it has not said. */
+    /** Returns a peer's storage ID, or 0 if it has not announced one. */
     long of(Peer peer) {
         var announced = stores.get(peer);
         return announced == null ? 0 : announced.store();
     }
 
-    /** The other processes that seem to live. */
     List<Peer> others() {
         return view.others();
     }
 
-    /** Whether all that seem to live have said which store they have. */
+    /** Returns whether all live peers have announced their storage ID. */
     boolean allAnnounced() {
         return view.others().stream().allMatch(stores::containsKey);
     }
 
-    /** Whether a process understands that founders change. */
     boolean knowsCharters(Peer peer) {
         var announced = stores.get(peer);
         return announced != null && announced.knowsCharters();
     }
 
-    /** Those of the others that seem to live and do. */
     List<Peer> readersOfCharters() {
         return view.others().stream().filter(this::knowsCharters).toList();
     }
 
-    /** Whether programs that look into nodes can ask a process. Any thread. */
+    /** Returns whether a peer answers inspection requests. Thread-safe. */
     boolean answersInquiries(Peer peer) {
         var announced = stores.get(peer);
         return announced != null && announced.answersInquiries();
     }
 
-    /** Whether all that seem to live do. */
     boolean allKnowCharters() {
         return view.others().stream().allMatch(this::knowsCharters);
     }
 
-    /** Whether the store with this number is a journal. */
+    /** Returns whether the node with this storage ID has a journal that survives a restart. */
     boolean isJournal(long store) {
         var peer = peers.get(store);
         var announced = peer == null ? null : stores.get(peer);
         return announced != null && announced.hasJournal();
     }
 
-    /** Whether another node that seems to live has a journal there, or this node is there. */
+    /** Returns whether this node, or a live peer with a journal, is at the address. */
     boolean hasJournalAt(NodeAddress place) {
         return self.address().equals(place)
                 || stores.entrySet().stream()

@@ -11,16 +11,20 @@ import io.netty.buffer.Unpooled;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
-/** The number by which others know what a journal has: it is in there, so that it goes wherever the journal goes. */
+/**
+ * Reads and creates the random ID by which the cluster identifies a node's journal. The ID is stored in the journal, so
+ * it follows the data if the node's address changes.
+ */
 final class StoreNumber {
     static final String KEY = "store:/number";
 
     private StoreNumber() {}
 
     /**
-     * Reads it, or makes one. Blocks.
+     * Returns the journal's ID, creating one if necessary. Blocks.
      *
-     * @throws JournalException if it can't be written: what the node wrote later, when there is room again, would belong to nobody after the next start
+     * @throws JournalException if the ID can't be written, because anything that the node wrote once space was
+     *     available again would be orphaned at its next start
      */
     static long of(OpenJournal journal, RandomGenerator random) {
         OutdatedStore.clear(journal);
@@ -33,14 +37,13 @@ final class StoreNumber {
         journal.append(KEY, journal.read(KEY).sequence() + 1, entry.kind(), entry.payload(), new Ignored());
         if (journal.read(KEY).entries().isEmpty()) {
             throw new JournalFullException(
-                    "the journal has refused its first record, the number by which other nodes know it. Is its disk"
-                            + " full? Make room, and start this node again",
+                    "the journal rejected its first record, the ID by which other nodes know it. If its disk is full," + " free some space and start this node again",
                     null);
         }
         return number;
     }
 
-    /** That of a journal; 0 if it has none. Blocks. */
+    /** Returns the journal's ID, or 0 if it has none. Blocks. */
     static long known(Function<String, Stored> journal) {
         var stored = journal.apply(KEY).entries();
         return stored.isEmpty()
@@ -48,7 +51,6 @@ final class StoreNumber {
                 : Unpooled.wrappedBuffer(stored.getLast().payload()).readLong();
     }
 
-    /** The entry that says it. */
     static Entry entryOf(long number) {
         return new Entry(
                 Entry.Kind.SNAPSHOT, ByteBufUtil.getBytes(Unpooled.buffer().writeLong(number)));

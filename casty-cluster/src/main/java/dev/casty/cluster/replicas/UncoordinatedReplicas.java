@@ -29,12 +29,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replicas with {@code ONE}: nobody has to agree. The first live node of the ring runs the actor, and sends each change to the others. So each side of a
- * partition has its own; when they meet, the newer version replaces the older, and two that have not seen each other are {@link VersionMerger brought
- * together} by the node that runs the actor from then on.
+ * The replication strategy for {@code ONE}, which needs no agreement between nodes. The first live node on the hash
+ * ring runs the actor and sends each change to the other replicas, so each side of a partition has its own instance.
+ * When the partition heals, a newer version replaces an older one, and concurrent versions are
+ * {@linkplain VersionMerger merged} by the node that runs the actor from then on.
  */
 final class UncoordinatedReplicas implements Replicas, VersionMessages.Receiver {
-    /** So long changes of the membership are gathered. */
+    /** How long membership changes are batched before rebalancing. */
     private static final long REBALANCE_NANOS = 50_000_000;
 
     private final long self;
@@ -50,12 +51,7 @@ final class UncoordinatedReplicas implements Replicas, VersionMessages.Receiver 
     private final VersionMerger merger;
     private boolean rebalancing;
 
-    /**
-     * Of one node.
-     *
-     * @param self the number of its store
-     */
-    @SuppressWarnings("this-escape") // nothing is said before the node has begun
+    @SuppressWarnings("this-escape") // no message arrives before the node has started
     UncoordinatedReplicas(
             long self,
             TargetContext context,
@@ -80,11 +76,11 @@ final class UncoordinatedReplicas implements Replicas, VersionMessages.Receiver 
 
     static void require(String key) {
         if (ReplicaName.parse(key).consistency() != Consistency.ONE) {
-            throw new MalformedException(key + " has no versions");
+            throw new MalformedException(key + " has no versions, because its consistency is not ONE");
         }
     }
 
-    // ---- beginning
+    // ---- activation
 
     @Override
     public void activate(ReplicaName name, ActivationRequest request, Consumer<Outcome> asker) {
@@ -95,7 +91,7 @@ final class UncoordinatedReplicas implements Replicas, VersionMessages.Receiver 
         } else {
             asker.accept(
                     owner == 0
-                            ? new Outcome.NotNow("its node has not said yet which store it has")
+                            ? new Outcome.NotNow("its node has not announced its storage ID yet")
                             : new Outcome.Elsewhere(owner));
         }
     }
@@ -110,7 +106,7 @@ final class UncoordinatedReplicas implements Replicas, VersionMessages.Receiver 
         activate(ReplicaName.parse(key), request, outcome -> (outcome instanceof Outcome.Runs ? runs : doesNot).run());
     }
 
-    /** An actor begins with the newest version that others have. */
+    /** Collects the versions of the other nodes first, so that an actor starts with the newest. */
     private final class GatheredCopies implements OwnedCopies {
         private final Shard shard;
 
@@ -143,7 +139,7 @@ final class UncoordinatedReplicas implements Replicas, VersionMessages.Receiver 
         gathering.await(key, copies.want(key), then);
     }
 
-    // ---- the journal of an actor
+    // ---- reading and writing state
 
     @Override
     public boolean isHere(Shard shard) {
@@ -174,7 +170,7 @@ final class UncoordinatedReplicas implements Replicas, VersionMessages.Receiver 
     @Override
     public void read(String key, ReplicaName name, Reader reader) {
         if (name.isChild()) {
-            // Others were asked for its parent's state, and not for this one; there may be none yet.
+            // Activation only collected the parent's versions. The child may have no state yet.
             gather(key, () -> {
                 reader.owned(store.held(key).ownership);
                 reader.read(state(key));
@@ -204,23 +200,21 @@ final class UncoordinatedReplicas implements Replicas, VersionMessages.Receiver 
 
     @Override
     public JournalException superseded(String key) {
-        return ReplicatedJournal.lost(key, "a newer version has replaced it, and nothing of this was written");
+        return ReplicatedJournal.lost(key, "a newer version has replaced it, and nothing was written");
     }
 
     private void write(StateChange change) {
         var held = store.held(change.key());
         if (change.sequence() != held.current.sequence() + 1) {
             change.receipt()
-                    .failed(new ReplicationException("entry " + change.sequence() + " of " + change.key()
-                            + " does not follow the last, " + held.current.sequence()));
+                    .failed(new ReplicationException("entry " + change.sequence() + " of " + change.key() + " does not follow its last entry, " + held.current.sequence()));
             return;
         }
         if (held.base == null) {
             held.base = held.current;
         }
         var before = held.current.version();
-        // Two nodes may bring the same two together: what comes of it is one version, not two that have not seen each
-        // other.
+        // Two nodes may merge the same pair of versions, and must arrive at one version, not two concurrent ones.
         var merged = change.merged();
         var next = merged == null ? before.changed(self, local.wallMillis()) : before.joined(merged.version());
         held.current = held.current.with(change.entry(), next);
@@ -231,9 +225,8 @@ final class UncoordinatedReplicas implements Replicas, VersionMessages.Receiver 
         copies.change(change.key(), change.name(), held, before, change.entry());
     }
 
-    // ---- what others say
+    // ---- messages from other nodes
 
-    /** Another node says something about a version. */
     void received(PeerLink from, ByteBuf item) {
         messages.received(new Sender(from.peer(), stores.of(from.peer())), item);
     }
@@ -269,7 +262,7 @@ final class UncoordinatedReplicas implements Replicas, VersionMessages.Receiver 
         }
     }
 
-    /** Says that this node has a version, unless it leaves: it may have handed on all that it had, and the other would rely on it. */
+    /** A leaving node doesn't acknowledge: it may have finished its handover, and the sender would rely on it. */
     private void acknowledge(Sender to, String key, Version version) {
         if (!copies.isLeaving()) {
             messages.acknowledge(to.peer(), key, version);
@@ -285,7 +278,7 @@ final class UncoordinatedReplicas implements Replicas, VersionMessages.Receiver 
         held.known.put(from.store(), version);
         var current = held.current.version();
         if (held.base != null && held.known.values().stream().allMatch(each -> each.includes(current))) {
-            // Everybody who ever had it has it: whatever comes begins with it.
+            // Every node that ever had this actor has the current version, so all future versions descend from it.
             held.base = held.current;
             held.met = List.of();
         }
@@ -313,19 +306,17 @@ final class UncoordinatedReplicas implements Replicas, VersionMessages.Receiver 
         }
     }
 
-    // ---- members come and go
+    // ---- membership changes
 
-    /** Another node leaves. */
     void leaves(Peer peer) {
         copies.leaves(peer);
     }
 
-    /** A process will not come back. */
     void forget(Peer peer) {
         copies.forget(peer);
     }
 
-    /** This node leaves: those that stay get all that it has, and {@code left} runs when they have it. */
+    /** Hands all local replicas to the remaining nodes, and runs {@code onDone} when they have acknowledged them. */
     void leave(Runnable left) {
         copies.leave();
         handOver(left);
@@ -341,14 +332,14 @@ final class UncoordinatedReplicas implements Replicas, VersionMessages.Receiver 
         }
     }
 
-    /** The process with a store is taken for gone, or there again, and may be another one: what was on its way to it may be lost. */
+    /** Handles a peer that was declared dead, or has reappeared or restarted, so messages in flight may be lost. */
     void interrupted(long other) {
         store.copies().values().forEach(each -> each.sent.remove(other));
         messages.interrupted(other);
         rebalance();
     }
 
-    /** Actors may belong to other nodes now. */
+    /** Schedules a check of which actors now belong to other nodes. */
     private void rebalance() {
         if (!rebalancing) {
             rebalancing = true;

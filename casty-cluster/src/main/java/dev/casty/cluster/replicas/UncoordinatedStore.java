@@ -19,14 +19,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** The copies of actors with {@code ONE} that a node has: in memory, and in its journal. On the loop, but for what says otherwise. */
+/**
+ * Stores this node's replicas of {@code ONE} actors, in memory and in its journal. Confined to the event loop unless
+ * stated otherwise.
+ */
 final class UncoordinatedStore {
-    /** What the keys of copies begin with; the key of the replicated actor follows. */
+    /** The prefix of a replica's journal key, which is followed by the actor's key. */
     static final String PREFIX = "one:/";
 
     private static final int WHOLE = 0;
     private static final int CHANGE = 1;
-    /** A journal that has refused twice may go on like that, as with a full disk: then it is tried again after this. */
+    /** The retry delay after a second failed write in a row, which suggests a lasting cause such as a full disk. */
     private static final long RETRY_NANOS = 100_000_000;
 
     private final OpenJournal journal;
@@ -34,27 +37,27 @@ final class UncoordinatedStore {
     private final ObjLongConsumer<String> wakeAt;
     private final Map<String, Held> copies = new ConcurrentHashMap<>();
 
-    /** A copy, and what is known of the others. */
+    /** The local replica of one actor, and what is known about the other replicas. */
     static final class Held {
         Versioned current = Versioned.NOTHING;
-        /** The last version that is known to have been everybody's, while this node changes it; null while it doesn't. */
+        /** The last version known to be on all replicas, while this node is changing the state; otherwise null. */
         @Nullable
         Versioned base;
-        /** Versions of the last meeting that others may have gone on from. */
+        /** The versions of the last merge, from which other nodes may have continued. */
         List<Versioned> met = List.of();
-        /** What others have. */
+        /** The version that each peer is known to have, by storage ID. */
         final Map<Long, Version> known = new ConcurrentHashMap<>();
-        /** What is on its way to them. */
+        /** The version last sent to each peer, by storage ID. */
         final Map<Long, Version> sent = new ConcurrentHashMap<>();
-        /** The version that is being brought together with this one; null if none is. */
+        /** The concurrent version that is being merged, or null. */
         @Nullable
         Version meeting;
-        /** Stands for what was read: another object when the state was replaced. Any thread. */
+        /** The ownership token, which is replaced whenever the state is. Read by any thread. */
         volatile Object ownership = new Object();
 
         private long records;
         private boolean uncertain;
-        /** Whether the journal has refused the last entry. Any thread. */
+        /** Whether the journal rejected the last entry. Accessed by any thread. */
         private volatile boolean refused;
     }
 
@@ -65,9 +68,9 @@ final class UncoordinatedStore {
     }
 
     /**
-     * With what the journal has. Blocks while it reads that.
+     * Loads the replicas from the journal. Blocks.
      *
-     * @param wakeAt is told with each record of an actor when that wants to be woken, as the journal is about to know
+     * @param wakeAt called with an actor's wake-up time before each of its records is written
      */
     static UncoordinatedStore open(OpenJournal journal, Loop loop, ObjLongConsumer<String> wakeAt) {
         var store = new UncoordinatedStore(journal, loop, wakeAt);
@@ -96,12 +99,11 @@ final class UncoordinatedStore {
         return held;
     }
 
-    /** The copy that these entries of a journal make. */
+    /** Returns the version that these journal entries add up to. */
     static Versioned copyOf(List<Entry> journaled) {
         return read(new Stored(journaled.size(), journaled)).current;
     }
 
-    /** The entry of a journal that holds a copy. */
     static Entry entryOf(Versioned copy) {
         return new Entry(Entry.Kind.SNAPSHOT, ByteBufUtil.getBytes(whole(copy, null)));
     }
@@ -117,7 +119,7 @@ final class UncoordinatedStore {
         return Primitives.readByte(in) == 0 ? null : Versioned.read(in);
     }
 
-    /** All copies, by key. Any thread may look one up. */
+    /** Returns all replicas by actor key. Lookups are thread-safe. */
     Map<String, Held> copies() {
         return copies;
     }
@@ -126,7 +128,7 @@ final class UncoordinatedStore {
         return copies.computeIfAbsent(key, any -> new Held());
     }
 
-    /** The copy has got one more entry. */
+    /** Persists an entry that was just added to the replica. */
     void writeChange(String key, Held held, Entry entry, Receipt receipt) {
         if (entry.kind() != Entry.Kind.CHANGE) {
             writeWhole(key, held, receipt);
@@ -138,7 +140,7 @@ final class UncoordinatedStore {
         write(key, held, Entry.Kind.CHANGE, out, receipt);
     }
 
-    /** The copy is another one. */
+    /** Persists the replica's full state. */
     void writeWhole(String key, Held held, Receipt receipt) {
         write(key, held, Entry.Kind.SNAPSHOT, whole(held.current, held.base), receipt);
     }
@@ -152,7 +154,7 @@ final class UncoordinatedStore {
 
     private void write(String key, Held held, Entry.Kind kind, ByteBuf out, Receipt receipt) {
         if (held.uncertain) {
-            receipt.failed(new JournalException("the journal has refused an entry of " + key + " before"));
+            receipt.failed(new JournalException("the journal rejected an earlier entry of " + key));
             return;
         }
         journal.append(
@@ -180,10 +182,10 @@ final class UncoordinatedStore {
         return wakeMillis == WakeTime.NEVER ? record : WakeTime.put(wakeMillis, record);
     }
 
-    /** Nothing more is written of a copy until the journal has been read again. */
+    /** Suspends writes of a replica until its sequence number has been read from the journal again. */
     private void refused(String key, Held held) {
         if (held.uncertain) {
-            return; // it is about to be tried again
+            return; // a retry is already scheduled
         }
         held.uncertain = true;
         long pause = held.refused ? RETRY_NANOS : 0;
@@ -191,7 +193,7 @@ final class UncoordinatedStore {
         loop.schedule(pause, () -> reread(key, held));
     }
 
-    /** After a refused entry only the journal knows how many it has; what is in memory is newer, and is written whole. */
+    /** Reads the sequence number, which is unknown after a failed write, and then writes the newer in-memory state. */
     private void reread(String key, Held held) {
         var unused = journal.readAsync(PREFIX + key)
                 .whenComplete((stored, failure) -> loop.execute(() -> {
@@ -203,7 +205,7 @@ final class UncoordinatedStore {
                 }));
     }
 
-    /** The node is none of its replicas any more. */
+    /** Deletes a replica that this node no longer needs to hold. */
     void drop(String key) {
         var held = copies.remove(key);
         if (held != null && !held.uncertain) {

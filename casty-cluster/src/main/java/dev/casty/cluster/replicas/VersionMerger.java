@@ -17,10 +17,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings two versions of a state together that have not seen each other: the actor's class does it if it is {@link Mergeable}, on the actor's thread; else
- * who wrote last decides.
- *
- * <p>On the loop, but for what says otherwise.
+ * Resolves two concurrent versions of a {@code ONE} actor's state. A {@link Mergeable} actor merges them on its own
+ * thread; otherwise the last write wins. Confined to the event loop unless stated otherwise.
  */
 final class VersionMerger {
     private final UncoordinatedStore store;
@@ -29,7 +27,7 @@ final class VersionMerger {
     private final Loop loop;
     private final HostedSystem events;
     private final Activator activator;
-    /** Those with which actors bring together what they have, at this moment. Any thread. */
+    /** The version that each actor is merging now. Accessed by any thread. */
     private final Map<String, Versioned> merging = new ConcurrentHashMap<>();
 
     VersionMerger(
@@ -47,33 +45,32 @@ final class VersionMerger {
         this.activator = activator;
     }
 
-    /** Lets actors run. */
     interface Activator {
-        /** Lets the actor of a key run that has a state here, if it does not yet, and says whether it does then. */
+        /** Activates an actor that has a local state, unless it is running, and reports whether it then runs. */
         void activate(String key, Runnable runs, Runnable doesNot);
     }
 
-    /** With what the actor of this key brings its state together at this moment; null if it doesn't. On the actor's thread. */
+    /** Returns the version that an actor is merging now, or null. Called on the actor's thread. */
     @Nullable
     Versioned merging(String key) {
         return merging.get(key);
     }
 
-    /** Another node has a version that has not seen the one here. */
+    /** Handles a version from another node that is concurrent with the local one. */
     void meet(String key, Held held, Versioned theirs, @Nullable Versioned theirBase) {
         var name = ReplicaName.parse(key);
         if (!copies.isOwner(name.shard())) {
-            copies.ship(key, held); // who runs the actor decides
+            copies.ship(key, held); // the owner resolves the conflict
         } else if (held.meeting == null) {
             held.meeting = theirs.version();
             if (name.isChild() || held.current.entries().isEmpty()) {
-                // Only its parent can begin it, or it was deleted here: nobody can be asked, so who wrote last decides.
+                // A child or a deleted actor can't be activated to merge, so the last write wins.
                 met(key, held, theirs, false);
             } else {
                 activator.activate(key, () -> reconcile(key, held, theirs, theirBase), () -> held.meeting = null);
             }
         }
-        // Else it is sent again when this one has been brought together.
+        // Otherwise a merge is in progress, and the peer sends its version again afterwards.
     }
 
     private void reconcile(String key, Held held, Versioned theirs, @Nullable Versioned theirBase) {
@@ -98,7 +95,7 @@ final class VersionMerger {
                 }));
     }
 
-    /** The newest version that both have seen, of those that are known. */
+    /** Returns the newest known common ancestor of the two versions. */
     private static Versioned baseOf(Held held, Versioned theirs, @Nullable Versioned theirBase) {
         var best = Versioned.NOTHING;
         for (var each : Stream.concat(Stream.of(held.base, theirBase), held.met.stream())
@@ -113,8 +110,8 @@ final class VersionMerger {
         return best;
     }
 
-    /** On the actor's thread. */
-    @SuppressWarnings("unchecked") // all three are of the actor's class, which says so of itself
+    /** Runs on the actor's thread. */
+    @SuppressWarnings("unchecked") // all three are instances of the actor's class
     private static boolean merge(Object ours, Object base, Object theirs) {
         if (ours instanceof Mergeable<?> mergeable) {
             ((Mergeable<Object>) mergeable).merge(base, theirs);
@@ -131,7 +128,7 @@ final class VersionMerger {
             replace(key, held, theirs.as(both));
             overwritten(key, ours);
         } else if (!ours.version().includes(theirs.version())) {
-            // Nothing had to be changed for it.
+            // The local state stays as it is, so only its version changes.
             held.current = ours.as(both);
             held.met = List.of(held.current, theirs);
             store.writeWhole(key, held, UncoordinatedStore.IGNORED);
@@ -142,7 +139,7 @@ final class VersionMerger {
         copies.ship(key, held);
     }
 
-    /** Another version takes the place of the one here; the actor begins anew with it. */
+    /** Replaces the local version, and restarts the actor with the new state. */
     void replace(String key, Held held, Versioned by) {
         held.current = by;
         held.base = null;
@@ -155,7 +152,7 @@ final class VersionMerger {
     private void overwritten(String key, Versioned lost) {
         events.publish(new SystemEvent.VersionOverwritten(
                 key,
-                "written by the node of the store "
+                "written by the node with journal "
                         + Long.toHexString(lost.version().writer())));
     }
 }

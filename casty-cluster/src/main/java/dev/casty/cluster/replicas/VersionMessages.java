@@ -17,20 +17,20 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What nodes tell each other about the versions of states that they need not agree on. On the loop. */
+/** Encodes, sends and decodes the messages that replicate {@code ONE} actors. Confined to the event loop. */
 final class VersionMessages {
     private static final int FULL = 1;
     private static final int DELTA = 2;
     private static final int ACK = 3;
     private static final int WANT = 4;
     private static final int NONE = 5;
-    /** Of a {@link #FULL} that is too large for a message. */
+    /** A chunk of a {@link #FULL} state that is too large for one message. */
     private static final int PIECE = 6;
 
     private final PeerLinks links;
     private final Limits limits;
     private final Receiver receiver;
-    /** By store, what has come of the last copy that comes in pieces. */
+    /** The partly received state from each peer, by storage ID. */
     private final Map<Long, Pieces> arriving = new HashMap<>();
 
     private long lastInPieces;
@@ -41,35 +41,33 @@ final class VersionMessages {
         this.receiver = receiver;
     }
 
-    /** Who hears what others say. */
+    /** The handler of incoming messages. */
     interface Receiver {
         /**
-         * What another node has.
+         * Receives a peer's full state.
          *
-         * @param base the last version that is known to have been everybody's, if it has changed it since
+         * @param base the last version known to be on all replicas, if the peer has changed the state since
          */
         void copy(Sender from, String key, Versioned theirs, @Nullable Versioned base);
 
-        /** What has changed there. */
         void change(Sender from, String key, Version before, Version after, Entry entry);
 
-        /** Another node has this version. */
         void acknowledged(Sender from, String key, Version version);
 
-        /** Another node wants to know what is here. */
+        /** Receives a request for the local version. */
         void wanted(Sender from, String key);
 
-        /** Another node has nothing. */
+        /** Receives the response of a peer that has no version. */
         void nothing(Sender from, String key);
     }
 
-    /** Who says something, and which store it has. */
+    /** A peer and its storage ID. */
     record Sender(Peer peer, long store) {}
 
-    /** The beginning of a copy, to which its sender has given a number. */
+    /** The chunks received so far of a transfer that the sender has numbered. */
     private record Pieces(long number, ByteBuf bytes) {}
 
-    // ---- to others
+    // ---- outgoing
 
     void change(Peer to, String key, Version before, Version after, Entry entry) {
         say(to, DELTA, key, out -> {
@@ -122,9 +120,9 @@ final class VersionMessages {
         });
     }
 
-    // ---- from others
+    // ---- incoming
 
-    /** Another node says something. What comes of a store that nobody knows is not heard. */
+    /** Decodes a message. Ignores it if the sender has not announced its storage ID. */
     void received(Sender from, ByteBuf item) {
         int what = Primitives.readByte(item);
         var key = Primitives.readText(item, MessageCodec.MAX_KEY_BYTES);
@@ -139,7 +137,7 @@ final class VersionMessages {
             case ACK -> receiver.acknowledged(from, key, Version.read(item));
             case WANT -> receiver.wanted(from, key);
             case NONE -> receiver.nothing(from, key);
-            default -> throw new MalformedException("there is nothing of the kind " + what + " about versions");
+            default -> throw new MalformedException("unknown version message kind " + what);
         }
     }
 
@@ -155,7 +153,7 @@ final class VersionMessages {
         boolean isLast = Primitives.readByte(piece) != 0;
         var known = arriving.get(from.store());
         if (known == null || known.number() != number) {
-            return; // what was before it is lost
+            return; // an earlier chunk was lost
         }
         known.bytes().writeBytes(piece);
         if (isLast) {
@@ -164,7 +162,7 @@ final class VersionMessages {
         }
     }
 
-    /** What was on its way from the node of a store may be lost. */
+    /** Discards a partial transfer from a peer whose messages may have been lost. */
     void interrupted(long store) {
         arriving.remove(store);
     }
