@@ -6,7 +6,6 @@ import dev.casty.cluster.failure.AskFailures;
 import dev.casty.cluster.replication.ReplicaName;
 import dev.casty.cluster.routing.ActorPaths;
 import dev.casty.cluster.routing.Handovers;
-import dev.casty.cluster.routing.NamedTargets;
 import dev.casty.cluster.routing.RefCodec;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Stored;
@@ -59,10 +58,10 @@ final class ActorEvents implements Host {
     @Override
     public @Nullable OpenJournal journal(String path, @Nullable OpenJournal own) {
         if (ReplicaName.isKey(path)) {
-            return wiring.replication().journal();
+            return wiring.replication().actors().journal();
         }
         // In a shared journal, the state of a node-local actor could not be attributed to its node.
-        return wiring.sharesJournal() ? null : own;
+        return wiring.mode().sharesJournal() ? null : own;
     }
 
     @Override
@@ -96,7 +95,7 @@ final class ActorEvents implements Host {
 
     @Override
     public void lost(HostedActor cell) {
-        wiring.loop().execute(() -> wiring.replication().lost(cell));
+        wiring.loop().execute(() -> wiring.replication().actors().lost(cell));
     }
 
     @Override
@@ -108,12 +107,7 @@ final class ActorEvents implements Host {
     @Override
     public void leavesTombstone(HostedActor cell) {
         if (ActorPaths.isClustered(cell)) {
-            var name = ActorPaths.nameOf(cell);
-            wiring.loop()
-                    .execute(() -> wiring.view()
-                            .others()
-                            .forEach(each ->
-                                    NamedTargets.sayNowhere(wiring.links().to(each), name)));
+            wiring.replication().invalidateRoutes(ActorPaths.nameOf(cell));
         }
     }
 
@@ -130,7 +124,7 @@ final class ActorEvents implements Host {
         wiring.loop().execute(() -> {
             handovers.stopped(cell);
             if (isReplicated) {
-                wiring.replication().stopped(cell);
+                wiring.replication().actors().stopped(cell);
             } else {
                 wiring.directory().registrations().stopped(cell, leavesState);
             }
@@ -142,7 +136,7 @@ final class ActorEvents implements Host {
     public void wake(String key) {
         var names = ActorPaths.namesOfPath(key);
         if (names.isEmpty()) {
-            wiring.replication().wake(key);
+            wiring.replication().waker().wake(key);
         } else {
             wiring.loop()
                     .execute(() -> wiring.directory().search().wake(names.getFirst(), names.subList(1, names.size())));

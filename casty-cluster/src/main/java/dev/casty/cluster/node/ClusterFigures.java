@@ -15,16 +15,15 @@ final class ClusterFigures {
             Measure.level("casty.cluster.links", "nodes", "Other nodes that this node can reach.");
     private static final Measure RECEIVED =
             Measure.count("casty.cluster.received", "bytes", "Bytes received from other nodes.");
-    private static final Measure SENT =
-            Measure.count("casty.cluster.sent", "bytes", "Bytes sent to other nodes.");
+    private static final Measure SENT = Measure.count("casty.cluster.sent", "bytes", "Bytes sent to other nodes.");
     private static final Measure FOUNDERS = Measure.level(
             "casty.cluster.founders",
             "nodes",
             "Founders that are members. Without a majority of them, no node can own replicated actors.");
     private static final Measure OWNED =
             Measure.level("casty.cluster.shards.owned", "shards", "Shards of replicated actors that this node owns.");
-    private static final Measure MISSING =
-            Measure.level("casty.cluster.copies.missing", "copies", "Replicas that this node's replicated actors are missing.");
+    private static final Measure MISSING = Measure.level(
+            "casty.cluster.copies.missing", "copies", "Replicas that this node's replicated actors are missing.");
     private static final Measure CHANGES = Measure.count(
             "casty.cluster.replica.changes",
             "changes",
@@ -34,9 +33,7 @@ final class ClusterFigures {
             "changes",
             "Changes to this node's replicated actors that another node has not acknowledged.");
     private static final Measure LEASE = Measure.level(
-            "casty.cluster.lease",
-            "seconds",
-            "Time until this node's lease expires unless it is renewed.");
+            "casty.cluster.lease", "seconds", "Time until this node's lease expires unless it is renewed.");
 
     private static final double NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -55,7 +52,7 @@ final class ClusterFigures {
         figures.add(SENT.of(counters.bytesOut()));
         var owners = wiring.replication().owners();
         if (owners != null) {
-            if (wiring.replication().hasFounders()) {
+            if (wiring.mode().hasFounders()) {
                 figures.add(FOUNDERS.of(wiring.replication().participation().liveFounders()));
             }
             figures.add(OWNED.of(owners.ownedShards()));

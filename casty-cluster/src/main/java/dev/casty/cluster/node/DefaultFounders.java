@@ -52,7 +52,7 @@ final class DefaultFounders {
             return false;
         }
         if (begun.compareAndSet(false, true)) {
-            blocking.execute(() -> node.found(names));
+            blocking.execute(() -> node.wiring().replication().found(names));
         }
         return true;
     }

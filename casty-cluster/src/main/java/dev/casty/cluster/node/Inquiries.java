@@ -81,7 +81,6 @@ final class Inquiries implements OtherNodes {
         return CompletableFuture.failedFuture(new IllegalStateException(why));
     }
 
-
     /** Handles another node's request, on the event loop. */
     void asked(PeerLink from, ByteBuf item) {
         long number = Primitives.readNumber(item);

@@ -73,7 +73,9 @@ record ItemDispatcher(
     }
 
     private void watch(PeerLink from, long number, ActorAddress address) {
-        var asleep = address instanceof ActorAddress.Named named ? replication.asleep(named.name()) : null;
+        var asleep = address instanceof ActorAddress.Named named
+                ? replication.actors().asleep(named.name())
+                : null;
         watches.watched(from, number, actors.findWatched(address), asleep);
     }
 }

@@ -42,9 +42,7 @@ final class Joining {
             long waited = local.nanoTime() - began;
             if (isFirst(waited)) {
                 LOG.info(
-                        "{} is the first node of its cluster, and runs alone until others join ({})",
-                        node.id(),
-                        seeds);
+                        "{} is the first node of its cluster, and runs alone until others join ({})", node.id(), seeds);
                 return;
             }
             if (config.seeds().stream().anyMatch(seeds::hasOtherKindOfJournal)) {
@@ -52,7 +50,9 @@ final class Joining {
             }
             if (waited > config.joinTimeout().toNanos()
                     || Thread.currentThread().isInterrupted()) {
-                throw new JoinTimeoutException(node.id() + " could not join the cluster '" + config.clusterId() + "' within " + config.joinTimeout() + ", because no seed has let it in. " + seeds + ". A node starts a new cluster only if it is one of its own seeds, or has none");
+                throw new JoinTimeoutException(node.id() + " could not join the cluster '" + config.clusterId()
+                        + "' within " + config.joinTimeout() + ", because no seed has let it in. " + seeds
+                        + ". A node starts a new cluster only if it is one of its own seeds, or has none");
             }
             local.park(CHECK_NANOS);
         }
@@ -64,7 +64,7 @@ final class Joining {
                 > Math.min(most, PERIODS_TO_BE_FOUND * config.protocolPeriod().toNanos());
         return isTimeToBeFound && seeds.isFirst()
                 // An external store may still list dead nodes. Starting alone is safe there, and nodes keep searching.
-                || isTimeToBeFound && !node.hasFounders() && seeds.mayBeFirst()
+                || isTimeToBeFound && !node.mode().hasFounders() && seeds.mayBeFirst()
                 || waited > most / PARTS_FOR_NAMES && seeds.isFirstOfThoseKnown()
                 || waited > most && seeds.mayBeFirst();
     }

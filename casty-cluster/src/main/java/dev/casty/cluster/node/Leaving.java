@@ -32,36 +32,27 @@ final class Leaving {
     private final Wiring wiring;
     private final Loop loop;
     private final HostedSystem local;
-    private final long workNanos;
-    private final long takeoverNanos;
 
-    /**
-     * Prepares the procedure.
-     *
-     * @param workNanos how long actors may take to finish their work
-     * @param takeoverNanos how long other nodes may take afterwards to take over
-     */
-    Leaving(Wiring wiring, long workNanos, long takeoverNanos) {
+    Leaving(Wiring wiring) {
         this.wiring = wiring;
-        this.workNanos = workNanos;
-        this.takeoverNanos = takeoverNanos;
-        loop = wiring.transport().loop();
+        loop = wiring.loop();
         local = wiring.local();
     }
 
     /** Blocks until the other nodes no longer need this node, or the timeouts have expired. */
     void run() {
         long began = local.nanoTime();
+        long workNanos = wiring.settings().workNanos();
         boolean isLast = isAlone();
-        if (wiring.replication().isFounded() && !isAlone()) {
-            if (!await(workNanos + takeoverNanos, wiring.replication()::leave) && !isAlone()) {
+        if (wiring.replication().owners() != null && !isAlone()) {
+            if (!await(workNanos + wiring.settings().takeoverNanos(), wiring.replication()::leave) && !isAlone()) {
                 abandon();
             }
             awaitLastMessages();
         }
         wiring.leave();
         local.stopActors(Math.max(0, began + workNanos - local.nanoTime()));
-        if (isLast && !wiring.replication().hasFounders()) {
+        if (isLast && !wiring.mode().hasFounders()) {
             resign();
         }
         await(LAST_MESSAGES_NANOS, wiring.replication()::leaveVersions);

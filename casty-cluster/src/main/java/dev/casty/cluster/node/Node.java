@@ -2,23 +2,13 @@ package dev.casty.cluster.node;
 
 import dev.casty.ActorRef;
 import dev.casty.ActorSpec;
-import dev.casty.ActorSystem;
 import dev.casty.cluster.NodeAddress;
-import dev.casty.cluster.admission.ClusterIdCheck;
-import dev.casty.cluster.authority.Authority;
-import dev.casty.cluster.membership.Change;
 import dev.casty.cluster.membership.Peer;
-import dev.casty.cluster.membership.SwimSettings;
-import dev.casty.cluster.messaging.Limits;
-import dev.casty.cluster.ownership.OwnershipSettings;
+import dev.casty.cluster.replicas.StorageMode;
 import dev.casty.cluster.routing.NamedTarget;
 import dev.casty.cluster.routing.RemoteTarget;
 import dev.casty.cluster.transport.Loop;
-import dev.casty.cluster.transport.Transport;
 import dev.casty.runtime.host.HostedSystem;
-import dev.casty.runtime.host.Seams;
-import dev.casty.runtime.host.SystemConfig;
-import dev.casty.runtime.host.TypeIndex;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.telemetry.Figure;
 import java.util.List;
@@ -27,7 +17,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The lifecycle and operations of one cluster node, whose components are in its {@link Wiring}. Messages from other
@@ -48,52 +37,23 @@ public final class Node {
     private final Wiring wiring;
     private final Loop loop;
     private final HostedSystem local;
-    private final Leaving leaving;
 
-    /**
-     * What a node is made of.
-     *
-     * @param system the system as users see it
-     * @param clusterId the name of the cluster
-     * @param transport the network, not started
-     * @param seams time, threads and chance
-     * @param local what the system of this machine is to be
-     * @param swim how members are watched
-     * @param ownership how long what has to do with replicas may take
-     * @param limits the bounds
-     * @param authority who decides who owns what; null if founders do, or a journal that all nodes share
-     * @param types the actor classes that are known here
-     * @param listener who is told of changes of the membership, on the loop
-     */
-    public record Parts(
-            ActorSystem system,
-            String clusterId,
-            Transport transport,
-            Seams seams,
-            SystemConfig local,
-            SwimSettings swim,
-            OwnershipSettings ownership,
-            Limits limits,
-            @Nullable Authority authority,
-            TypeIndex types,
-            Consumer<Change> listener) {}
-
-    /** A node that is alone and not started. */
-    public Node(Parts parts) {
-        wiring = new Wiring(parts);
-        loop = parts.transport().loop();
+    Node(Wiring wiring) {
+        this.wiring = wiring;
+        loop = wiring.loop();
         local = wiring.local();
-        leaving = new Leaving(
-                wiring, parts.ownership().workNanos(), parts.ownership().takeoverNanos());
     }
 
     Wiring wiring() {
         return wiring;
     }
 
+    StorageMode mode() {
+        return wiring.mode();
+    }
 
     /** Starts the node and contacts the seeds. */
-    public void start(List<NodeAddress> seeds) {
+    void start(List<NodeAddress> seeds) {
         wiring.lookFor(seeds);
         wiring.transport().start(self(), wiring.peers());
         loop.execute(wiring::start);
@@ -104,18 +64,18 @@ public final class Node {
     }
 
     /** Returns whether this node has met a peer and has synchronized its directory. */
-    public boolean hasJoined() {
+    boolean hasJoined() {
         return members().size() > 1 && wiring.directory().comparisons().isSynced();
     }
 
     /** Hands over its shards, stops its actors, announces its departure and closes its connections. */
-    public void close() {
-        leaving.run();
+    void close() {
+        new Leaving(wiring).run();
         closeWithOthers();
     }
 
     /** Closes without a handover, for when all nodes stop together. */
-    public void closeWithOthers() {
+    void closeWithOthers() {
         wiring.close();
         onLoop(wiring.replication()::stop);
         local.close();
@@ -125,7 +85,7 @@ public final class Node {
     }
 
     /** Stops immediately without notifying any peer, as if the process were killed. */
-    public void kill() {
+    void kill() {
         wiring.close();
         // Otherwise actors would wait for replies that can no longer arrive.
         onLoop(() -> {
@@ -153,35 +113,6 @@ public final class Node {
         }
     }
 
-    // ---- for tests: any thread
-
-    /** Forgets no actor that was spoken to: else it depends on the garbage collector what is asked again, and no seed decides that. */
-    public void keepTargets() {
-        wiring.targets().keepTargets();
-    }
-
-    /** Of how many other processes it remembers what was said. */
-    public int acquaintances() {
-        return wiring.links().all().size();
-    }
-
-    /** Of how many clustered actors it knows, or knows that they have stopped. Of those with replicas only what has run here counts. */
-    public int knownActors() {
-        return wiring.directory().registrations().size() + wiring.replication().knownActors();
-    }
-
-    /** How many stores the nodes have agreed on, as this one knows. */
-    public int agreedStores() {
-        var owners = wiring.replication().owners();
-        return owners == null ? 0 : owners.agreedStores();
-    }
-
-    /** How many of the founders, as this node knows them, are members. */
-    public int liveFounders() {
-        return wiring.replication().participation().liveFounders();
-    }
-
-
     /** Returns whether all other members have reported their actor constructors. */
     boolean hasHeardFromOthers() {
         var others = members().stream().filter(each -> !each.equals(self())).toList();
@@ -195,19 +126,13 @@ public final class Node {
 
     /** Returns why this node must not host replicas, if so. */
     Optional<String> outdated() {
-        return foreignJournal().or(wiring.replication()::outdated);
+        return wiring.discovery().foreignJournal().or(wiring.replication()::outdated);
     }
 
-    /** Returns why this node must not use its shared journal, if that is known to belong to another cluster. */
-    Optional<String> foreignJournal() {
-        return Optional.ofNullable(wiring.clusterIdCheck()).flatMap(ClusterIdCheck::refusal);
-    }
-
-    /** Records the cluster id in a shared journal that has none. Blocks briefly, and then continues in the background. */
+    /** Records the cluster ID in a shared journal that has none. Blocks briefly, then continues in the background. */
     void recordClusterId() {
-        var check = wiring.clusterIdCheck();
-        if (check != null) {
-            await(FIND_NANOS, check::record);
+        if (wiring.discovery() instanceof SharedJournalJoin shared) {
+            await(FIND_NANOS, shared.clusterId()::record);
         }
     }
 
@@ -215,11 +140,6 @@ public final class Node {
     List<Figure> figures() {
         return Stream.concat(local.figures().stream(), ClusterFigures.of(wiring).stream())
                 .toList();
-    }
-
-    /** Why there is no connection with others. */
-    Difficulties difficulties() {
-        return wiring.difficulties();
     }
 
     /** Returns how long this node has been without a lease, or 0 if it has one or never had one. */
@@ -238,16 +158,6 @@ public final class Node {
     void startBackgroundWork() {
         wiring.replication().hold().release();
         local.startBackgroundWork();
-    }
-
-    /** What to do if this node has no founders, and there should be some: others ask for them, or have copies for it. */
-    void whenFoundersAreNeeded(Runnable task) {
-        wiring.replication().whenFoundersAreNeeded(task);
-    }
-
-    /** Lets it own replicas, under an authority of these nodes, when they have met. Blocks for its journal; once, the same on all nodes. */
-    void found(List<NodeAddress> founders) {
-        wiring.replication().found(founders);
     }
 
     /** Replaces the founders that are down. Blocks until all founders are alive, or the replacement has failed. */
@@ -276,30 +186,15 @@ public final class Node {
         var found = new AtomicReference<>(List.<NodeAddress>of());
         await(
                 FIND_NANOS,
-                done -> wiring.findListed(nodes -> {
+                done -> wiring.discovery().findListed(nodes -> {
                     found.set(nodes);
                     done.run();
                 }));
         return Stream.concat(found.get().stream(), Stream.of(self().address())).toList();
     }
 
-    /** Whether all nodes share one journal. */
-    boolean sharesJournal() {
-        return wiring.sharesJournal();
-    }
-
-    /** Whether founders decide who owns what, if anybody does. */
-    boolean hasFounders() {
-        return wiring.replication().hasFounders();
-    }
-
-    /** Whether it may own replicas. */
-    public boolean isFounded() {
-        return wiring.replication().isFounded();
-    }
-
     /** Returns all members, including this node. */
-    public List<Peer> members() {
+    List<Peer> members() {
         return wiring.view().members();
     }
 
@@ -307,25 +202,57 @@ public final class Node {
         return wiring.self();
     }
 
-    public String id() {
+    String id() {
         return self().address().toString();
     }
 
-    public HostedSystem local() {
+    HostedSystem local() {
         return local;
     }
 
     /** Returns the clustered actor with this name, creating it if necessary. */
-    public <R extends ActorRef> R actor(String name, ActorSpec<R> spec) {
+    <R extends ActorRef> R actor(String name, ActorSpec<R> spec) {
         return wiring.targets().actor(name, spec);
     }
 
     /** Stops an actor that may be on another node. */
-    public void stop(ActorRef ref) {
+    void stop(ActorRef ref) {
         switch (GeneratedRef.of(ref).target()) {
             case NamedTarget named -> named.stop();
             case RemoteTarget remote -> remote.stop();
             default -> local.stop(ref);
         }
+    }
+
+    // ---- hooks for tests, the test kit and DevelopmentCluster; a production node never calls them
+
+    /**
+     * Keeps all routing targets in memory. Otherwise the garbage collector would decide which actors have to be located
+     * again, and a simulation would not be reproducible. Simulations therefore don't cover the eviction of targets.
+     */
+    public void keepTargets() {
+        wiring.targets().keepTargets();
+    }
+
+    /** Returns how many peers this node keeps a link for. */
+    public int acquaintances() {
+        return wiring.links().all().size();
+    }
+
+    /** Returns how many directory entries, live or stopped, and locally hosted replicated actors it remembers. */
+    public int knownActors() {
+        return wiring.directory().registrations().size()
+                + wiring.replication().actors().known();
+    }
+
+    /** Returns how many nodes the shards are distributed over, as far as this node knows. */
+    public int agreedStores() {
+        var owners = wiring.replication().owners();
+        return owners == null ? 0 : owners.agreedStores();
+    }
+
+    /** Returns how many founders this node considers alive. */
+    public int liveFounders() {
+        return wiring.replication().participation().liveFounders();
     }
 }

@@ -52,14 +52,14 @@ final class NodeHealth {
     }
 
     private String authority() {
-        return node.sharesJournal() ? "the authority, by default the shared database," : "the authority";
+        return node.mode().sharesJournal() ? "the authority, by default the shared database," : "the authority";
     }
 
     private Optional<Reason> membership() {
         var since = leaving;
         if (since != null) {
-            return Optional.of(
-                    new Reason("this node is leaving the cluster, and other nodes are taking over its actors", since, false));
+            return Optional.of(new Reason(
+                    "this node is leaving the cluster, and other nodes are taking over its actors", since, false));
         }
         return joined
                 ? Optional.empty()
@@ -69,7 +69,8 @@ final class NodeHealth {
     private Optional<Reason> arrival() {
         return leaving == null && node.isArriving()
                 ? Optional.of(new Reason(
-                        "this node has just started, and has yet to get its share of the clustered actors." + " This takes a few seconds",
+                        "this node has just started, and has yet to get its share of the clustered actors."
+                                + " This takes a few seconds",
                         begun,
                         false))
                 : Optional.empty();
@@ -84,20 +85,24 @@ final class NodeHealth {
         if (nanos == 0) {
             return Optional.empty();
         }
-        if (!node.hasFounders()) {
+        if (!node.mode().hasFounders()) {
             return Optional.of(new Reason(
-                    authority() + " does not answer this node. Until it does, asks to the cluster's durable actors fail" + " on this node",
+                    authority() + " does not answer this node. Until it does, asks to the cluster's durable actors fail"
+                            + " on this node",
                     wallTime().minusNanos(nanos),
                     false));
         }
         var members = node.members().stream().map(Peer::address).toList();
         var missing = founders.stream().filter(each -> !members.contains(each)).toList();
-        var text = "no majority of the founders " + founders + " answers this node. Until one does, asks to actors with" + " QUORUM or ALL fail on this node";
+        var text = "no majority of the founders " + founders + " answers this node. Until one does, asks to actors with"
+                + " QUORUM or ALL fail on this node";
         return Optional.of(new Reason(
                 text
                         + (missing.isEmpty()
                                 ? "; all of them are members, so this may resolve in a few seconds"
-                                : ". Unreachable: " + node.difficulties().with(missing) + ". Start the nodes that have stopped"),
+                                : ". Unreachable: "
+                                        + node.wiring().difficulties().with(missing)
+                                        + ". Start the nodes that have stopped"),
                 wallTime().minusNanos(nanos),
                 false));
     }

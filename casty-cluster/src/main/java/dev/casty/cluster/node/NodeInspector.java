@@ -89,9 +89,8 @@ record NodeInspector(Wiring wiring, Inspector local, MemberEvents events) implem
     }
 
     private ClusterReport report() {
-        var replication = wiring.replication();
-        var owners = replication.owners();
-        var owned = replication.ownership();
+        var owners = wiring.replication().owners();
+        var owned = owners == null ? new OwnershipReport(0, 0, Map.of(), List.of()) : owners.report();
         return new ClusterReport(
                 wiring.self().address().toString(),
                 members(),

@@ -7,7 +7,7 @@ import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.link.PeerLinks;
 import dev.casty.cluster.membership.Change;
 import dev.casty.cluster.membership.Peer;
-import dev.casty.cluster.replicas.ReplicationServices;
+import dev.casty.cluster.replicas.EmbeddedAuthority;
 import dev.casty.cluster.replication.ReplicaName;
 import dev.casty.cluster.transport.Lane;
 import dev.casty.cluster.transport.Transport;
@@ -40,11 +40,11 @@ final class PeerEvents implements Transport.Receiver, PeerLinks.Listener, Member
             return;
         }
         try {
-            if (!wiring.lets(from, lane, frame)) {
+            if (!wiring.discovery().admits(from, lane, frame)) {
                 return;
             }
-            if (lane == Lane.CONTROL && ReplicationServices.isForIt(frame)) {
-                wiring.replication().received(from, frame);
+            if (lane == Lane.CONTROL && EmbeddedAuthority.isForIt(frame)) {
+                wiring.replication().authority().received(from, frame);
             } else if (lane == Lane.CONTROL) {
                 wiring.view().received(from, frame);
             } else {
@@ -159,7 +159,8 @@ final class PeerEvents implements Transport.Receiver, PeerLinks.Listener, Member
 
     void failAsks(Peer peer, String why) {
         for (var ask : wiring.pending().removeAllOf(peer)) {
-            var text = ask.asked().path() + " did not answer " + Wording.name(ask.message()) + ": " + why + ". It may or may not have handled the message";
+            var text = ask.asked().path() + " did not answer " + Wording.name(ask.message()) + ": " + why
+                    + ". It may or may not have handled the message";
             boolean replicated = ReplicaName.isKey(ask.asked().path());
             ask.fail(() -> replicated ? new QuorumUnavailableException(text) : new NodeUnreachableException(text));
         }

@@ -41,9 +41,10 @@ final class ScopeRules {
         }
         if (scope.passivateAfter().or(spec::passivateAfter).isPresent() && !spec.durable()) {
             throw new IllegalArgumentException(spec.type().name()
-                    + " has no durable state to be reactivated from: annotate the class with @Durable, or leave" + " passivateAfter out");
+                    + " has no durable state to be reactivated from: annotate the class with @Durable, or"
+                    + " leave passivateAfter out");
         }
-        if (node.sharesJournal() && (spec.durable() || scope.isSingleton())) {
+        if (node.mode().sharesJournal() && (spec.durable() || scope.isSingleton())) {
             return shared(spec, scope);
         }
         if (scope.replicas() > 1) {
@@ -57,7 +58,8 @@ final class ScopeRules {
     private static <R extends ActorRef> ActorSpec<R> shared(ActorSpec<R> spec, ClusterScope scope) {
         if (scope.isPinned()) {
             throw new IllegalArgumentException(spec.type().name()
-                    + " is @Durable, and the nodes share one journal, so it can't be pinned to a node: leave" + " onThisNode() out, or spawn it with .durable(false)");
+                    + " is @Durable, and the nodes share one journal, so it can't be pinned to a node: leave"
+                    + " onThisNode() out, or spawn it with .durable(false)");
         }
         return spec;
     }
@@ -66,38 +68,46 @@ final class ScopeRules {
      * Rejects a durable node-local actor if the journal is shared, because each node's actor would have the same key.
      */
     void checkLocal(ActorSpec<?> spec) {
-        if (node.sharesJournal() && spec.durable()) {
+        if (node.mode().sharesJournal() && spec.durable()) {
             throw new IllegalArgumentException(spec.type().name()
-                    + " is @Durable, and the nodes share one journal, which can't store node-local actors:" + " spawn it with .scope(ClusterScope.cluster()), or with .durable(false)");
+                    + " is @Durable, and the nodes share one journal, which can't store node-local actors:"
+                    + " spawn it with .scope(ClusterScope.cluster()), or with .durable(false)");
         }
     }
 
     private <R extends ActorRef> ActorSpec<R> replicated(ActorSpec<R> spec, ClusterScope scope) {
         if (!spec.durable() && !scope.isSingleton()) {
             throw new IllegalArgumentException(spec.type().name()
-                    + " has no durable state to replicate: annotate the class with @Durable, or leave replicas(" + scope.replicas() + ") out");
+                    + " has no durable state to replicate: annotate the class with @Durable, or leave replicas("
+                    + scope.replicas() + ") out");
         }
         if (scope.replicas() > Shard.MAX_REPLICAS) {
             throw new IllegalArgumentException(
                     "replicas must be at most " + Shard.MAX_REPLICAS + ", but was " + scope.replicas());
         }
-        if (scope.consistency() == Consistency.ONE || node.isFounded() || founders.begin()) {
+        if (scope.consistency() == Consistency.ONE
+                || node.wiring().replication().owners() != null
+                || founders.begin()) {
             return spec;
         }
         if (isDevelopment && !scope.isSingleton()) {
             return withoutFounders(spec, scope);
         }
-        throw new IllegalStateException(spec.type().name() + " with " + scope + " needs founders to agree on its owner: "
+        throw new IllegalStateException(spec.type().name() + " with " + scope
+                + " needs founders to agree on its owner: "
                 + (founders.lacksJournal()
-                        ? "this node is one of them, so it needs a journal, as with journal(FileJournal.at(path))"
-                        : "name one to five permanent nodes, the same on all nodes, as with" + " ClusterConfig.lan().founders(\"node-1:7100\", \"node-2:7100\"," + " \"node-3:7100\"), or several seeds"));
+                        ? "this node is one of them, so it needs a journal, as with" + " journal(FileJournal.at(path))"
+                        : "name one to five permanent nodes, the same on all nodes, as with"
+                                + " ClusterConfig.lan().founders(\"node-1:7100\", \"node-2:7100\","
+                                + " \"node-3:7100\"), or several seeds"));
     }
 
     /** Falls back to {@code ONE}, which needs no majority and so stays safe whichever nodes this one meets later. */
     private <R extends ActorRef> ActorSpec<R> withoutFounders(ActorSpec<R> spec, ClusterScope scope) {
         if (warned.compareAndSet(false, true)) {
             LOG.warn(
-                    "{} is a development node without founders, so {} with {} is replicated to the available nodes with" + " consistency ONE. Give all nodes the same seeds, at least two, to get {}",
+                    "{} is a development node without founders, so {} with {} is replicated to the available nodes with"
+                            + " consistency ONE. Give all nodes the same seeds, at least two, to get {}",
                     node.id(),
                     spec.type().name(),
                     scope,

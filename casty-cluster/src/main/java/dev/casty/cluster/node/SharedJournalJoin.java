@@ -8,43 +8,89 @@ import dev.casty.cluster.authority.Authority;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.ownership.AddressBook.Listing;
 import dev.casty.cluster.ownership.Registers;
+import dev.casty.cluster.replicas.StorageMode;
 import dev.casty.cluster.transport.Lane;
 import dev.casty.cluster.transport.Unreached;
 import dev.casty.journal.OpenSharedJournal;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Connects the admission checks of a node that shares its journal to the rest of the node. Runs on the loop. */
-final class SharedJournalJoin implements Discovery.Membership {
+/**
+ * Finds peers in a shared journal, and admits only those that use the same journal. It connects the checks of the
+ * {@code admission} package to the rest of the node. Runs on the event loop.
+ */
+final class SharedJournalJoin implements PeerDiscovery, Discovery.Membership {
     private static final Unreached ANOTHER_JOURNAL =
             new Unreached(Unreached.Kind.NOBODY, "the node there uses another copy of the shared journal");
 
     private final Wiring wiring;
+    private final OpenSharedJournal journal;
+    private final AddressBookDiscovery addressBook;
     private final ClusterIdCheck clusterId;
     private final Discovery discovery;
+    /** The addresses that the journal listed before this node started. */
+    private volatile List<NodeAddress> listed = List.of();
 
-    SharedJournalJoin(Wiring wiring, OpenSharedJournal journal, Node.Parts parts) {
+    SharedJournalJoin(Wiring wiring, StorageMode.WithSharedJournal mode, String configuredId) {
         this.wiring = wiring;
+        journal = mode.view().journal();
+        addressBook = new AddressBookDiscovery(wiring, mode.authority());
         var self = wiring.self();
         // Not the configured authority, if there is one: the journal itself is what has to be checked.
         var registers = new Registers(Authority.in(journal), wiring.loop());
-        clusterId = new ClusterIdCheck(parts.clusterId(), self.address().toString(), registers, wiring.loop());
+        clusterId = new ClusterIdCheck(configuredId, self.address().toString(), registers, wiring.loop());
         discovery = new Discovery(
                 self,
                 wiring.transport(),
                 new ProcessMarkers(self.uid(), registers, journal::generation),
                 this,
-                parts.swim().periodNanos(),
-                parts.ownership().leaseNanos());
+                wiring.periodNanos(),
+                wiring.settings().leaseNanos());
     }
 
     ClusterIdCheck clusterId() {
         return clusterId;
     }
 
-    Discovery discovery() {
-        return discovery;
+    @Override
+    public void findListed(Consumer<List<NodeAddress>> found) {
+        findListings(listings -> {
+            listed = AddressBookDiscovery.addressesOf(listings);
+            found.accept(listed);
+        });
+    }
+
+    /** The journal may be a copy, so the nodes that it lists are left to the discovery, even if they are seeds. */
+    @Override
+    public List<NodeAddress> unverified() {
+        return listed;
+    }
+
+    @Override
+    public boolean isStale(NodeAddress address) {
+        return discovery.isStale(address);
+    }
+
+    @Override
+    public boolean admits(Peer from, Lane lane, ByteBuf frame) {
+        return discovery.lets(from, lane, frame);
+    }
+
+    @Override
+    public Optional<String> foreignJournal() {
+        return clusterId.refusal();
+    }
+
+    @Override
+    public void whenPermitted(Runnable task) {
+        clusterId.whenAccepted(task);
+    }
+
+    @Override
+    public void start() {
+        clusterId.whenAccepted(discovery::start);
     }
 
     @Override
@@ -53,7 +99,7 @@ final class SharedJournalJoin implements Discovery.Membership {
             if (clusterId.refusal().isPresent()) {
                 found.accept(List.of());
             } else {
-                wiring.replication().findNodes(found);
+                addressBook.findListings(journal.generation(), found);
             }
         });
     }

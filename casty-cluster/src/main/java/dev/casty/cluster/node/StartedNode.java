@@ -10,9 +10,6 @@ import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.Member;
 import dev.casty.cluster.MemberEvent;
 import dev.casty.cluster.NodeAddress;
-import dev.casty.cluster.membership.SwimSettings;
-import dev.casty.cluster.messaging.Limits;
-import dev.casty.cluster.ownership.OwnershipSettings;
 import dev.casty.cluster.transport.NettyTransport;
 import dev.casty.cluster.transport.Transport;
 import dev.casty.cluster.transport.TransportSettings;
@@ -67,32 +64,12 @@ public final class StartedNode implements ClusterSystem {
             boolean holdsBackgroundWork) {
         this.config = config;
         events = new MemberEvents(seams.callbacks(), transport.loop()::nanoTime);
-        var swim = new SwimSettings(
-                config.protocolPeriod().toNanos(),
-                config.pingTimeout().toNanos(),
-                config.fanout(),
-                config.suspicionMultiplier(),
-                config.forgetAfter().toNanos());
         var journal = config.journal() == null ? null : new StartingJournal(config.journal());
+        var name = transport.address().toString();
         try {
-            node = new Node(new Node.Parts(
-                    this,
-                    config.clusterId(),
-                    transport,
-                    seams,
-                    new SystemConfig(
-                            transport.address().toString(),
-                            config.askTimeout(),
-                            journal,
-                            listeners,
-                            config.provisions(),
-                            holdsBackgroundWork),
-                    swim,
-                    ownershipOf(config),
-                    new Limits(config.maxMessageBytes()),
-                    config.authority(),
-                    types,
-                    events::happened));
+            var local = new SystemConfig(
+                    name, config.askTimeout(), journal, listeners, config.provisions(), holdsBackgroundWork);
+            node = new Node(new Wiring(this, config, local, transport, seams, types, events::happened));
         } catch (RuntimeException | Error e) {
             if (journal != null) {
                 journal.giveBack(e);
@@ -159,14 +136,17 @@ public final class StartedNode implements ClusterSystem {
     }
 
     private void begin() {
-        if (node.hasFounders()) {
-            node.whenFoundersAreNeeded(defaultFounders::begin);
-        }
-        var seeds = seeds();
-        requireOwnJournal();
-        node.start(seeds);
-        if (node.hasFounders() && !config.founders().isEmpty()) {
-            node.found(config.founders());
+        var replication = node.wiring().replication();
+        if (node.mode().hasFounders()) {
+            replication.authority().whenFoundersAreNeeded(defaultFounders::begin);
+            node.start(config.seeds());
+            if (!config.founders().isEmpty()) {
+                replication.found(config.founders());
+            }
+        } else {
+            var seeds = Stream.concat(config.seeds().stream(), node.findNodes().stream());
+            requireOwnJournal();
+            node.start(seeds.distinct().toList());
         }
         new Joining(node, config).await();
         node.recordClusterId();
@@ -174,18 +154,9 @@ public final class StartedNode implements ClusterSystem {
     }
 
     private void requireOwnJournal() {
-        node.foreignJournal().ifPresent(reason -> {
+        node.wiring().discovery().foreignJournal().ifPresent(reason -> {
             throw new IllegalStateException(reason);
         });
-    }
-
-    /** Returns the configured seeds, and the nodes that an external coordination store lists. */
-    private List<NodeAddress> seeds() {
-        return node.hasFounders()
-                ? config.seeds()
-                : Stream.concat(config.seeds().stream(), node.findNodes().stream())
-                        .distinct()
-                        .toList();
     }
 
     /** Returns whether the node is unreachable from other machines and has neither founders nor several seeds. */
@@ -195,14 +166,6 @@ public final class StartedNode implements ClusterSystem {
                 && config.advertisedHost() == null
                 && config.founders().isEmpty()
                 && config.seeds().size() < DefaultFounders.FEWEST;
-    }
-
-    private static OwnershipSettings ownershipOf(ClusterConfig config) {
-        return new OwnershipSettings(
-                config.lease().toNanos(),
-                config.quorumTimeout().toNanos(),
-                config.replaceAfter().toNanos(),
-                config.leaveTimeout().toNanos());
     }
 
     /** Stops immediately without notifying any peer, as if the process were killed. */
@@ -246,8 +209,8 @@ public final class StartedNode implements ClusterSystem {
     @Override
     public boolean replaceFounders(int number) {
         if (number < 1 || number > ClusterConfig.MAX_FOUNDERS) {
-            throw new IllegalArgumentException(
-                    "the number of founders must be between 1 and " + ClusterConfig.MAX_FOUNDERS + ", but was " + number);
+            throw new IllegalArgumentException("the number of founders must be between 1 and "
+                    + ClusterConfig.MAX_FOUNDERS + ", but was " + number);
         }
         return node.replaceFounders(number);
     }
@@ -275,7 +238,8 @@ public final class StartedNode implements ClusterSystem {
     @Override
     public <R extends ActorRef> R actor(ActorSpec<R> spec) {
         if (Objects.requireNonNull(spec, "spec").scope() != null) {
-            throw new IllegalArgumentException("a clustered actor must have a name: spawn " + spec.type().name() + " with actor(name, spec)");
+            throw new IllegalArgumentException(
+                    "a clustered actor must have a name: spawn " + spec.type().name() + " with actor(name, spec)");
         }
         return node.local().actor(spec);
     }

@@ -25,10 +25,6 @@ final class StartingJournal implements Journal {
         return now;
     }
 
-    boolean isShared() {
-        return journal instanceof SharedJournal;
-    }
-
     /** Closes the journal if it was opened, and adds any exception to the failure as suppressed. */
     void giveBack(Throwable reason) {
         if (opened != null) {

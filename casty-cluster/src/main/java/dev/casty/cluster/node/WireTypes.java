@@ -47,7 +47,8 @@ public final class WireTypes {
     }
 
     private static IllegalStateException notToldApart(Named own, Named other) {
-        return new IllegalStateException(
-                "the messages " + other + " and " + own + " would both be sent with the ID " + Long.toHexString(StableHash.of(own.name())) + ": rename one of them with @StableName, or remove the unused one from this application");
+        return new IllegalStateException("the messages " + other + " and " + own + " would both be sent with the ID "
+                + Long.toHexString(StableHash.of(own.name()))
+                + ": rename one of them with @StableName, or remove the unused one from this application");
     }
 }

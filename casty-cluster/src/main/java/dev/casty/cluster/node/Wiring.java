@@ -2,26 +2,29 @@ package dev.casty.cluster.node;
 
 import dev.casty.ActorSystem;
 import dev.casty.AskException;
+import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.NodeAddress;
-import dev.casty.cluster.admission.ClusterIdCheck;
 import dev.casty.cluster.directory.DirectoryServices;
 import dev.casty.cluster.failure.AskFailures;
 import dev.casty.cluster.link.Detours;
 import dev.casty.cluster.link.PeerLinks;
+import dev.casty.cluster.membership.Change;
 import dev.casty.cluster.membership.Peer;
+import dev.casty.cluster.membership.SwimSettings;
 import dev.casty.cluster.messaging.Barriers;
 import dev.casty.cluster.messaging.ExportTable;
 import dev.casty.cluster.messaging.InboundMessages;
 import dev.casty.cluster.messaging.InboundReplies;
+import dev.casty.cluster.messaging.Limits;
 import dev.casty.cluster.messaging.LocalActors;
 import dev.casty.cluster.messaging.LostMessages;
 import dev.casty.cluster.messaging.OutboundMessages;
 import dev.casty.cluster.messaging.OutboundReplies;
 import dev.casty.cluster.messaging.PendingAsks;
-import dev.casty.cluster.ownership.AddressBook.Listing;
+import dev.casty.cluster.ownership.OwnershipSettings;
 import dev.casty.cluster.ownership.StartupHold;
 import dev.casty.cluster.replicas.ReplicationServices;
-import dev.casty.cluster.replicas.SharedJournalView;
+import dev.casty.cluster.replicas.StorageMode;
 import dev.casty.cluster.routing.ActorFactory;
 import dev.casty.cluster.routing.DeadlockDetector;
 import dev.casty.cluster.routing.EncodedSpec;
@@ -33,12 +36,14 @@ import dev.casty.cluster.routing.RefCodec;
 import dev.casty.cluster.routing.RemoteWatches;
 import dev.casty.cluster.routing.TargetContext;
 import dev.casty.cluster.transport.JournalKind;
-import dev.casty.cluster.transport.Lane;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.cluster.transport.Transport;
 import dev.casty.cluster.view.MembershipView;
+import dev.casty.journal.SharedJournal;
 import dev.casty.runtime.host.HostedSystem;
-import io.netty.buffer.ByteBuf;
+import dev.casty.runtime.host.Seams;
+import dev.casty.runtime.host.SystemConfig;
+import dev.casty.runtime.host.TypeIndex;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -61,9 +66,9 @@ final class Wiring {
     private final Transport transport;
     private final Loop loop;
     private final Peer self;
-    private final long forgetNanos;
-    private final long compareNanos;
-    private final long spreadNanos;
+    private final SwimSettings swim;
+    private final OwnershipSettings settings;
+    private final StorageMode mode;
     private final PeerEvents peers;
     /** The peers whose link was removed, but which may still return. */
     private final Set<Peer> released = new HashSet<>();
@@ -80,17 +85,12 @@ final class Wiring {
     private final NamedTargets targets;
     private final DirectoryServices directory;
     private final ReplicationServices replication;
-    /** Null unless all nodes share one journal. */
-    private final @Nullable SharedJournalJoin sharedJoin;
-
+    private final PeerDiscovery discovery;
     private final Inquiries inquiries;
     private final DeadlockDetector deadlocks;
     private final ItemDispatcher items;
     private volatile SeedSearch seeds;
     private volatile List<NodeAddress> given = List.of();
-    /** The addresses that the shared journal listed before this node started. */
-    private volatile List<NodeAddress> listed = List.of();
-
     private final Difficulties difficulties;
     private final ProgramMatch match;
     /** Whether the node is leaving, so that its actors without replicas stop in order to restart elsewhere. */
@@ -98,26 +98,40 @@ final class Wiring {
 
     private volatile boolean closing;
 
-    /** Makes them. Blocks while it reads what the journal has. */
+    /** Creates the components. Blocks while it recovers their state from the journal. */
     @SuppressWarnings("this-escape") // nothing calls back before the start
-    Wiring(Node.Parts parts) {
-        system = parts.system();
-        transport = parts.transport();
+    Wiring(
+            ActorSystem system,
+            ClusterConfig config,
+            SystemConfig localConfig,
+            Transport transport,
+            Seams seams,
+            TypeIndex types,
+            Consumer<Change> listener) {
+        this.system = system;
+        this.transport = transport;
         loop = transport.loop();
-        peers = new PeerEvents(this, parts.listener());
-        forgetNanos = parts.swim().forgetNanos();
-        compareNanos = PERIODS_TO_COMPARE * parts.swim().periodNanos();
-        spreadNanos = PERIODS_TO_SPREAD * parts.swim().periodNanos();
-        var random = parts.seams().random();
-        var limits = parts.limits();
-        var types = parts.types();
-        // With a shared journal the uid doubles as the number of the store, which must be positive.
-        boolean isShared = parts.local().journal() instanceof StartingJournal starting && starting.isShared();
-        self = new Peer(transport.address(), isShared ? random.nextLong(1, Long.MAX_VALUE) : random.nextLong());
+        peers = new PeerEvents(this, listener);
+        swim = new SwimSettings(
+                config.protocolPeriod().toNanos(),
+                config.pingTimeout().toNanos(),
+                config.fanout(),
+                config.suspicionMultiplier(),
+                config.forgetAfter().toNanos());
+        settings = new OwnershipSettings(
+                config.lease().toNanos(),
+                config.quorumTimeout().toNanos(),
+                config.replaceAfter().toNanos(),
+                config.leaveTimeout().toNanos());
+        var random = seams.random();
+        var limits = new Limits(config.maxMessageBytes());
+        // With a shared journal the uid doubles as the storage ID, which must be positive.
+        long uid = config.journal() instanceof SharedJournal ? random.nextLong(1, Long.MAX_VALUE) : random.nextLong();
+        self = new Peer(transport.address(), uid);
         seeds = new SeedSearch(self.address(), List.of());
 
         // Messaging between nodes.
-        view = new MembershipView(transport, self, parts.swim(), random, peers);
+        view = new MembershipView(transport, self, swim, random, peers);
         var exports = new ExportTable();
         var refs = new RefCodec(self, exports, types, this::targets, RefCodec.Use.MESSAGES);
         var refsInSpecs = new RefCodec(self, exports, types, this::targets, RefCodec.Use.SPECS);
@@ -125,9 +139,8 @@ final class Wiring {
         var refsInReplicas = new RefCodec(self, exports, types, this::targets, RefCodec.Use.REPLICATED_STATES);
         var failures = new AskFailures(types, refs);
         local = HostedSystem.start(
-                parts.local(),
-                parts.seams(),
-                new ActorEvents(this, refsInOwnStates, refsInReplicas, failures, handovers));
+                localConfig, seams, new ActorEvents(this, refsInOwnStates, refsInReplicas, failures, handovers));
+        mode = StorageMode.of(local.ownJournal(), config.authority());
         difficulties = new Difficulties(local::wallMillis);
         detours = new Detours(transport, view);
         links = new PeerLinks(transport, detours, self, local, limits.maxItemBytes(), peers);
@@ -146,8 +159,8 @@ final class Wiring {
                 barriers,
                 watches,
                 this::locate,
-                parts.ownership().takeoverNanos());
-        targets = new NamedTargets(context, sharesJournal());
+                settings.takeoverNanos());
+        targets = new NamedTargets(context, mode.sharesJournal());
         match = new ProgramMatch(types);
         var factory = new ActorFactory(local, types, refsInSpecs, match);
 
@@ -165,15 +178,16 @@ final class Wiring {
                 limits,
                 this::checkScope,
                 random,
-                parts.swim().fanout(),
-                compareNanos);
-        var journal = local.ownJournal();
-        if (journal != null && !sharesJournal()) {
+                swim.fanout(),
+                PERIODS_TO_COMPARE * swim.periodNanos());
+        var journal = mode.privateJournal();
+        if (journal != null) {
             directory.registrations().recall(journal);
         }
 
         // Replicated actors.
         replication = new ReplicationServices(
+                mode,
                 context,
                 transport,
                 view,
@@ -183,17 +197,18 @@ final class Wiring {
                 refs,
                 limits,
                 random,
-                parts.ownership(),
-                parts.authority(),
+                settings,
                 this::isClosing,
-                new StartupHold(parts.local().holdsBackgroundWork()));
-        sharedJoin = journal instanceof SharedJournalView shared
-                ? new SharedJournalJoin(this, shared.journal(), parts)
-                : null;
-        transport.origin().setJournalKind(sharedJoin == null ? JournalKind.OWN : JournalKind.SHARED);
+                new StartupHold(localConfig.holdsBackgroundWork()));
+        discovery = switch (mode) {
+            case StorageMode.WithFounders founders -> PeerDiscovery.SEEDS_ONLY;
+            case StorageMode.WithAuthority external -> new AddressBookDiscovery(this, external.authority());
+            case StorageMode.WithSharedJournal shared -> new SharedJournalJoin(this, shared, config.clusterId());
+        };
+        transport.origin().setJournalKind(mode.sharesJournal() ? JournalKind.SHARED : JournalKind.OWN);
 
         // Incoming messages.
-        inquiries = new Inquiries(view, links, parts.seams().callbacks(), limits, replication::answersInquiries);
+        inquiries = new Inquiries(view, links, seams.callbacks(), limits, replication.storages()::answersInquiries);
         var actors = new LocalActors(exports, directory.cells(), replication.actors(), handovers::olderMail);
         deadlocks = new DeadlockDetector(self, loop, links, pending, actors);
         items = new ItemDispatcher(
@@ -259,9 +274,20 @@ final class Wiring {
         return targets;
     }
 
-    /** Whether all nodes share one journal. */
-    boolean sharesJournal() {
-        return local.ownJournal() instanceof SharedJournalView;
+    StorageMode mode() {
+        return mode;
+    }
+
+    OwnershipSettings settings() {
+        return settings;
+    }
+
+    long periodNanos() {
+        return swim.periodNanos();
+    }
+
+    PeerDiscovery discovery() {
+        return discovery;
     }
 
     DirectoryServices directory() {
@@ -319,71 +345,24 @@ final class Wiring {
 
     // ---- lifecycle
 
-    /** Finds the addresses that the authority lists. On the loop, before the start. */
-    void findListed(Consumer<List<NodeAddress>> found) {
-        if (sharedJoin == null) {
-            replication.findNodes(listings -> found.accept(addressesOf(listings)));
-        } else {
-            sharedJoin.findListings(listings -> {
-                listed = addressesOf(listings);
-                found.accept(listed);
-            });
-        }
-    }
-
-    private static List<NodeAddress> addressesOf(List<Listing> listings) {
-        return listings.stream().map(Listing::address).toList();
-    }
-
-    /** These nodes will be looked for. Before the transport starts. */
+    /** Sets the addresses to contact. Call it before the transport starts. */
     void lookFor(List<NodeAddress> addresses) {
-        // The journal may be a copy, so the nodes that it lists are left to the discovery, even if they are seeds.
-        var unproven = listed;
-        given = addresses.stream().filter(each -> !unproven.contains(each)).toList();
-        seeds = new SeedSearch(
-                self.address(),
-                addresses,
-                each -> sharedJoin != null
-                        && unproven.contains(each)
-                        && sharedJoin.discovery().isStale(each));
+        var unverified = discovery.unverified();
+        given = addresses.stream().filter(each -> !unverified.contains(each)).toList();
+        seeds = new SeedSearch(self.address(), addresses, each -> unverified.contains(each) && discovery.isStale(each));
     }
 
-    /** Returns whether a frame may be processed now, which requires that its sender shares this node's journal, if any. */
-    boolean lets(Peer from, Lane lane, ByteBuf frame) {
-        return sharedJoin == null || sharedJoin.discovery().lets(from, lane, frame);
-    }
-
-    /** Returns the check of the cluster id; null unless all nodes share one journal. */
-    @Nullable
-    ClusterIdCheck clusterIdCheck() {
-        return sharedJoin == null ? null : sharedJoin.clusterId();
-    }
-
-    /** Begins what happens by itself. On the loop. */
+    /** Starts the protocols and periodic tasks. Runs on the event loop. */
     void start() {
         view.join(given);
         directory.comparisons().start();
         deadlocks.start();
-        replication.start(sharedJoin == null ? Runnable::run : sharedJoin.clusterId()::whenAccepted);
-        if (sharedJoin != null) {
-            sharedJoin.clusterId().whenAccepted(sharedJoin.discovery()::start);
-        } else if (!replication.hasFounders()) {
-            loop.schedule(compareNanos / PERIODS_TO_COMPARE, this::findNodes);
-        }
-        loop.schedule(compareNanos, this::forgetOld);
+        replication.start(discovery::whenPermitted);
+        discovery.start();
+        loop.schedule(PERIODS_TO_COMPARE * swim.periodNanos(), this::forgetOld);
     }
 
-    /** Others may have begun at the same time, or been away when this one did. */
-    private void findNodes() {
-        replication.findNodes(found -> {
-            if (!found.isEmpty()) {
-                introduceTo(addressesOf(found));
-            }
-            loop.schedule(compareNanos, this::findNodes);
-        });
-    }
-
-    /** Starts the membership protocol with these nodes and the seeds. On the loop. */
+    /** Starts the membership protocol with these nodes and the seeds. Runs on the event loop. */
     void introduceTo(List<NodeAddress> addresses) {
         var all = new LinkedHashSet<>(addresses);
         all.addAll(given);
@@ -419,7 +398,7 @@ final class Wiring {
 
     /** Periodically drops the state of peers that will not return, and of actors that stopped long ago. */
     private void forgetOld() {
-        directory.registrations().forgetOld(spreadNanos, forgetNanos);
+        directory.registrations().forgetOld(PERIODS_TO_SPREAD * swim.periodNanos(), swim.forgetNanos());
         targets.dropUnused();
         links.sweep(view, link -> {
             if (link.isReachable()) {
@@ -428,7 +407,7 @@ final class Wiring {
             released.add(link.peer());
         });
         released.removeIf(this::isOver);
-        loop.schedule(compareNanos, this::forgetOld);
+        loop.schedule(PERIODS_TO_COMPARE * swim.periodNanos(), this::forgetOld);
     }
 
     /**

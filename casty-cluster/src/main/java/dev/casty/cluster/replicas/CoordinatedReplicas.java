@@ -6,15 +6,19 @@ import dev.casty.cluster.UnknownTypeException;
 import dev.casty.cluster.ownership.Owner;
 import dev.casty.cluster.ownership.Owners;
 import dev.casty.cluster.replicas.ActivationRequest.Outcome;
+import dev.casty.cluster.replication.Copy;
 import dev.casty.cluster.replication.EpochOwner;
 import dev.casty.cluster.replication.ReplicaName;
 import dev.casty.cluster.replication.Shard;
+import dev.casty.cluster.replication.Store;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.host.HostedSystem;
+import java.util.List;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CoordinatedReplicas implements Replicas {
     private final NodeAddress self;
+    private final Store replicaStore;
     private final Activations activations;
     private final OwnerHints hints;
     private final HostedSystem events;
@@ -34,10 +39,12 @@ final class CoordinatedReplicas implements Replicas {
 
     CoordinatedReplicas(
             NodeAddress self,
+            Store replicaStore,
             Activations activations,
             OwnerHints hints,
             HostedSystem events,
             Supplier<String> lacking) {
+        this.replicaStore = replicaStore;
         this.lacking = lacking;
         this.self = self;
         this.activations = activations;
@@ -146,6 +153,11 @@ final class CoordinatedReplicas implements Replicas {
             reader.owned(ownership);
             owner.read(key, copy -> reader.read(new Stored(copy.head().sequence(), copy.entries())));
         }
+    }
+
+    @Override
+    public CompletableFuture<List<Entry>> peek(ReplicaName name) {
+        return replicaStore.find(name.key()).thenApply(Copy::entries);
     }
 
     private @Nullable EpochOwner owner(ReplicaName name) {

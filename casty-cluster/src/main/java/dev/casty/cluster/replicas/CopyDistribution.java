@@ -35,7 +35,6 @@ final class CopyDistribution {
         this.messages = messages;
     }
 
-
     private List<Peer> replicasOf(Shard shard) {
         return leaves ? stayingReplicasOf(shard) : view.preferenceOf(shard.toString(), shard.replicas());
     }
@@ -96,7 +95,6 @@ final class CopyDistribution {
                                 .getOrDefault(storeOf(each), Version.NONE)
                                 .includes(held.current.version()));
     }
-
 
     /** Sends a local change to each replica, or the full state to a replica that lacks the previous version. */
     void change(String key, ReplicaName name, Held held, Version before, Entry entry) {

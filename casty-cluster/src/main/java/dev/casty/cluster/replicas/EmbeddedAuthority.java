@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * Its messages use their own frames on the control lane, ahead of other traffic. Confined to the event loop unless
  * stated otherwise.
  */
-final class EmbeddedAuthority implements JournalTrust.Memory {
+public final class EmbeddedAuthority implements JournalTrust.Memory {
     /** The first byte of a frame is its kind. Membership frames use lower values. */
     private static final int REGISTER_FRAME = 64;
 
@@ -158,7 +158,8 @@ final class EmbeddedAuthority implements JournalTrust.Memory {
         });
     }
 
-    void whenFoundersAreNeeded(Runnable task) {
+    /** Sets the task that runs on the loop when peers expect this node to bootstrap. Call it before the start. */
+    public void whenFoundersAreNeeded(Runnable task) {
         invitation = task;
     }
 
@@ -172,7 +173,8 @@ final class EmbeddedAuthority implements JournalTrust.Memory {
         return lacking;
     }
 
-    void stop() {
+    @Override
+    public void stop() {
         if (founding != null) {
             founding.stop();
         }
@@ -181,9 +183,12 @@ final class EmbeddedAuthority implements JournalTrust.Memory {
         }
     }
 
-    /** What others need to know of this store. */
-    StoreAnnouncement announcement() {
-        return StoreAnnouncement.of(store, hasJournal, charter());
+    boolean hasJournal() {
+        return hasJournal;
+    }
+
+    StoreAnnouncement announcement(boolean sharesJournal, boolean isNew, boolean isStale) {
+        return new StoreAnnouncement(store, true, true, hasJournal, true, sharesJournal, isNew, isStale, charter());
     }
 
     /** Returns the component that reconfigures the voters, or null before {@link #begin}. */
@@ -300,11 +305,11 @@ final class EmbeddedAuthority implements JournalTrust.Memory {
     }
 
     /** Returns whether a control frame is meant for {@link #received}. */
-    static boolean isForIt(ByteBuf frame) {
+    public static boolean isForIt(ByteBuf frame) {
         return frame.isReadable() && frame.getByte(frame.readerIndex()) >= REGISTER_FRAME;
     }
 
-    void received(Peer from, ByteBuf frame) {
+    public void received(Peer from, ByteBuf frame) {
         int kind = frame.readByte();
         switch (kind) {
             case REGISTER_FRAME -> {

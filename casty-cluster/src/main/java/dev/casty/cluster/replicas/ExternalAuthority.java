@@ -6,9 +6,7 @@ import dev.casty.cluster.authority.register.Charters;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.cluster.transport.Origin;
 import dev.casty.journal.Entry;
-import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
-import dev.casty.journal.Receipt;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.util.Collection;
@@ -51,7 +49,10 @@ final class ExternalAuthority implements JournalTrust.Memory {
     ExternalAuthority(
             Authority authority, OpenJournal journal, Loop loop, Origin origin, RandomGenerator random, String node) {
         if (Charters.known(journal).number() >= 0) {
-            throw new IllegalStateException("the journal of " + node + " belongs to a cluster whose founders decide who owns its actors, which the" + " configured authority knows nothing about: leave authority(...) out, or give the node an empty" + " journal");
+            throw new IllegalStateException("the journal of " + node
+                    + " belongs to a cluster whose founders decide who owns its actors, which the"
+                    + " configured authority knows nothing about: leave authority(...) out, or give the node an empty"
+                    + " journal");
         }
         this.authority = authority;
         this.journal = journal;
@@ -74,12 +75,10 @@ final class ExternalAuthority implements JournalTrust.Memory {
     /** Fails if the journal belongs to a cluster with an external coordination store. Blocks. */
     static void requireNone(OpenJournal journal, String node) {
         if (known(journal) != 0) {
-            throw new IllegalStateException("the journal of " + node + " belongs to a cluster in which an authority decides who owns its actors," + " which founders would know nothing about: configure authority(...) as before, or give the node an" + " empty journal");
+            throw new IllegalStateException("the journal of " + node
+                    + " belongs to a cluster in which an authority decides who owns its actors, which founders would"
+                    + " know nothing about: configure authority(...) as before, or give the node an empty journal");
         }
-    }
-
-    Authority registers() {
-        return authority;
     }
 
     /** Reads or creates the store's ID, and runs the callback once it matches the journal. */
@@ -131,8 +130,10 @@ final class ExternalAuthority implements JournalTrust.Memory {
     /** Keeps retrying, because the right store may come back, for example when a database is restored. */
     private void complain(Runnable known) {
         if (misfit == null) {
-            var text =
-                    "The authority configured for " + node + " is not the one that records the owners of the actors in its" + " journal, so this node will not host replicated actors or their replicas." + " Give it the authority that it had, or an empty journal";
+            var text = "The authority configured for " + node
+                    + " is not the one that records the owners of the actors in its"
+                    + " journal, so this node will not host replicated actors or their replicas."
+                    + " Give it the authority that it had, or an empty journal";
             LOG.error("{}", text);
             misfit = text;
         }
@@ -141,31 +142,27 @@ final class ExternalAuthority implements JournalTrust.Memory {
 
     private void remember(long number) {
         var bytes = ByteBufUtil.getBytes(Unpooled.buffer().writeLong(number));
-        journal.append(KEY, 1, Entry.Kind.SNAPSHOT, bytes, new Receipt() {
-            @Override
-            public void safe() {
-                // Before any copy is.
-            }
-
-            @Override
-            public void failed(JournalException cause) {
-                LOG.warn("{}: could not record the authority in the journal, so a restart won't notice if it has changed: {}", node, cause.getMessage());
-            }
-        });
+        // No need to wait: the journal writes this before any replica.
+        var receipt = new FailureReceipt(cause -> LOG.warn(
+                "{}: could not record the authority in the journal, so a restart won't notice if it has changed: {}",
+                node,
+                cause.getMessage()));
+        journal.append(KEY, 1, Entry.Kind.SNAPSHOT, bytes, receipt);
     }
 
-    /** Returns why this node can't use the coordination store, if it can't. Thread-safe. */
-    Optional<String> misfit() {
+    @Override
+    public Optional<String> misfit() {
         return Optional.ofNullable(misfit);
     }
 
-    void stop() {
+    @Override
+    public void stop() {
         ended = true;
     }
 
     @Override
     public void votes(boolean on) {
-        // No node does.
+        // Nodes have no vote in an external store.
     }
 
     @Override

@@ -174,7 +174,7 @@ final class FounderSeats {
     private @Nullable Long candidate(Charter charter) {
         var there = new HashSet<>(stores.live());
         there.removeIf(each -> !stores.isJournal(each));
-        if (!leaving && authority.announcement().hasJournal()) {
+        if (!leaving && authority.hasJournal()) {
             there.add(self);
         }
         return there.stream()

@@ -36,6 +36,13 @@ final class JournalTrust {
 
         /** Reports a register's values from enough voters that no other voter can have a newer value. */
         void recall(String name, Consumer<Collection<Register>> told);
+
+        /** Returns why this store does not match the node's journal, if it doesn't. Thread-safe. */
+        default Optional<String> misfit() {
+            return Optional.empty();
+        }
+
+        void stop();
     }
 
     /** Disables voting unless the journal is new. The transport must be running before {@link #begin} is called. */
@@ -65,7 +72,10 @@ final class JournalTrust {
             trust();
             return;
         }
-        var text = "The journal of " + name + " is stale (generation " + journal.age() + ", but the cluster has seen " + newest + "); it was probably restored from a backup. This node will not host replicated actors or their" + " replicas. Restart it to resynchronize from the other nodes";
+        var text = "The journal of " + name + " is stale (generation " + journal.age() + ", but the cluster has seen "
+                + newest
+                + "); it was probably restored from a backup. This node will not host replicated actors or their"
+                + " replicas. Restart it to resynchronize from the other nodes";
         LOG.error("{}", text);
         OutdatedStore.mark(journal);
         outdated = text;
@@ -94,8 +104,8 @@ final class JournalTrust {
         });
     }
 
-    /** Returns the error message if the journal is stale. Thread-safe. */
+    /** Returns the error message if the journal is stale or belongs to another coordination store. Thread-safe. */
     Optional<String> outdated() {
-        return Optional.ofNullable(outdated);
+        return Optional.ofNullable(outdated).or(authority::misfit);
     }
 }

@@ -118,6 +118,7 @@ public final class JournaledStates implements StateForm {
         }
         return isVersioned(key)
                 ? "The other replicas adopt this change when the nodes restart. Don't repeat it in their journals."
-                : "Repeat this in the journals of its other replicas before you restart any of these nodes. Otherwise" + " the replicas with the older state may outvote this one.";
+                : "Repeat this in the journals of its other replicas before you restart any of these nodes. Otherwise"
+                        + " the replicas with the older state may outvote this one.";
     }
 }

@@ -1,35 +1,22 @@
 package dev.casty.cluster.replicas;
 
-import dev.casty.cluster.Consistency;
-import dev.casty.cluster.replication.Copy;
 import dev.casty.cluster.replication.ReplicaName;
-import dev.casty.cluster.replication.SharedStates;
-import dev.casty.cluster.replication.Store;
 import dev.casty.cluster.routing.ActorPaths;
 import dev.casty.codec.CodecException;
 import dev.casty.journal.Entry;
 import dev.casty.journal.OpenJournal;
-import dev.casty.journal.Stored;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The states that one node keeps of actors, found by the names that users have given them, whatever their scopes. On the loop. */
-final class KeptStates {
-    private final Store copies;
-    private final UncoordinatedStore versions;
-    private final @Nullable OpenJournal journal;
-    private final @Nullable SharedStates shared;
-
-    KeptStates(
-            Store copies, UncoordinatedStore versions, @Nullable OpenJournal journal, @Nullable SharedStates shared) {
-        this.shared = shared;
-        this.copies = copies;
-        this.versions = versions;
-        this.journal = journal;
-    }
+/**
+ * Searches this node's stored states for an actor with the same name in another scope. Confined to the event loop.
+ *
+ * @param journal the journal of the actors without replicas, or null if this node has none
+ */
+record KeptStates(StateJournal replicated, @Nullable OpenJournal journal) {
 
     /**
      * Finds an actor of this type with the same name but another scope. Completes on any thread, with its path or null.
@@ -39,7 +26,8 @@ final class KeptStates {
         var found = new ArrayList<CompletableFuture<@Nullable String>>();
         ReplicaName.allOf(name)
                 .filter(each -> !each.key().equals(path))
-                .forEach(each -> found.add(copy(each).thenApply(copy -> ifOf(type, each.key(), replicatedType(copy)))));
+                .forEach(each -> found.add(
+                        replicated.peek(each).thenApply(copy -> ifOf(type, each.key(), replicatedType(copy)))));
         if (journal != null) {
             Stream.of("/" + name, ActorPaths.pathOf(name))
                     .filter(each -> !each.equals(path))
@@ -48,18 +36,6 @@ final class KeptStates {
         }
         return CompletableFuture.allOf(found.toArray(CompletableFuture[]::new))
                 .handle((done, failure) -> firstOf(found));
-    }
-
-    /** The copy of an actor; nothing if there is none. */
-    CompletableFuture<List<Entry>> copy(ReplicaName name) {
-        if (shared != null) {
-            return shared.find(name.key()).thenApply(Stored::entries);
-        }
-        if (name.consistency() != Consistency.ONE) {
-            return copies.find(name.key()).thenApply(Copy::entries);
-        }
-        var held = versions.copies().get(name.key());
-        return CompletableFuture.completedFuture(held == null ? List.of() : held.current.entries());
     }
 
     private static @Nullable String replicatedType(List<Entry> copy) {

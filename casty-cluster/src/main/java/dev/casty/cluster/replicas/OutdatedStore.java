@@ -1,9 +1,7 @@
 package dev.casty.cluster.replicas;
 
 import dev.casty.journal.Entry;
-import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
-import dev.casty.journal.Receipt;
 import java.util.Comparator;
 import java.util.List;
 
@@ -49,16 +47,6 @@ final class OutdatedStore {
     }
 
     private static void append(OpenJournal journal, String key, long sequence, Entry.Kind kind) {
-        journal.append(key, sequence, kind, new byte[0], new Receipt() {
-            @Override
-            public void safe() {
-                // What follows is written after it.
-            }
-
-            @Override
-            public void failed(JournalException cause) {
-                // Then it is noticed again.
-            }
-        });
+        journal.append(key, sequence, kind, new byte[0], FailureReceipt.IGNORED);
     }
 }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Locates a replicated actor by asking the owner of its shard to activate it. The owner, which may be this node, either
- * confirms or redirects to another node. {@link dev.casty.cluster.directory.HomeSearch} does the same for actors
+ * confirms or redirects to another node. The directory does the same for actors
  * without replicas. Confined to the event loop unless stated otherwise.
  */
 public final class OwnerSearch implements ActorSearch {
@@ -76,7 +76,6 @@ public final class OwnerSearch implements ActorSearch {
     public boolean isSearching() {
         return !searches.isEmpty();
     }
-
 
     @Override
     public void locate(NamedTarget target) {
@@ -180,7 +179,6 @@ public final class OwnerSearch implements ActorSearch {
         }
     }
 
-
     /** Handles another node's activation request. */
     public void activate(PeerLink from, ByteBuf item) {
         long number = Primitives.readNumber(item);
@@ -205,7 +203,6 @@ public final class OwnerSearch implements ActorSearch {
         var name = ReplicaName.parse(request.key());
         replicas.apply(name).activate(name, request, asker);
     }
-
 
     /** Handles a peer's announcement that it has handed over all its shards. */
     void leaving(Peer peer) {

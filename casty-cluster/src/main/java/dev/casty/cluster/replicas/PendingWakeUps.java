@@ -1,5 +1,6 @@
 package dev.casty.cluster.replicas;
 
+import dev.casty.cluster.replicas.ActivationRequest;
 import dev.casty.cluster.replicas.ActivationRequest.Outcome;
 import dev.casty.cluster.replication.ReplicaName;
 import dev.casty.cluster.transport.Loop;

@@ -25,8 +25,7 @@ public final class ReplicaNetwork implements StoreNetwork {
     private final Singletons singletons;
     private final ScopeInquiry scopes;
     private final ProgramMatch match;
-    private final boolean hasFounders;
-    private final boolean sharesJournal;
+    private final StorageMode mode;
     private boolean outdated;
 
     ReplicaNetwork(
@@ -38,10 +37,8 @@ public final class ReplicaNetwork implements StoreNetwork {
             Singletons singletons,
             ScopeInquiry scopes,
             ProgramMatch match,
-            boolean hasFounders,
-            boolean sharesJournal) {
-        this.hasFounders = hasFounders;
-        this.sharesJournal = sharesJournal;
+            StorageMode mode) {
+        this.mode = mode;
         this.authority = authority;
         this.stores = stores;
         this.links = links;
@@ -81,7 +78,7 @@ public final class ReplicaNetwork implements StoreNetwork {
 
     @Override
     public boolean hasFounders() {
-        return hasFounders;
+        return mode.hasFounders();
     }
 
     @Override
@@ -117,8 +114,10 @@ public final class ReplicaNetwork implements StoreNetwork {
         if (announced.knowsScopes()) {
             scopes.understoodBy(from.peer());
         }
-        if (announced.sharesJournal() != sharesJournal) {
-            match.differs("this node keeps its durable actors in " + placeOfStates(sharesJournal) + ", and " + from.peer().address() + " in " + placeOfStates(announced.sharesJournal()) + ", so two actors could have the same name: give all nodes the same kind of journal");
+        if (announced.sharesJournal() != mode.sharesJournal()) {
+            match.differs("this node keeps its durable actors in " + placeOfStates(mode.sharesJournal()) + ", and "
+                    + from.peer().address() + " in " + placeOfStates(announced.sharesJournal())
+                    + ", so two actors could have the same name: give all nodes the same kind of journal");
         }
         match.heard(from.peer(), item);
         reachable(announced.store());
@@ -181,11 +180,8 @@ public final class ReplicaNetwork implements StoreNetwork {
 
     private void announce(Peer peer) {
         var owners = coordinated.owners();
-        var announcement = authority
-                .announcement()
-                .sharing(sharesJournal)
-                .asNew(owners != null && owners.isToBeAgreed())
-                .asOutdated(outdated);
+        boolean isNew = owners != null && owners.isToBeAgreed();
+        var announcement = authority.announcement(mode.sharesJournal(), isNew, outdated);
         links.to(peer).say(out -> {
             announcement.write(out.writeByte(ItemKind.STORE));
             match.write(out); // last, because older versions stop reading before it

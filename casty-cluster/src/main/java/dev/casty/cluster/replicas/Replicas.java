@@ -8,7 +8,9 @@ import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
+import java.util.List;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +42,9 @@ interface Replicas {
 
     /** Reads the state of an actor that is being activated. */
     void read(String key, ReplicaName name, Reader reader);
+
+    /** Reads the entries of this node's replica, if it has one, without owning the actor. */
+    CompletableFuture<List<Entry>> peek(ReplicaName name);
 
     /** Returns the concurrent version that the actor is merging now, or null. Called on the actor's thread. */
     default @Nullable Versioned merging(String key) {

@@ -6,12 +6,10 @@ import dev.casty.cluster.OwnerUnavailableException;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.messaging.HostedActors;
-import dev.casty.cluster.messaging.Limits;
 import dev.casty.cluster.ownership.OwnershipSettings;
 import dev.casty.cluster.ownership.ShardActors;
 import dev.casty.cluster.replication.ReplicaName;
 import dev.casty.cluster.replication.Shard;
-import dev.casty.cluster.replication.SharedStates;
 import dev.casty.cluster.routing.ActorFactory;
 import dev.casty.cluster.routing.EncodedSpec;
 import dev.casty.cluster.routing.Handovers;
@@ -28,7 +26,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * its next message. An actor whose shard has moved is remembered, so that its unprocessed and late messages can be
  * forwarded. Confined to the event loop unless stated otherwise.
  */
-final class ReplicatedCells implements ShardActors, HostedActors {
+public final class ReplicatedCells implements ShardActors, HostedActors {
     /** How many actors are remembered for forwarding late messages. */
     private static final int MAX_REMEMBERED = 10_000;
 
@@ -69,32 +66,24 @@ final class ReplicatedCells implements ShardActors, HostedActors {
             NamedTargets targets,
             Handovers handovers,
             Function<ReplicaName, Replicas> replicas,
-            Limits limits,
             OwnershipSettings settings,
-            boolean wakesActors,
-            @Nullable SharedStates shared,
-            BooleanSupplier closing,
-            Deletions deletions) {
+            StateJournal journal) {
         self = context.self().address();
         this.factory = factory;
         this.targets = targets;
         this.handovers = handovers;
         this.replicas = replicas;
         evictions = new Evictions(context.loop(), settings.workNanos(), settings.patienceNanos(), this::residentsOf);
-        journal = shared == null
-                ? new ReplicatedJournal(
-                        replicas, this::spec, context.loop(), limits, wakesActors, closing, deletions::announce)
-                : new SharedStateJournal(shared, replicas, this::spec, closing, deletions::announce);
+        this.journal = journal;
     }
 
     /** An actor that runs on this node. */
     record Resident(HostedActor cell, EncodedSpec encoded, NamedTarget target, Shard shard) {}
 
-    /** Where their states are kept. Any thread. */
-    OpenJournal journal() {
+    /** Returns the journal that these actors write to. Thread-safe. */
+    public OpenJournal journal() {
         return journal;
     }
-
 
     /** Creates an actor, or throws {@link CodecException} or {@link IllegalArgumentException} if this node can't. */
     HostedActor make(Shard shard, ActivationRequest request, EncodedSpec encoded) {
@@ -156,13 +145,12 @@ final class ReplicatedCells implements ShardActors, HostedActors {
 
     /** Returns the spec of a local actor, or of its top-level ancestor; null if it does not run here. Thread-safe. */
     @Nullable
-    private EncodedSpec spec(String key) {
+    EncodedSpec spec(String key) {
         return specs.get(ReplicaName.parse(key).root());
     }
 
-
     /** Returns how many actors are running or remembered. */
-    int known() {
+    public int known() {
         return remembered.size();
     }
 
@@ -181,8 +169,7 @@ final class ReplicatedCells implements ShardActors, HostedActors {
     }
 
     /** Returns the target that reactivates an actor passivated on this node, or null if there is no such actor. */
-    @Nullable
-    NamedTarget asleep(String name) {
+    public @Nullable NamedTarget asleep(String name) {
         return ReplicaName.isKey(name) && sleepsHere(name) ? forwarder(name) : null;
     }
 
@@ -237,7 +224,7 @@ final class ReplicatedCells implements ShardActors, HostedActors {
     }
 
     /** Stops an actor that has lost the ownership of its state. */
-    void lost(HostedActor cell) {
+    public void lost(HostedActor cell) {
         var resident = residents.get(cell.path());
         if (resident != null && resident.cell() == cell) {
             cell.retire(resident.target());
@@ -246,7 +233,7 @@ final class ReplicatedCells implements ShardActors, HostedActors {
         }
     }
 
-    void stopped(HostedActor cell) {
+    public void stopped(HostedActor cell) {
         var key = cell.path();
         var resident = residents.get(key);
         if (resident == null || resident.cell() != cell) {

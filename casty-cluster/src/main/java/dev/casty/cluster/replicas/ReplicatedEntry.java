@@ -58,6 +58,11 @@ final class ReplicatedEntry {
         };
     }
 
+    /** Returns how much of an entry's size limit is left for the payload, given that a snapshot includes the spec. */
+    static int maxPayloadBytes(int maxEntryBytes, @Nullable EncodedSpec spec) {
+        return Math.max(0, maxEntryBytes - EncodedSpec.MAX_TYPE_BYTES - (spec == null ? 0 : spec.bytes().length));
+    }
+
     private static byte[] with(ByteBuf out, byte[] payload) {
         return ByteBufUtil.getBytes(out.writeBytes(payload));
     }

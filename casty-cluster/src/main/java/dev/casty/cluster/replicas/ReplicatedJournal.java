@@ -9,6 +9,7 @@ import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -90,7 +91,10 @@ final class ReplicatedJournal implements StateJournal {
         }
         int max = limits.maxMessageBytes();
         if (payload.length > max) {
-            receipt.failed(new JournalException("an entry of " + key + " has " + payload.length + " bytes, but replicas take at most " + max + " at once: change less per message, split the state over several actors, or raise" + " maxMessageBytes on all nodes"));
+            receipt.failed(new JournalException(
+                    "an entry of " + key + " has " + payload.length + " bytes, but replicas take at most " + max
+                            + " at once: change less per message, split the state over several actors, or raise"
+                            + " maxMessageBytes on all nodes"));
             return;
         }
         var name = ReplicaName.parse(key);
@@ -143,15 +147,18 @@ final class ReplicatedJournal implements StateJournal {
     }
 
     @Override
+    public CompletableFuture<List<Entry>> peek(ReplicaName name) {
+        return replicas.apply(name).peek(name);
+    }
+
+    @Override
     public void forget(String key) {
         ownerships.remove(key);
     }
 
     @Override
     public int maxPayloadBytes(String key) {
-        var spec = specs.apply(key);
-        int besides = EncodedSpec.MAX_TYPE_BYTES + (spec == null ? 0 : spec.bytes().length);
-        return Math.max(0, limits.maxMessageBytes() - besides);
+        return ReplicatedEntry.maxPayloadBytes(limits.maxMessageBytes(), specs.apply(key));
     }
 
     @Override

@@ -7,20 +7,16 @@ import dev.casty.cluster.authority.register.Charter;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.link.PeerLinks;
-import dev.casty.cluster.membership.Peer;
-import dev.casty.cluster.messaging.HostedActors;
 import dev.casty.cluster.messaging.Limits;
-import dev.casty.cluster.ownership.AddressBook;
 import dev.casty.cluster.ownership.Owners;
-import dev.casty.cluster.ownership.OwnershipReport;
 import dev.casty.cluster.ownership.OwnershipSettings;
 import dev.casty.cluster.ownership.StartupHold;
 import dev.casty.cluster.replication.ReplicaName;
 import dev.casty.cluster.replication.SharedStates;
 import dev.casty.cluster.replication.Store;
 import dev.casty.cluster.routing.ActorFactory;
+import dev.casty.cluster.routing.EncodedSpec;
 import dev.casty.cluster.routing.Handovers;
-import dev.casty.cluster.routing.NamedTarget;
 import dev.casty.cluster.routing.NamedTargets;
 import dev.casty.cluster.routing.ScopeCheck;
 import dev.casty.cluster.routing.TargetContext;
@@ -28,13 +24,9 @@ import dev.casty.cluster.transport.Loop;
 import dev.casty.cluster.transport.Transport;
 import dev.casty.cluster.view.MembershipView;
 import dev.casty.journal.MemoryJournal;
-import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Stored;
-import dev.casty.runtime.host.HostedActor;
 import dev.casty.spi.Addresses;
-import io.netty.buffer.ByteBuf;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -43,8 +35,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What stands behind replicated actors on this node: its store, its part in the authority, and the shards that it owns. With {@code ONE} there can be some at
- * once; with {@code QUORUM} and {@code ALL} when it is {@link #found}. On the loop, but for what says otherwise.
+ * Creates, starts and stops the components behind a node's replicated actors, according to its {@link StorageMode}.
+ * Actors with {@code ONE} are available immediately; the others once there is a coordination store, which with founders
+ * takes a call of {@link #found}. Confined to the event loop unless stated otherwise.
  */
 public final class ReplicationServices {
     private final Loop loop;
@@ -56,37 +49,28 @@ public final class ReplicationServices {
     private final StartupHold hold;
     private final long store;
     private final AgingJournal journal;
-    private final JournalTrust trust;
     private final Store copies;
+    /** Exists in every mode, because it also recognizes the peers of a cluster that has founders. */
     private final EmbeddedAuthority authority;
-    /** Null if founders decide. */
-    private final @Nullable ExternalAuthority external;
-    /** Null if nodes find each other by seeds alone. */
-    private final @Nullable AddressBook addressBook;
-    /** Null if each node has a journal of its own. */
-    private final @Nullable SharedStates shared;
 
+    private final JournalTrust.Memory coordination;
+    private final JournalTrust trust;
     private final StoreLocations stores;
     private final Participation participation = new Participation();
+    private final StateJournal actorJournal;
     private final ReplicatedCells cells;
     private final CoordinatedReplicas coordinated;
     private final UncoordinatedReplicas uncoordinated;
     private final Singletons singletons;
-    private final KeptStates states;
     private final SleepingReplicas sleeping;
     private final ScopeInquiry scopes;
     private final ReplicaNetwork network;
     private final OwnerSearch search;
 
-    /**
-     * Of one node. Reads what its journal has, and blocks for that.
-     *
-     * @param addresses how refs in specs are written
-     * @param given who decides who owns what; null if founders do, or a journal that all nodes share
-     * @param closing whether the node ends
-     */
-    @SuppressWarnings("this-escape") // no actor begins before the node has
+    /** Creates the components. Blocks while it recovers their state from the journal. */
+    @SuppressWarnings("this-escape") // no actor starts before the node does
     public ReplicationServices(
+            StorageMode mode,
             TargetContext context,
             Transport transport,
             MembershipView view,
@@ -97,7 +81,6 @@ public final class ReplicationServices {
             Limits limits,
             RandomGenerator random,
             OwnershipSettings settings,
-            @Nullable Authority given,
             BooleanSupplier closing,
             StartupHold hold) {
         this.hold = hold;
@@ -108,109 +91,116 @@ public final class ReplicationServices {
         this.random = random;
         this.settings = settings;
         var self = context.self();
-        var all = context.local().ownJournal() instanceof SharedJournalView common ? common : null;
-        // In a journal that all nodes share nothing is of this one alone, so it begins each time as a new store.
-        // That store is numbered by the process's uid, which lets other nodes identify a process from its listing.
-        var own = all == null ? context.local().ownJournal() : null;
-        var kept = own == null ? new MemoryJournal().open() : own;
-        store = all == null ? StoreNumber.of(kept, random) : self.uid();
-        journal = new AgingJournal(kept, loop);
-        stores = new StoreLocations(self, view);
-        var wakeUps = new PendingWakeUps(this::replicasOf, stores::takesPart, context.local()::isWakeUpPostponed, loop);
-        sleeping = new SleepingReplicas(context.local(), kept, wakeUps, loop);
-        copies = Store.open(journal, loop, ReplicatedEntry::wakeMillis, sleeping::changed);
-        authority = new EmbeddedAuthority(self, store, stores, transport, journal, own != null);
         var name = self.address().toString();
-        var registers = given != null ? given : all == null ? null : Authority.in(all.journal());
-        external = registers == null
-                ? null
-                : new ExternalAuthority(registers, journal, loop, transport.origin(), random, name);
-        addressBook = registers == null ? null : new AddressBook(store, self.address(), registers, loop);
-        if (external == null) {
+
+        // Local storage. With a shared journal a node keeps nothing of its own, so each run has a new storage ID.
+        // That ID is the process's uid, which lets other nodes identify a process from its listing.
+        var privateJournal = mode.privateJournal();
+        var storage = privateJournal == null ? new MemoryJournal().open() : privateJournal;
+        store = mode.sharesJournal() ? self.uid() : StoreNumber.of(storage, random);
+        journal = new AgingJournal(storage, loop);
+        stores = new StoreLocations(self, view);
+        var wakeUps = new PendingWakeUps(this::strategyOf, stores::takesPart, context.local()::isWakeUpPostponed, loop);
+        sleeping = new SleepingReplicas(context.local(), storage, wakeUps, loop);
+        copies = Store.open(journal, loop, ReplicatedEntry::wakeMillis, sleeping::changed);
+
+        // Coordination.
+        authority = new EmbeddedAuthority(self, store, stores, transport, journal, privateJournal != null);
+        if (mode instanceof StorageMode.External external) {
+            coordination = new ExternalAuthority(external.authority(), journal, loop, transport.origin(), random, name);
+        } else {
             ExternalAuthority.requireNone(journal, name);
+            coordination = authority;
         }
-        trust = new JournalTrust(store, journal, loop, external == null ? authority : external, name);
-        shared = all == null
-                ? null
-                : new SharedStates(all.journal(), loop, ReplicatedEntry::wakeMillis, sleeping::expect);
-        cells = new ReplicatedCells(
-                context,
-                factory,
-                targets,
-                handovers,
-                this::replicasOf,
-                limits,
-                settings,
-                kept.wakesActors(),
-                shared,
-                closing,
-                new Deletions(loop, links, view));
+        trust = new JournalTrust(store, journal, loop, coordination, name);
+
+        // Actors.
+        if (mode instanceof StorageMode.WithSharedJournal shared) {
+            var states = new SharedStates(shared.view().journal(), loop, ReplicatedEntry::wakeMillis, sleeping::expect);
+            actorJournal = new SharedStateJournal(states, this::strategyOf, this::specOf, closing, this::onDeletion);
+        } else {
+            actorJournal = new ReplicatedJournal(
+                    this::strategyOf, this::specOf, loop, limits, storage.wakesActors(), closing, this::onDeletion);
+        }
+        cells = new ReplicatedCells(context, factory, targets, handovers, this::strategyOf, settings, actorJournal);
         var versions = UncoordinatedStore.open(journal, loop, sleeping::changed);
-        states = new KeptStates(copies, versions, own, shared);
-        scopes = new ScopeInquiry(states, links, view, loop, self);
-        // There is one scope for all durable actors then.
-        ScopeCheck check = all == null ? scopes : (path, wanted, done) -> done.accept(null);
-        var activations = new Activations(cells, check, loop, self.address(), limits.maxMessageBytes());
+        scopes = new ScopeInquiry(new KeptStates(actorJournal, privateJournal), links, view, loop, self);
+        // In a shared journal all durable actors have the same scope.
+        ScopeCheck check = mode.sharesJournal() ? (path, spec, done) -> done.accept(null) : scopes;
+        var activator = new Activations(cells, check, loop, self.address(), limits.maxMessageBytes());
         var hints = new OwnerHints();
-        coordinated = new CoordinatedReplicas(self.address(), activations, hints, context.local(), authority::lacking);
-        uncoordinated = new UncoordinatedReplicas(store, context, view, stores, versions, limits, cells, activations);
-        singletons = new Singletons(loop, copies, coordinated, shared, closing);
+        coordinated =
+                new CoordinatedReplicas(self.address(), copies, activator, hints, context.local(), authority::lacking);
+        uncoordinated = new UncoordinatedReplicas(store, context, view, stores, versions, limits, cells, activator);
+        singletons = new Singletons(loop, copies, coordinated, actorJournal, closing);
         network = new ReplicaNetwork(
-                authority,
-                stores,
-                context.links(),
-                coordinated,
-                uncoordinated,
-                singletons,
-                scopes,
-                factory.match(),
-                external == null,
-                shared != null);
-        search = new OwnerSearch(store, context, stores, hints, this::replicasOf, addresses, limits);
-        if (external != null) {
-            var owners = owners(external.registers());
-            coordinated.begin(owners);
-            if (all != null) {
-                all.owns(owners::ownedRanges);
-            }
+                authority, stores, links, coordinated, uncoordinated, singletons, scopes, factory.match(), mode);
+        search = new OwnerSearch(store, context, stores, hints, this::strategyOf, addresses, limits);
+
+        switch (mode) {
+            case StorageMode.WithFounders founders -> {} // deferred until the founders are known
+            case StorageMode.WithAuthority external -> createOwners(external.authority());
+            case StorageMode.WithSharedJournal shared ->
+                shared.view().owns(createOwners(shared.authority())::ownedRanges);
         }
     }
 
-    /** How the replicas of an actor are kept: decided here, and nowhere else. */
-    private Replicas replicasOf(ReplicaName name) {
+    private Replicas strategyOf(ReplicaName name) {
         return name.consistency() == Consistency.ONE ? uncoordinated : coordinated;
     }
 
-    // ---- its life
+    private @Nullable EncodedSpec specOf(String key) {
+        return cells.spec(key);
+    }
+
+    /** Runs before the deletion is written, and therefore before the handler's reply is sent. */
+    private void onDeletion(String key) {
+        if (!ReplicaName.parse(key).isChild()) {
+            invalidateRoutes(key);
+        }
+    }
 
     /**
-     * Begins, when others can be reached.
+     * Makes the other nodes forget where a deleted actor was. A spawn sends no spec to an actor whose location is
+     * known, so it would not create the next actor of that name. Thread-safe.
+     */
+    public void invalidateRoutes(String name) {
+        loop.execute(() -> view.others().forEach(each -> NamedTargets.sayNowhere(links.to(each), name)));
+    }
+
+    /** Lets spawns send their spec again, so that they recreate an actor whose creation was lost. */
+    private void forgetLocations() {
+        view.others().forEach(each -> targets.forget(links.to(each)));
+    }
+
+    private Owners createOwners(Authority registers) {
+        var shared = actorJournal.sharedStates();
+        var owners = new Owners(
+                store, registers, loop, copies, journal, settings, network, cells, shared, this::forgetLocations, hold);
+        coordinated.begin(owners);
+        return owners;
+    }
+
+    // ---- lifecycle
+
+    /**
+     * Starts the components once the transport is running.
      *
-     * @param whenPermitted runs a task once this node may write to an external authority
+     * @param whenPermitted runs a task once this node may write to an external coordination store
      */
     public void start(Consumer<Runnable> whenPermitted) {
         trust.begin();
         sleeping.begin();
         var owners = coordinated.owners();
-        if (external != null && owners != null) {
-            whenPermitted.accept(() -> external.begin(() -> begin(owners)));
+        if (coordination instanceof ExternalAuthority external && owners != null) {
+            whenPermitted.accept(() -> external.begin(() -> startOwning(owners)));
             participation.arrive(new Arrival(store, owners, () -> false, () -> true, loop));
         }
     }
 
-    private Owners owners(Authority registers) {
-        return new Owners(
-                store, registers, loop, copies, journal, settings, network, cells, shared, this::forgetLocations, hold);
-    }
-
-    /** Spawning sends no spec to an actor whose location is known, so it would not recreate one whose creation was lost. */
-    private void forgetLocations() {
-        view.others().forEach(each -> targets.forget(links.to(each)));
-    }
-
-    private void begin(Owners owners) {
-        trust.whenDecided(isReliable -> {
-            if (isReliable) {
+    private void startOwning(Owners owners) {
+        trust.whenDecided(isCurrent -> {
+            if (isCurrent) {
                 owners.begin();
                 singletons.begin(settings.leaseNanos());
             } else {
@@ -220,224 +210,152 @@ public final class ReplicationServices {
         });
     }
 
-    /** Finds where others can be reached, as the authority knows; nobody if there is none but founders. Tells the nodes that this one does not know yet. */
-    public void findNodes(Consumer<List<AddressBook.Listing>> found) {
-        if (addressBook == null) {
-            found.accept(List.of());
-        } else {
-            addressBook.enter(shared == null ? 0 : shared.generation());
-            addressBook.find(each -> stores.liveWith(each) != null, found);
-        }
-    }
-
-    /** Why this node is no replica until it is started anew. Any thread. */
-    public Optional<String> outdated() {
-        return trust.outdated().or(() -> external == null ? Optional.empty() : external.misfit());
-    }
-
-    /** From now on this node can own replicas, when these founders have met. Reads what the journal has, and blocks for that; once. */
+    /** Lets this node own shards once these founders have met. Blocks on the journal. Call it once, on any thread. */
     public void found(List<NodeAddress> founders) {
         var registers = authority.begin(random, settings.leaseNanos());
-        var owners = owners(registers);
-        coordinated.begin(owners);
-        begin(owners);
+        var owners = createOwners(registers);
+        startOwning(owners);
         authority.found(founders, agreed -> {
             registers.follow(Charter.of(agreed));
             owners.founded(agreed);
         });
-        var begun = new FounderSeats(
+        var replacer = new FounderSeats(
                 store, founders, authority, stores, owners::isAgreed, loop, settings.replaceAfterNanos());
-        var arriving = new Arrival(store, owners, begun::isNext, begun::hasMajority, loop);
+        var readiness = new Arrival(store, owners, replacer::isNext, replacer::hasMajority, loop);
         loop.execute(() -> {
-            participation.sit(begun);
-            authority.whenLearnt(arriving::look);
-            participation.arrive(arriving);
+            participation.sit(replacer);
+            authority.whenLearnt(readiness::look);
+            participation.arrive(readiness);
         });
     }
 
-    /** What to do if this node has not {@link #found} anything, and others expect that. Before the node starts; runs on the loop. */
-    public void whenFoundersAreNeeded(Runnable task) {
-        authority.whenFoundersAreNeeded(task);
-    }
-
-    /** Whether there can be actors on whose owner nodes agree: all replicated ones but those with {@code ONE}. Any thread. */
-    public boolean isFounded() {
-        return coordinated.owners() != null;
-    }
-
-    /** Whether founders decide who owns what, if anybody does: no database, say. Any thread. */
-    public boolean hasFounders() {
-        return external == null;
-    }
-
-    /** Gives back the right to own anything, when nobody is there who could take over: so the next node to begin need not wait. */
-    public void resign(Runnable resigned) {
+    /** Hands over all shards and the founder seat, and then tells the peers to stop sending here. */
+    public void leave(Runnable onDone) {
         var owners = coordinated.owners();
         if (owners == null) {
-            resigned.run();
-        } else {
-            owners.abandon(resigned);
-        }
-    }
-
-    /** Who owns what; null before it was founded. Any thread. */
-    public @Nullable Owners owners() {
-        return coordinated.owners();
-    }
-
-    /** What this node owns. */
-    public OwnershipReport ownership() {
-        var owners = coordinated.owners();
-        return owners == null ? new OwnershipReport(0, 0, Map.of(), List.of()) : owners.report();
-    }
-
-    /** Where the founders are, or were last; nowhere before they have met. */
-    public List<String> founders() {
-        return authority.charter().stores().stream()
-                .map(each -> each == store ? stores.ownName() : stores.nameOf(each))
-                .toList();
-    }
-
-    /** Whether a process can be asked by programs that look into nodes. Any thread. */
-    public boolean answersInquiries(Peer peer) {
-        return stores.answersInquiries(peer);
-    }
-
-    /** What this node has of the state of an actor. The future completes on any thread. */
-    public CompletableFuture<Stored> look(String key) {
-        return states.copy(ReplicaName.parse(key))
-                .thenApply(copy -> new Stored(copy.size(), ReplicatedEntry.unwrap(copy)));
-    }
-
-    /** Gives away all that it owns, and tells the others: nobody is to send anything here any more. */
-    public void leave(Runnable left) {
-        var owners = coordinated.owners();
-        if (owners == null) {
-            left.run();
+            onDone.run();
             return;
         }
         owners.leave(() -> participation.giveSeat(() -> {
-            sayLeaving();
-            left.run();
+            announceLeaving();
+            onDone.run();
         }));
     }
 
-    /** Ends what {@link #leave} has begun and could not end in time. Tells what is left behind. */
-    public void abandon(Consumer<String> told) {
+    /** Aborts a {@link #leave} that has timed out, and reports what was not handed over. */
+    public void abandon(Consumer<String> onDone) {
         var owners = coordinated.owners();
         if (owners != null) {
-            var left = owners.leftBehind();
+            var leftBehind = owners.leftBehind();
             owners.abandon(() -> {
-                sayLeaving();
-                told.accept(left);
+                announceLeaving();
+                onDone.accept(leftBehind);
             });
         }
     }
 
-    /** The actor of which this node's journal has a copy under this key wants to be woken. Any thread. */
-    public void wake(String key) {
-        sleeping.wake(key);
+    /** Releases the lease of the last node, so that the next node to start need not wait for it to expire. */
+    public void resign(Runnable onDone) {
+        var owners = coordinated.owners();
+        if (owners == null) {
+            onDone.run();
+        } else {
+            owners.abandon(onDone);
+        }
     }
 
-    /** Does nothing more. */
+    /** Hands the replicas of {@code ONE} actors to the remaining nodes. Call it after the actors have stopped. */
+    public void leaveVersions(Runnable onDone) {
+        announceLeaving();
+        uncoordinated.leave(onDone);
+    }
+
+    private void announceLeaving() {
+        view.others().forEach(each -> links.to(each).say(out -> out.writeByte(ItemKind.LEAVING)));
+    }
+
+    /** Handles a peer's announcement that it has handed over all its shards. */
+    public void leaving(PeerLink from) {
+        search.leaving(from.peer());
+        uncoordinated.leaves(from.peer());
+        targets.forget(from);
+    }
+
     public void stop() {
         sleeping.stop();
         var owners = coordinated.owners();
         if (owners != null) {
             owners.stop();
         }
-        authority.stop();
-        if (external != null) {
-            external.stop();
-        }
+        coordination.stop();
         participation.stop();
     }
 
-    /** Returns the hold that keeps this node from taking shards during startup. Any thread. */
+    // ---- queries
+
+    /** Returns why this node must not host replicas, if its journal is stale or foreign. Thread-safe. */
+    public Optional<String> outdated() {
+        return trust.outdated();
+    }
+
+    /** Returns the shard owners, or null while there is no coordination store. Thread-safe. */
+    public @Nullable Owners owners() {
+        return coordinated.owners();
+    }
+
+    /** Returns the current or last addresses of the founders, or an empty list before they have met. */
+    public List<String> founders() {
+        return authority.charter().stores().stream()
+                .map(each -> each == store ? stores.ownName() : stores.nameOf(each))
+                .toList();
+    }
+
+    /** Reads what this node has of an actor's state. The future completes on any thread. */
+    public CompletableFuture<Stored> look(String key) {
+        return actorJournal
+                .peek(ReplicaName.parse(key))
+                .thenApply(entries -> new Stored(entries.size(), ReplicatedEntry.unwrap(entries)));
+    }
+
+    // ---- components: thread-safe to get
+
+    public long storageId() {
+        return store;
+    }
+
+    public StoreLocations storages() {
+        return stores;
+    }
+
+    public EmbeddedAuthority authority() {
+        return authority;
+    }
+
     public StartupHold hold() {
         return hold;
     }
 
-    /** Whether it takes part in deciding who owns what, and the founders. Any thread. */
     public Participation participation() {
         return participation;
     }
 
-    // ---- its actors
-
-    /** The replicated actors that run here. */
-    public HostedActors actors() {
+    public ReplicatedCells actors() {
         return cells;
     }
 
-    /** Who begins the actor of a name again that has left memory here; null if there is none. */
-    public @Nullable NamedTarget asleep(String name) {
-        return cells.asleep(name);
+    public SleepingReplicas waker() {
+        return sleeping;
     }
 
-    /** Where their states are kept. Any thread. */
-    public OpenJournal journal() {
-        return cells.journal();
-    }
-
-    /** An actor's state is somebody else's. */
-    public void lost(HostedActor cell) {
-        cells.lost(cell);
-    }
-
-    /** An actor that ran here has stopped. */
-    public void stopped(HostedActor cell) {
-        cells.stopped(cell);
-    }
-
-    /** Of how many replicated actors this node knows that they run here, or did. */
-    public int knownActors() {
-        return cells.known();
-    }
-
-    /** What finds replicated actors. */
     public OwnerSearch search() {
         return search;
     }
 
-    /** What finds states in other scopes. */
     public ScopeInquiry scopes() {
         return scopes;
     }
 
-    // ---- other nodes
-
-    /** What passes between nodes that keep copies. */
     public ReplicaNetwork network() {
         return network;
-    }
-
-    /** Whether a frame is one for {@link #received}. */
-    public static boolean isForIt(ByteBuf frame) {
-        return EmbeddedAuthority.isForIt(frame);
-    }
-
-    /** A frame of the authority has come. */
-    public void received(Peer from, ByteBuf frame) {
-        authority.received(from, frame);
-    }
-
-    /** Gives the versions of actors on whose owner nobody agrees to nodes that stay. When no actor changes them any more. */
-    public void leaveVersions(Runnable left) {
-        sayLeaving();
-        uncoordinated.leave(left);
-    }
-
-    private void sayLeaving() {
-        for (var each : view.others()) {
-            links.to(each).say(out -> out.writeByte(ItemKind.LEAVING));
-        }
-    }
-
-    /** A node has given away all that it owned. */
-    public void leaving(PeerLink from) {
-        search.leaving(from.peer());
-        uncoordinated.leaves(from.peer());
-        targets.forget(from);
     }
 }

@@ -15,7 +15,6 @@ import dev.casty.cluster.replication.Shard;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
-import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * Builds a new cluster from the surviving journals after a majority of the founders, or of a shard's replicas, is
  * permanently lost. The first journal receives the newest replica of each actor, and its node is the only founder until
  * other nodes take the vacant seats. The other journals drop their replicas and get new storage IDs. The new cluster
- * has its own bootstrap ID, so it rejects nodes of the old cluster that return.
+ * has its own identity, so it rejects nodes of the old cluster that return.
  */
 final class Rescue {
     /** Far above any epoch that a lost node may have promised, because fencing tokens must never decrease. */
@@ -108,14 +107,18 @@ final class Rescue {
 
     private void requireNeed() {
         if (charter.number() < 0) {
-            throw new IllegalStateException("none of these journals knows of any founders, so there are no replicated actors to rescue:" + " just start the nodes");
+            throw new IllegalStateException(
+                    "none of these journals knows of any founders, so there are no replicated actors to rescue:"
+                            + " just start the nodes");
         }
         long here = countHere(charter.stores());
         var shards =
                 copies.keySet().stream().map(each -> ReplicaName.parse(each).shard());
         if (here >= charter.majority() && shards.distinct().allMatch(this::canBeOpened)) {
             throw new IllegalStateException(
-                    "the journals of " + here + " of the " + charter.stores().size() + " founders are here, which is a majority: start their nodes, and the other founders will be" + " replaced after replaceAfter");
+                    "the journals of " + here + " of the " + charter.stores().size()
+                            + " founders are here, which is a majority: start their nodes, and the other founders will"
+                            + " be replaced after replaceAfter");
         }
     }
 
@@ -198,25 +201,14 @@ final class Rescue {
 
     private void write(OpenJournal journal, String key, Entry entry) {
         long number = journal.read(key).sequence() + 1;
-        journal.append(key, number, entry.kind(), entry.payload(), new Receipt() {
-            @Override
-            public void safe() {
-                // All have to be.
-            }
-
-            @Override
-            public void failed(JournalException cause) {
-                failure = cause;
-            }
-        });
+        journal.append(key, number, entry.kind(), entry.payload(), new FailureReceipt(cause -> failure = cause));
     }
 
     private void requireWritten(OpenJournal journal) {
         journal.read(StoreNumber.KEY); // a read waits for all earlier writes
         var cause = failure;
         if (cause != null) {
-            throw new JournalException(
-                    "a write failed; fix the cause and run the rescue again: " + cause.getMessage());
+            throw new JournalException("a write failed; fix the cause and run the rescue again: " + cause.getMessage());
         }
     }
 

@@ -67,7 +67,10 @@ public final class ScopeInquiry implements ScopeCheck {
 
     private static UnknownTypeException refusal(String path, Found found) {
         var name = ActorPaths.withoutScope(path);
-        return new UnknownTypeException("'" + name + "' has its state in another scope, as " + found.path() + " on " + found.host().address() + ", and would start with empty state as " + path + ". Spawn it with its previous scope, or migrate it: read the old actor's state, have it call" + " ctx.deleteState(), and send the state to the new actor");
+        return new UnknownTypeException("'" + name + "' has its state in another scope, as " + found.path() + " on "
+                + found.host().address() + ", and would start with empty state as " + path
+                + ". Spawn it with its previous scope, or migrate it: read the old actor's state, have it call"
+                + " ctx.deleteState(), and send the state to the new actor");
     }
 
     private void inquire(String path, String type, Consumer<@Nullable Found> then) {
@@ -126,7 +129,6 @@ public final class ScopeInquiry implements ScopeCheck {
             loop.execute(task);
         }
     }
-
 
     /** Registers a peer that supports the query. */
     void understoodBy(Peer peer) {

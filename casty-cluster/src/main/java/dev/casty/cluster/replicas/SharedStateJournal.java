@@ -2,6 +2,7 @@ package dev.casty.cluster.replicas;
 
 import dev.casty.cluster.replication.FencedPrimary;
 import dev.casty.cluster.replication.ReplicaName;
+import dev.casty.cluster.replication.Shard;
 import dev.casty.cluster.replication.SharedStates;
 import dev.casty.cluster.routing.EncodedSpec;
 import dev.casty.journal.Draft;
@@ -11,6 +12,7 @@ import dev.casty.journal.JournalUnavailableException;
 import dev.casty.journal.QueryableState;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -33,7 +35,7 @@ final class SharedStateJournal implements StateJournal {
     private final Consumer<String> deleting;
     private final Map<String, Reading> readings = new ConcurrentHashMap<>();
     /**
-     * The top-level actors that have found no entries, and have written none since. Their first entry, which records the
+     * The top-level actors that found no entries and have written none since. Their first entry, which records the
      * spec, was written before they started, so the journal has lost it.
      */
     private final Set<String> withoutSpec = ConcurrentHashMap.newKeySet();
@@ -78,8 +80,8 @@ final class SharedStateJournal implements StateJournal {
     }
 
     /**
-     * A top-level actor that can't read its state is retired, and its next message activates it again. Only its parent can
-     * create a child, so a child fails instead, and is restarted until the journal answers.
+     * A top-level actor that can't read its state is retired, and its next message activates it again. Only its parent
+     * can create a child, so a child fails instead, and is restarted until the journal responds.
      */
     private static JournalException readFailure(String key, ReplicaName name, Throwable failure) {
         return !name.root().equals(key) && failure.getCause() instanceof JournalUnavailableException unavailable
@@ -125,8 +127,7 @@ final class SharedStateJournal implements StateJournal {
         if (closing.getAsBoolean()) {
             receipt.failed(ReplicatedJournal.lost(key, "its node is closing, and nothing was written"));
         } else if (spec == null || reading == null || lost(key) != null) {
-            receipt.failed(ReplicatedJournal.lost(
-                    key, "this node no longer owns its shard, and nothing was written"));
+            receipt.failed(ReplicatedJournal.lost(key, "this node no longer owns its shard, and nothing was written"));
         } else {
             return reading.owner();
         }
@@ -209,14 +210,33 @@ final class SharedStateJournal implements StateJournal {
 
     @Override
     public int maxPayloadBytes(String key) {
-        var spec = specs.apply(key);
-        int besides = EncodedSpec.MAX_TYPE_BYTES + (spec == null ? 0 : spec.bytes().length);
-        return Math.max(0, states.journal().maxPayloadBytes(key) - besides);
+        return ReplicatedEntry.maxPayloadBytes(states.journal().maxPayloadBytes(key), specs.apply(key));
     }
 
     @Override
     public Set<String> keys() {
         return Set.copyOf(readings.keySet());
+    }
+
+    @Override
+    public CompletableFuture<List<Entry>> peek(ReplicaName name) {
+        return states.find(name.key()).thenApply(Stored::entries);
+    }
+
+    @Override
+    public void findSharedSingletons(Consumer<Shard> found) {
+        states.findKeys(
+                Shard.allOfSharedSingletons(),
+                keys -> keys.stream()
+                        .map(each -> ReplicaName.parse(each).shard())
+                        .distinct()
+                        .sorted()
+                        .forEach(found));
+    }
+
+    @Override
+    public SharedStates sharedStates() {
+        return states;
     }
 
     @Override

@@ -3,11 +3,9 @@ package dev.casty.cluster.replicas;
 import dev.casty.cluster.ownership.Owner;
 import dev.casty.cluster.replication.ReplicaName;
 import dev.casty.cluster.replication.Shard;
-import dev.casty.cluster.replication.SharedStates;
 import dev.casty.cluster.replication.Store;
 import dev.casty.cluster.transport.Loop;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps cluster singletons running even if they receive no messages. Each node with a replica of a singleton, or every
@@ -19,15 +17,10 @@ final class Singletons {
     private final Store copies;
     private final CoordinatedReplicas replicas;
     private final BooleanSupplier closing;
-    private final @Nullable SharedStates shared;
+    private final StateJournal journal;
 
-    Singletons(
-            Loop loop,
-            Store copies,
-            CoordinatedReplicas replicas,
-            @Nullable SharedStates shared,
-            BooleanSupplier closing) {
-        this.shared = shared;
+    Singletons(Loop loop, Store copies, CoordinatedReplicas replicas, StateJournal journal, BooleanSupplier closing) {
+        this.journal = journal;
         this.loop = loop;
         this.copies = copies;
         this.replicas = replicas;
@@ -44,15 +37,7 @@ final class Singletons {
 
     void lookAfterAll() {
         copies.shards().stream().filter(Shard::isOfSingletons).sorted().toList().forEach(this::lookAfter);
-        if (shared != null) {
-            shared.findKeys(
-                    Shard.allOfSharedSingletons(),
-                    keys -> keys.stream()
-                            .map(each -> ReplicaName.parse(each).shard())
-                            .distinct()
-                            .sorted()
-                            .forEach(this::lookAfter));
-        }
+        journal.findSharedSingletons(this::lookAfter);
     }
 
     /** Finds the shard's owner, and activates its singletons if that is this node. */

@@ -13,7 +13,7 @@ import java.util.Objects;
  * journal; with a shared journal, only the owner polls for it. The journal reports an actor repeatedly until its state
  * changes, and {@link PendingWakeUps} retries in between.
  */
-final class SleepingReplicas {
+public final class SleepingReplicas {
     private final PendingWakeUps wakeUps;
     private final Loop loop;
     private final Waker waker;
@@ -46,7 +46,7 @@ final class SleepingReplicas {
     }
 
     /** Wakes the actor whose replica is stored under this journal key. Thread-safe. */
-    void wake(String key) {
+    public void wake(String key) {
         if (ReplicaName.isKey(key)) {
             wakeActor(key);
         } else if (key.startsWith(JournaledCopy.PREFIX)) {

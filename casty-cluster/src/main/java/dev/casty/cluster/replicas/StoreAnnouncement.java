@@ -36,45 +36,6 @@ record StoreAnnouncement(
     private static final int IS_NEW = 64;
     private static final int IS_OUTDATED = 128;
 
-    /** Of this version. */
-    static StoreAnnouncement of(long store, boolean hasJournal, Charter charter) {
-        return new StoreAnnouncement(store, true, true, hasJournal, true, false, false, false, charter);
-    }
-
-    /** The same of a node that shares its journal with all others, or does not. */
-    StoreAnnouncement sharing(boolean isShared) {
-        return new StoreAnnouncement(
-                store, knowsScopes, knowsCharters, hasJournal, answersInquiries, isShared, isNew, isOutdated, charter);
-    }
-
-    /** The same of a node that has yet to be added, or has not. */
-    StoreAnnouncement asNew(boolean isToBeAdded) {
-        return new StoreAnnouncement(
-                store,
-                knowsScopes,
-                knowsCharters,
-                hasJournal,
-                answersInquiries,
-                sharesJournal,
-                isToBeAdded,
-                isOutdated,
-                charter);
-    }
-
-    /** The same of a node whose journal is an older copy, or is not. */
-    StoreAnnouncement asOutdated(boolean isOlderCopy) {
-        return new StoreAnnouncement(
-                store,
-                knowsScopes,
-                knowsCharters,
-                hasJournal,
-                answersInquiries,
-                sharesJournal,
-                isNew,
-                isOlderCopy,
-                charter);
-    }
-
     void write(ByteBuf out) {
         boolean hasCharter = charter.number() >= 0;
         out.writeLong(store)

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Maps storage IDs to the peers that have announced them, and back. Confined to the event loop unless stated otherwise.
  */
-final class StoreLocations {
+public final class StoreLocations {
     /** How many journals of departed peers have their last address remembered. */
     private static final int MAX_FORMER = 1_000;
 
@@ -53,8 +53,7 @@ final class StoreLocations {
     }
 
     /** Returns the live peer with this storage ID, or null. */
-    @Nullable
-    Peer liveWith(long store) {
+    public @Nullable Peer liveWith(long store) {
         var peer = peers.get(store);
         return peer != null && (peer.equals(self) || view.isLive(peer)) ? peer : null;
     }
@@ -129,7 +128,7 @@ final class StoreLocations {
     }
 
     /** Returns whether a peer answers inspection requests. Thread-safe. */
-    boolean answersInquiries(Peer peer) {
+    public boolean answersInquiries(Peer peer) {
         var announced = stores.get(peer);
         return announced != null && announced.answersInquiries();
     }

@@ -4,7 +4,6 @@ import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalFullException;
 import dev.casty.journal.OpenJournal;
-import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -34,10 +33,11 @@ final class StoreNumber {
         }
         long number = random.nextLong(1, Long.MAX_VALUE);
         var entry = entryOf(number);
-        journal.append(KEY, journal.read(KEY).sequence() + 1, entry.kind(), entry.payload(), new Ignored());
+        journal.append(KEY, journal.read(KEY).sequence() + 1, entry.kind(), entry.payload(), FailureReceipt.IGNORED);
         if (journal.read(KEY).entries().isEmpty()) {
             throw new JournalFullException(
-                    "the journal rejected its first record, the ID by which other nodes know it. If its disk is full," + " free some space and start this node again",
+                    "the journal rejected its first record, the ID by which other nodes know it. If its disk is full,"
+                            + " free some space and start this node again",
                     null);
         }
         return number;
@@ -54,18 +54,5 @@ final class StoreNumber {
     static Entry entryOf(long number) {
         return new Entry(
                 Entry.Kind.SNAPSHOT, ByteBufUtil.getBytes(Unpooled.buffer().writeLong(number)));
-    }
-
-    /** All that relies on the number is written after it. */
-    private static final class Ignored implements Receipt {
-        @Override
-        public void safe() {
-            // As all that comes later.
-        }
-
-        @Override
-        public void failed(JournalException cause) {
-            // It is missing when it is read again.
-        }
     }
 }

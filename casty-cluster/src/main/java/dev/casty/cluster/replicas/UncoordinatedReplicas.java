@@ -1,9 +1,9 @@
 package dev.casty.cluster.replicas;
 
-import dev.casty.cluster.Consistency;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.messaging.Limits;
+import dev.casty.cluster.replicas.ActivationRequest;
 import dev.casty.cluster.replicas.ActivationRequest.Outcome;
 import dev.casty.cluster.replicas.UncoordinatedStore.Held;
 import dev.casty.cluster.replicas.VersionMessages.Sender;
@@ -15,7 +15,6 @@ import dev.casty.cluster.transport.Loop;
 import dev.casty.cluster.versions.Version;
 import dev.casty.cluster.versions.Versioned;
 import dev.casty.cluster.view.MembershipView;
-import dev.casty.cluster.wire.MalformedException;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.Receipt;
@@ -25,6 +24,7 @@ import io.netty.buffer.ByteBuf;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -72,12 +72,6 @@ final class UncoordinatedReplicas implements Replicas, VersionMessages.Receiver 
         copies = new CopyDistribution(context.self(), self, stores, view, messages);
         gathering = new CopyGathering(loop);
         merger = new VersionMerger(store, cells, copies, loop, context.local(), this::activate);
-    }
-
-    static void require(String key) {
-        if (ReplicaName.parse(key).consistency() != Consistency.ONE) {
-            throw new MalformedException(key + " has no versions, because its consistency is not ONE");
-        }
     }
 
     // ---- activation
@@ -185,6 +179,11 @@ final class UncoordinatedReplicas implements Replicas, VersionMessages.Receiver 
     }
 
     @Override
+    public CompletableFuture<List<Entry>> peek(ReplicaName name) {
+        return CompletableFuture.completedFuture(current(name.key()).entries());
+    }
+
+    @Override
     public @Nullable Versioned merging(String key) {
         return merger.merging(key);
     }
@@ -207,7 +206,8 @@ final class UncoordinatedReplicas implements Replicas, VersionMessages.Receiver 
         var held = store.held(change.key());
         if (change.sequence() != held.current.sequence() + 1) {
             change.receipt()
-                    .failed(new ReplicationException("entry " + change.sequence() + " of " + change.key() + " does not follow its last entry, " + held.current.sequence()));
+                    .failed(new ReplicationException("entry " + change.sequence() + " of " + change.key()
+                            + " does not follow its last entry, " + held.current.sequence()));
             return;
         }
         if (held.base == null) {
@@ -254,7 +254,7 @@ final class UncoordinatedReplicas implements Replicas, VersionMessages.Receiver 
             held.known.put(from.store(), after);
             held.current = held.current.with(entry, after);
             held.ownership = new Object();
-            store.writeChange(key, held, entry, UncoordinatedStore.IGNORED);
+            store.writeChange(key, held, entry, FailureReceipt.IGNORED);
             cells.retire(key);
             acknowledge(from, key, after);
         } else if (!held.current.version().includes(after)) {

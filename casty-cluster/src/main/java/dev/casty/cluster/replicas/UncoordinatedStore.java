@@ -200,7 +200,7 @@ final class UncoordinatedStore {
                     if (stored != null) {
                         held.uncertain = false;
                         held.records = stored.sequence();
-                        writeWhole(key, held, IGNORED);
+                        writeWhole(key, held, FailureReceipt.IGNORED);
                     }
                 }));
     }
@@ -209,20 +209,7 @@ final class UncoordinatedStore {
     void drop(String key) {
         var held = copies.remove(key);
         if (held != null && !held.uncertain) {
-            journal.append(PREFIX + key, held.records + 1, Entry.Kind.DELETION, new byte[0], IGNORED);
+            journal.append(PREFIX + key, held.records + 1, Entry.Kind.DELETION, new byte[0], FailureReceipt.IGNORED);
         }
     }
-
-    /** Nobody waits for it. */
-    static final Receipt IGNORED = new Receipt() {
-        @Override
-        public void safe() {
-            // Nobody waits.
-        }
-
-        @Override
-        public void failed(JournalException cause) {
-            // It comes again from others, or with the next change.
-        }
-    };
 }

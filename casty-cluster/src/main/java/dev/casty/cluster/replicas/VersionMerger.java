@@ -131,7 +131,7 @@ final class VersionMerger {
             // The local state stays as it is, so only its version changes.
             held.current = ours.as(both);
             held.met = List.of(held.current, theirs);
-            store.writeWhole(key, held, UncoordinatedStore.IGNORED);
+            store.writeWhole(key, held, FailureReceipt.IGNORED);
             if (!merged) {
                 overwritten(key, theirs);
             }
@@ -145,7 +145,7 @@ final class VersionMerger {
         held.base = null;
         held.met = List.of();
         held.ownership = new Object();
-        store.writeWhole(key, held, UncoordinatedStore.IGNORED);
+        store.writeWhole(key, held, FailureReceipt.IGNORED);
         cells.retire(key);
     }
 

@@ -1,10 +1,12 @@
 package dev.casty.cluster.replicas;
 
+import dev.casty.cluster.Consistency;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLinks;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.messaging.Limits;
 import dev.casty.cluster.replication.MessageCodec;
+import dev.casty.cluster.replication.ReplicaName;
 import dev.casty.cluster.versions.Version;
 import dev.casty.cluster.versions.Versioned;
 import dev.casty.cluster.wire.MalformedException;
@@ -126,7 +128,9 @@ final class VersionMessages {
     void received(Sender from, ByteBuf item) {
         int what = Primitives.readByte(item);
         var key = Primitives.readText(item, MessageCodec.MAX_KEY_BYTES);
-        UncoordinatedReplicas.require(key);
+        if (ReplicaName.parse(key).consistency() != Consistency.ONE) {
+            throw new MalformedException(key + " has no versions, because its consistency is not ONE");
+        }
         if (from.store() == 0) {
             return;
         }

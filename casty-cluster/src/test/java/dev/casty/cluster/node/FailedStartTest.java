@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** A node that can't start leaves nothing behind that would keep the JVM alive, or the next attempt from what it needs. */
+/** A node that fails to start leaves no threads running, and releases what the next attempt needs. */
 class FailedStartTest {
     private final int port = FreePorts.reserve();
 
@@ -38,7 +38,7 @@ class FailedStartTest {
     }
 
     @Test
-    void withAJournalThatIsInUse() {
+    void nothingLeaksIfTheJournalIsInUse() {
         var journal = new MemoryJournal();
         try (var user = journal.open()) {
             assertThatThrownBy(
@@ -51,7 +51,7 @@ class FailedStartTest {
     }
 
     @Test
-    void withAJournalThatCannotBeRead() {
+    void nothingLeaksIfTheJournalCannotBeRead() {
         var journal = new Unreadable();
         assertThatThrownBy(() -> ClusterSystem.start(config().journal(journal).build()))
                 .isInstanceOf(JournalException.class)
@@ -62,7 +62,7 @@ class FailedStartTest {
     }
 
     @Test
-    void withSeedsOfWhichNoneIsThere() {
+    void nothingLeaksIfNoSeedIsRunning() {
         assertThatThrownBy(() -> ClusterSystem.start(config().seeds("127.0.0.1:1")
                         .joinTimeout(Duration.ofMillis(100))
                         .build()))
@@ -72,10 +72,10 @@ class FailedStartTest {
     }
 
     @Test
-    void withAClusterThatRefusesIt() {
+    void nothingLeaksIfTheClusterRejectsTheNode() {
         try (var other = ClusterSystem.start(
                 ClusterConfig.local().port(0).clusterId("another").build())) {
-            // One of its own seeds, so it would go on alone if nobody was there.
+            // The node is one of its own seeds, so it would start alone if no other node responded.
             assertThatThrownBy(() ->
                             ClusterSystem.start(config().seeds(other.address(), new NodeAddress("127.0.0.1", port))
                                     .joinTimeout(Duration.ofSeconds(2))

@@ -8,7 +8,7 @@ import dev.casty.cluster.transport.Unreached.Kind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Which nodes may go on alone, after what. */
+/** When a starting node may consider itself the first node of its cluster. */
 class SeedSearchTest {
     private static final NodeAddress SELF = new NodeAddress("shop-0", 7100);
     private static final NodeAddress ONE = new NodeAddress("shop-1", 7100);
@@ -26,7 +26,7 @@ class SeedSearchTest {
     }
 
     @Test
-    void aSeedIsTheFirstIfNobodyElseListens() {
+    void aSeedIsTheFirstIfNoOtherSeedIsListening() {
         assertThat(seed(Kind.NOBODY, Kind.NOBODY).isFirst()).isTrue();
         assertThat(seed(Kind.NOBODY, Kind.UNKNOWN_HOST).isFirst()).isFalse();
         assertThat(seed(Kind.NOBODY, Kind.UNKNOWN_HOST).isFirstOfThoseKnown()).isTrue();
@@ -35,34 +35,34 @@ class SeedSearchTest {
     }
 
     @Test
-    void whoeverIsRefusedIsNotTheFirst() {
+    void aRejectedNodeIsNotTheFirst() {
         assertThat(seed(Kind.NOBODY, Kind.REFUSED).isFirst()).isFalse();
         assertThat(seed(Kind.NOBODY, Kind.REFUSED).mayBeFirst()).isFalse();
     }
 
     @Test
-    void aNodeThatIsNoSeedIsNeverTheFirst() {
+    void aNodeThatIsNotASeedIsNeverTheFirst() {
         var search = search(List.of(ONE, OTHER), Kind.NOBODY, Kind.NOBODY);
         assertThat(search.isFirst()).isFalse();
         assertThat(search.mayBeFirst()).isFalse();
     }
 
     @Test
-    void aSeedMayBeThisNodeByAnotherName() {
+    void aSeedMayBeAnAliasOfThisNode() {
         assertThat(search(List.of(ONE, OTHER), Kind.ITSELF, Kind.NOBODY).isFirst())
                 .isTrue();
     }
 
     @Test
-    void beforeAllSeedsHaveBeenTriedNothingIsKnown() {
+    void aSeedIsNotTheFirstUntilAllSeedsHaveBeenTried() {
         var search = new SeedSearch(SELF, List.of(ONE, SELF, OTHER));
         search.unreached(ONE, Unreached.NOBODY);
         assertThat(search.isFirst()).isFalse();
-        assertThat(search).hasToString("shop-1:7100: nobody listens there; shop-2:7100: there is no answer yet");
+        assertThat(search).hasToString("shop-1:7100: nobody listens there; shop-2:7100: no response yet");
     }
 
     @Test
-    void whatIsNoSeedDoesNotMatter() {
+    void failuresOfAddressesThatAreNotSeedsAreIgnored() {
         var search = new SeedSearch(SELF, List.of(ONE, SELF));
         search.unreached(OTHER, new Unreached(Kind.REFUSED, "another cluster"));
         search.unreached(ONE, Unreached.NOBODY);

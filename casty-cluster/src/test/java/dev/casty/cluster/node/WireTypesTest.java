@@ -18,7 +18,7 @@ class WireTypesTest {
     }
 
     @Test
-    void severalActorsMayTakeOneMessage() {
+    void severalActorsMayHandleTheSameMessage() {
         var buys = List.of(
                 protocol(Buy.class, "buy"),
                 protocol(Buy.class, "buy").and(Sell.class, "sell", MessageCodecs.ACKNOWLEDGEMENT));
@@ -27,18 +27,18 @@ class WireTypesTest {
     }
 
     @Test
-    void twoMessagesOfOneNameAreNamed() {
+    void twoMessagesWithTheSameStableNameAreReported() {
         assertThatThrownBy(() -> WireTypes.requireClearNumbers(
                         List.of(protocol(Buy.class, "order"), protocol(Sell.class, "order"))))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageStartingWith("the messages " + Buy.class.getName() + ", called \"order\", and "
-                        + Sell.class.getName() + ", called \"order\", would both travel under the number ")
+                        + Sell.class.getName() + ", called \"order\", would both be sent with the ID ")
                 .hasMessageContaining("@StableName");
     }
 
-    /** Two names that FNV-1a makes one number of. */
+    /** The two names have the same FNV-1a hash. */
     @Test
-    void twoMessagesOfOneNumberAreNamed() {
+    void twoMessagesWithTheSameIdAreReported() {
         assertThatThrownBy(() -> WireTypes.requireClearNumbers(List.of(
                         protocol(Buy.class, "8yn0iYCKYHlIj4-BwPqk"), protocol(Sell.class, "GReLUrM4wMqfg9yzV3KQ"))))
                 .isInstanceOf(IllegalStateException.class)

@@ -11,16 +11,16 @@ import dev.casty.journal.Receipt;
 import java.util.ArrayList;
 import org.junit.jupiter.api.Test;
 
-/** Without founders: with them, whole clusters are simulated. */
+/** Covers a node without founders. The cluster simulations cover nodes that have them. */
 class CoordinatedReplicasTest {
     private static final String KEY = "quorum-3:/cart";
     private static final ReplicaName NAME = ReplicaName.parse(KEY);
 
     private final CoordinatedReplicas replicas =
-            new CoordinatedReplicas(new NodeAddress("node", 1), null, new OwnerHints(), null, () -> "");
+            new CoordinatedReplicas(new NodeAddress("node", 1), null, null, new OwnerHints(), null, () -> "");
 
     @Test
-    void anActorCantBeginOnANodeWithoutFounders() {
+    void anActorCannotBeActivatedOnANodeWithoutFounders() {
         var outcomes = new ArrayList<Outcome>();
         replicas.activate(NAME, new ActivationRequest(KEY, null, null, null), outcomes::add);
 
@@ -28,14 +28,14 @@ class CoordinatedReplicasTest {
     }
 
     @Test
-    void itOwnsNothing() {
+    void aNodeWithoutFoundersOwnsNothing() {
         assertThat(replicas.ownership(KEY, NAME)).isNull();
         assertThat(replicas.epoch(NAME.shard())).hasValue(0);
         assertThat(replicas.isHere(NAME.shard())).isFalse();
     }
 
     @Test
-    void aChangeIsRefused() {
+    void aNodeWithoutFoundersRejectsChanges() {
         var refusals = new ArrayList<JournalException>();
         var entry = new Entry(Entry.Kind.CHANGE, new byte[1]);
         var receipt = new Receipt() {
@@ -53,11 +53,11 @@ class CoordinatedReplicasTest {
 
         assertThat(refusals)
                 .singleElement()
-                .satisfies(each -> assertThat(each).hasMessageContaining("nothing of this was written"));
+                .satisfies(each -> assertThat(each).hasMessageContaining("nothing was written"));
     }
 
     @Test
-    void whatIsKnownOfOwnersIsForgottenWithTheirNode() {
+    void ownerHintsAreRemovedWithTheirNode() {
         var hints = new OwnerHints();
         var shard = NAME.shard();
         hints.remember(shard, 7);

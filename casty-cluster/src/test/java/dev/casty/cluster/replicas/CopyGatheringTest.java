@@ -16,7 +16,7 @@ class CopyGatheringTest {
     private int begun;
 
     @Test
-    void anActorBeginsWhenAllOthersWereHeard() {
+    void theCallbackRunsOnceWhenAllNodesHaveResponded() {
         gathering.await(KEY, Set.of(1L, 2L), () -> begun++);
         gathering.heard(KEY, 1);
         assertThat(begun).isZero();
@@ -27,7 +27,7 @@ class CopyGatheringTest {
     }
 
     @Test
-    void itWaitsForNobodyForEver() {
+    void theCallbackRunsAfterTheTimeoutIfANodeIsSilent() {
         gathering.await(KEY, Set.of(1L, 2L), () -> begun++);
         gathering.heard(KEY, 1);
         agenda.runUntil(SECOND);
@@ -36,7 +36,7 @@ class CopyGatheringTest {
     }
 
     @Test
-    void aloneItBeginsAtOnce() {
+    void theCallbackRunsImmediatelyIfThereAreNoOtherNodes() {
         gathering.await(KEY, Set.of(), () -> begun++);
 
         assertThat(begun).isOne();

@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** A journal with copies belongs to who knows their owners: anybody else would have them dropped. */
+/** A journal is bound to the coordination store that knows its replicas' owners; any other would have them dropped. */
 class ExternalAuthorityTest {
     private static final long SECOND = 1_000_000_000;
 
@@ -28,7 +28,7 @@ class ExternalAuthorityTest {
     private final OpenJournal journal = new MemoryJournal().open();
     private final AtomicInteger begun = new AtomicInteger();
 
-    /** Registers in memory. */
+    /** An in-memory coordination store. */
     private static final class Registers implements Authority {
         private final Map<String, Register> registers = new HashMap<>();
 
@@ -55,7 +55,7 @@ class ExternalAuthorityTest {
     }
 
     @Test
-    void theSameAuthorityIsKnownAgain() {
+    void theSameAuthorityIsAcceptedAfterARestart() {
         var authority = new Registers();
         begin(authority, new Origin());
 
@@ -64,7 +64,7 @@ class ExternalAuthorityTest {
     }
 
     @Test
-    void anotherOneIsNotObeyed() {
+    void aDifferentAuthorityIsRejected() {
         begin(new Registers(), new Origin());
 
         assertThat(begin(new Registers(), new Origin()).misfit())
@@ -73,7 +73,7 @@ class ExternalAuthorityTest {
     }
 
     @Test
-    void nodesWithDifferentOnesDoNotTalk() {
+    void nodesWithDifferentAuthoritiesRejectEachOther() {
         var authority = new Registers();
         var one = new Origin();
         var other = new Origin();
@@ -94,9 +94,9 @@ class ExternalAuthorityTest {
     }
 
     @Test
-    void aJournalOfFoundersIsRefused() {
+    void aJournalFromAClusterWithFoundersIsRejected() {
         var entry = Charters.entryOf(Charter.of(List.of(1L)));
-        journal.append(Charters.KEY, 1, entry.kind(), entry.payload(), UncoordinatedStore.IGNORED);
+        journal.append(Charters.KEY, 1, entry.kind(), entry.payload(), FailureReceipt.IGNORED);
 
         assertThatThrownBy(() -> begin(new Registers(), new Origin()))
                 .isInstanceOf(IllegalStateException.class)
@@ -104,7 +104,7 @@ class ExternalAuthorityTest {
     }
 
     @Test
-    void foundersRefuseAJournalOfAnAuthority() {
+    void foundersRejectAJournalFromAClusterWithAnAuthority() {
         begin(new Registers(), new Origin());
 
         assertThatThrownBy(() -> ExternalAuthority.requireNone(journal, "node-1:7100"))

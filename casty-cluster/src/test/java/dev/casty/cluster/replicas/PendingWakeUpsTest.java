@@ -3,18 +3,22 @@ package dev.casty.cluster.replicas;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.Consistency;
+import dev.casty.cluster.replicas.ActivationRequest;
 import dev.casty.cluster.replicas.ActivationRequest.Outcome;
 import dev.casty.cluster.replication.ReplicaName;
 import dev.casty.cluster.replication.Shard;
 import dev.casty.cluster.simulated.Agenda;
 import dev.casty.cluster.simulated.SimulatedLoop;
+import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import java.time.Duration;
+import java.util.List;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** A node tries again to wake an actor only where that may help, and remembers a bounded number of actors for a bounded time. */
+/** A wake-up is retried only if that may help, and pending wake-ups are bounded in number and time. */
 class PendingWakeUpsTest {
     private static final Duration LOOK = Duration.ofMillis(150);
 
@@ -35,7 +39,7 @@ class PendingWakeUpsTest {
     }
 
     @Test
-    void anActorIsLeftToItsOwnerUntilThatIsTakenForGone() {
+    void aWakeUpIsNotRetriedUntilTheOwnerIsDeclaredDead() {
         wakeUps.add(key(0));
         assertThat(attemptsWithin(Duration.ofSeconds(1))).isZero();
         ownerLives = false;
@@ -51,7 +55,7 @@ class PendingWakeUpsTest {
     }
 
     @Test
-    void anActorIsForgottenWhenTheJournalWouldTellOfItAgain() {
+    void aWakeUpExpiresWhenTheJournalWouldReportItAgain() {
         wakeUps.add(key(0));
         attemptsWithin(Duration.ofSeconds(6));
         ownerLives = false;
@@ -59,7 +63,7 @@ class PendingWakeUpsTest {
     }
 
     @Test
-    void tenThousandActorsAreRememberedAndAllAreTriedOnce() {
+    void atMostTenThousandWakeUpsAreRetriedButAllAreTriedOnce() {
         for (int number = 0; number < 10_500; number++) {
             wakeUps.add(key(number));
         }
@@ -94,6 +98,11 @@ class PendingWakeUpsTest {
 
         @Override
         public void read(String key, ReplicaName name, Reader reader) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public CompletableFuture<List<Entry>> peek(ReplicaName name) {
             throw new UnsupportedOperationException();
         }
 

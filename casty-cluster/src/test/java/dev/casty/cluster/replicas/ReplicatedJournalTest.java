@@ -15,6 +15,7 @@ import dev.casty.journal.Stored;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -34,7 +35,7 @@ class ReplicatedJournalTest {
             () -> closing,
             key -> {});
 
-    /** Replicas that this node owns, until it doesn't. */
+    /** A strategy whose ownership token the test can replace. */
     private static final class Shards implements Replicas {
         private Object ownership = new Object();
         private final List<Entry> entries = new ArrayList<>();
@@ -63,6 +64,11 @@ class ReplicatedJournalTest {
         public void read(String key, ReplicaName name, Reader reader) {
             reader.owned(ownership);
             reader.read(new Stored(entries.size(), entries));
+        }
+
+        @Override
+        public CompletableFuture<List<Entry>> peek(ReplicaName name) {
+            throw new UnsupportedOperationException();
         }
 
         @Override
@@ -96,7 +102,7 @@ class ReplicatedJournalTest {
     }
 
     @Test
-    void whatIsWrittenIsReadAgain() {
+    void anAppendedEntryCanBeReadBack() {
         journal.read(KEY);
         append(CHANGE);
 
@@ -109,17 +115,17 @@ class ReplicatedJournalTest {
     }
 
     @Test
-    void aStateOfAnEarlierOwnershipIsLostAndNothingFollowsIt() {
+    void aStateReadUnderAnEarlierOwnershipIsLostAndCannotBeChanged() {
         journal.read(KEY);
         replicas.ownership = new Object();
         append(CHANGE);
 
         assertThat(receipts).containsExactly("superseded");
-        assertThat(journal.lost(KEY)).hasMessageContaining("is not this node's any more");
+        assertThat(journal.lost(KEY)).hasMessageContaining("no longer owns its shard");
     }
 
     @Test
-    void nothingIsWrittenThatReplicasCouldNotTakeOrWhenTheNodeEnds() {
+    void anAppendFailsIfItIsTooLargeOrTheNodeIsClosing() {
         journal.read(KEY);
         append(new byte[101]);
         closing = true;
@@ -128,7 +134,7 @@ class ReplicatedJournalTest {
         assertThat(receipts)
                 .satisfiesExactly(
                         first -> assertThat(first).contains("replicas take at most 100 at once"),
-                        second -> assertThat(second).contains("its node ends"));
+                        second -> assertThat(second).contains("its node is closing"));
         assertThat(replicas.entries).isEmpty();
     }
 }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Stores 1 and 2 have a replica from epoch 1. Epoch 5 was opened by stores 3 and 4, which are its baseline. */
+/** Nodes 1 and 2 have a replica from epoch 1. Epoch 5 was opened by nodes 3 and 4, which are its baseline. */
 class StaleReplicasTest {
     private static final String ACTOR = "quorum-3:/voucher";
     private static final String KEY = JournaledCopy.PREFIX + ACTOR;
@@ -53,19 +53,19 @@ class StaleReplicasTest {
     }
 
     @Test
-    void aCopyLeavesOutAnActorThatNoStoreOfTheBaselineHas() {
+    void aCopyOmitsAnActorThatNoNodeOfTheBaselineHas() {
         assertThat(copy(1, 2, 3, 4)).isEqualTo(new Copied(0, List.of()));
     }
 
     @Test
-    void aCopyIncludesAnUnchangedActorThatAStoreOfTheBaselineHas() {
+    void aCopyIncludesAnUnchangedActorThatANodeOfTheBaselineHas() {
         write(4, KEY, OLD_REPLICA);
 
         assertThat(copy(1, 2, 3, 4)).isEqualTo(new Copied(1, List.of()));
     }
 
     @Test
-    void aCopyNeedsConfirmationIfAStoreOfTheBaselineIsMissing() {
+    void aCopyNeedsConfirmationIfANodeOfTheBaselineIsMissing() {
         assertThat(copy(1, 2, 3))
                 .isEqualTo(
                         new Copied(1, List.of("may have been deleted, because only stale replicas of them are here")));

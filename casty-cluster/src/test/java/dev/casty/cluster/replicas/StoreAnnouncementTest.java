@@ -9,12 +9,9 @@ import org.junit.jupiter.api.Test;
 
 class StoreAnnouncementTest {
     @Test
-    void itComesBackAsItWas() {
+    void anAnnouncementSurvivesARoundTrip() {
         for (var charter : List.of(Charter.NONE, Charter.of(List.of(1L, 2L)).with(3))) {
-            var announcement = StoreAnnouncement.of(7, true, charter)
-                    .sharing(true)
-                    .asNew(true)
-                    .asOutdated(true);
+            var announcement = new StoreAnnouncement(7, true, true, true, true, true, true, true, charter);
             var bytes = Unpooled.buffer();
             announcement.write(bytes);
             assertThat(StoreAnnouncement.read(bytes)).isEqualTo(announcement);
@@ -23,7 +20,7 @@ class StoreAnnouncementTest {
     }
 
     @Test
-    void aNodeOfAnEarlierVersionSaysOnlyTheNumber() {
+    void anEarlierVersionAnnouncesOnlyItsStorageId() {
         assertThat(StoreAnnouncement.read(Unpooled.buffer().writeLong(7)))
                 .isEqualTo(new StoreAnnouncement(7, false, false, false, false, false, false, false, Charter.NONE));
     }

@@ -60,7 +60,7 @@ class UncoordinatedStoreTest {
         var held = store.held(KEY);
         var entry = new Entry(Entry.Kind.CHANGE, new byte[] {0, 1});
         held.current = held.current.with(entry, held.current.version().changed(1, agenda.now()));
-        store.writeChange(KEY, held, entry, UncoordinatedStore.IGNORED);
+        store.writeChange(KEY, held, entry, FailureReceipt.IGNORED);
     }
 
     private Version written() {
@@ -71,7 +71,7 @@ class UncoordinatedStoreTest {
     }
 
     @Test
-    void aFullDiskIsTriedAgainNowAndThenAndHasEverythingOnceThereIsRoom() {
+    void writesToAFullDiskAreRetriedPeriodicallyUntilTheySucceed() {
         change();
         disk.full = true;
         change();
@@ -85,7 +85,7 @@ class UncoordinatedStoreTest {
     }
 
     @Test
-    void oneRefusedEntryIsMadeUpForAtOnce() {
+    void theFirstFailedWriteIsRetriedImmediately() {
         change();
         disk.full = true;
         change();

@@ -76,7 +76,7 @@ class VersionMessagesTest {
     }
 
     @Test
-    void whatIsSaidIsHeard() {
+    void eachKindOfMessageReachesTheReceiver() {
         ours.change(there.self(), KEY, Version.NONE, FIRST, new Entry(Entry.Kind.CHANGE, new byte[7]));
         ours.acknowledge(there.self(), KEY, FIRST);
         ours.want(there.self(), KEY);
@@ -87,7 +87,7 @@ class VersionMessagesTest {
     }
 
     @Test
-    void aCopyThatIsTooLargeForAMessageComesInPieces() {
+    void aStateThatIsTooLargeForOneMessageIsSentInChunks() {
         ours.copy(there.self(), KEY, state(10_000), null);
         agenda.runUntil(SECOND);
 
@@ -96,7 +96,7 @@ class VersionMessagesTest {
     }
 
     @Test
-    void nothingIsHeardOfANodeThatHasNotSaidWhichStoreItHas() {
+    void messagesFromANodeWithoutAStorageIdAreIgnored() {
         store = 0;
         ours.copy(there.self(), KEY, state(1), null);
         agenda.runUntil(SECOND);
@@ -105,7 +105,7 @@ class VersionMessagesTest {
     }
 
     @Test
-    void actorsOnWhoseOwnerNodesAgreeHaveNoVersions() {
+    void aVersionMessageForAQuorumActorIsMalformed() {
         var key = "quorum-3:/cart".getBytes(StandardCharsets.UTF_8);
         var item = Unpooled.buffer().writeByte(4).writeByte(key.length).writeBytes(key);
 
