@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * Thread-safe.
  */
 final class Difficulties {
-    /** Only the seeds and founders are ever reported, so a small limit is enough. */
+    /** Only a few founders are ever reported, so a small limit is enough. */
     private static final int MAX_NODES = 100;
 
     private final LongSupplier wallMillis;

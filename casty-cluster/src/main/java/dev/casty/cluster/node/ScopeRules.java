@@ -96,7 +96,7 @@ final class ScopeRules {
         throw new IllegalStateException(spec.type().name() + " with " + scope
                 + " needs founders to agree on its owner: "
                 + (founders.lacksJournal()
-                        ? "this node is one of them, so it needs a journal, as with" + " journal(FileJournal.at(path))"
+                        ? "this node is one of them, so it needs a journal, as with journal(FileJournal.at(path))"
                         : "name one to five permanent nodes, the same on all nodes, as with"
                                 + " ClusterConfig.lan().founders(\"node-1:7100\", \"node-2:7100\","
                                 + " \"node-3:7100\"), or several seeds"));
