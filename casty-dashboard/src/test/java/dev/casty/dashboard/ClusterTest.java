@@ -65,7 +65,7 @@ class ClusterTest {
             cluster.kill(2);
             await().atMost(Duration.ofSeconds(30))
                     .untilAsserted(() -> assertThat(get(one, "cluster")).contains(third + " has failed"));
-            assertThat(get(one, "overview?node=" + third)).contains(third + " is no member");
+            assertThat(get(one, "overview?node=" + third)).contains(third + " is not currently a member");
         }
     }
 }

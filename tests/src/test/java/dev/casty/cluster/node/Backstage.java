@@ -31,7 +31,7 @@ public final class Backstage {
 
     /** Whether a replicated actor has left memory on this node, which begins it again. */
     public static boolean sleeps(ClusterSystem system, String key) {
-        return onLoop(system, () -> node(system).wiring().replication().asleep(key) != null);
+        return onLoop(system, () -> node(system).wiring().replication().actors().asleep(key) != null);
     }
 
     /**

@@ -305,7 +305,7 @@ class ClusterTest {
                     .hasMessageContaining("@Durable");
             assertThatThrownBy(() -> node.actor(LedgerRef.spec("a").scope(ClusterScope.cluster())))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining("by its name");
+                    .hasMessageContaining("must have a name");
             assertThatThrownBy(() -> ClusterScope.replicas(3).onThisNode()).isInstanceOf(IllegalStateException.class);
             assertThat(List.of(ClusterScope.cluster().toString(), three.toString()))
                     .containsExactly("cluster()", "replicas(3).consistency(QUORUM)");

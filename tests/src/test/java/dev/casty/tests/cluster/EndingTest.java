@@ -65,7 +65,7 @@ class EndingTest {
 
             assertThat(failureOf(asked))
                     .isInstanceOf(NodeUnreachableException.class)
-                    .hasMessageContaining("was closed meanwhile");
+                    .hasMessageContaining("was closed in the meantime");
             assertThat(failureOf(askedLater))
                     .isInstanceOf(ActorStoppedException.class)
                     .hasMessageContaining("is closed");

@@ -63,7 +63,7 @@ class HealthTest {
                     () -> assertThat(cutOff.health().reasons())
                             .singleElement()
                             .asString()
-                            .contains("no majority of the founders", "Missing are", other + " ("));
+                            .contains("no majority of the founders", "Unreachable: ", other + " ("));
             assertThat(cutOff.health().live()).isTrue();
             awaitReady(cluster, other);
 

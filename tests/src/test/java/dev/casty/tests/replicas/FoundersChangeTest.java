@@ -222,7 +222,7 @@ class FoundersChangeTest {
                     .as("it notices")
                     .isTrue();
             assertThat(cluster.node(2).health().reasons().getFirst().text())
-                    .contains("is an older copy of what it was", "Start it again");
+                    .contains("restored from a backup", "Restart it");
             cluster.kill(2);
             cluster.restart(2);
             cluster.advance(REPLACED);

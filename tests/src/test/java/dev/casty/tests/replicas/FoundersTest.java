@@ -151,7 +151,7 @@ class FoundersTest {
         systems.add(ClusterSystem.start(config.build()));
         assertThatThrownBy(() -> tally(systems.getFirst()))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("needs a journal for that");
+                .hasMessageContaining("so it needs a journal");
     }
 
     @Test
@@ -178,7 +178,7 @@ class FoundersTest {
                 .isEqualTo(2);
         assertThatThrownBy(() -> first.actor("beacon", TallyRef.spec().scope(ClusterScope.singleton())))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("needs nodes that agree on its owner");
+                .hasMessageContaining("needs founders to agree on its owner");
     }
 
     @Test

@@ -77,8 +77,8 @@ class RescueTest {
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("start their nodes");
         assertThat(rescue(journals.get(2)))
-                .startsWith("1 replicated actors have a copy here. Others, of which none has, begin anew")
-                .contains("1 of them may lack their last changes, because too few copies are here:");
+                .startsWith("1 replicated actors have a replica here. Any others will start with empty state")
+                .contains("1 of them may lack their last changes, because too few replicas are here:");
 
         var after = start(journals.get(2), new MemoryJournal(), new MemoryJournal());
         assertThat(after.ask(new Tally.AddAndTell(8), PATIENT)).containsExactly(7L, 8L);
@@ -99,7 +99,7 @@ class RescueTest {
 
         assertThatThrownBy(() -> rescue(journals)).as("nothing is lost").hasMessageContaining("start their nodes");
         assertThat(rescue(journals[0], journals[1], journals[2]))
-                .startsWith("51 replicated actors have a copy here. Others, of which none has, begin anew");
+                .startsWith("51 replicated actors have a replica here. Any others will start with empty state");
 
         start(journals[0], journals[1], journals[2]);
         assertThat(tallies())
