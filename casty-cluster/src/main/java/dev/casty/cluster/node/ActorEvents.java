@@ -6,7 +6,6 @@ import dev.casty.cluster.failure.AskFailures;
 import dev.casty.cluster.replication.ReplicaName;
 import dev.casty.cluster.routing.ActorPaths;
 import dev.casty.cluster.routing.Handovers;
-import dev.casty.cluster.routing.NamedTargets;
 import dev.casty.cluster.routing.RefCodec;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Stored;
@@ -17,7 +16,10 @@ import dev.casty.spi.Target;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** What the actors of this machine do, and ask of their host: passed on to the directory, or to those who look after replicas. Any thread. */
+/**
+ * Handles the callbacks of the local actor system, such as journal lookups, stops and wake-ups, by passing them to the
+ * directory or to the replication components. Thread-safe.
+ */
 final class ActorEvents implements Host {
     private final Wiring wiring;
     private final RefCodec refsInOwnStates;
@@ -56,10 +58,10 @@ final class ActorEvents implements Host {
     @Override
     public @Nullable OpenJournal journal(String path, @Nullable OpenJournal own) {
         if (ReplicaName.isKey(path)) {
-            return wiring.replication().journal();
+            return wiring.replication().actors().journal();
         }
-        // Nobody would know which node's it is.
-        return wiring.sharesJournal() ? null : own;
+        // In a shared journal, the state of a node-local actor could not be attributed to its node.
+        return wiring.mode().sharesJournal() ? null : own;
     }
 
     @Override
@@ -70,7 +72,7 @@ final class ActorEvents implements Host {
     @Override
     public CompletableFuture<Stored> look(String path) {
         if (!ReplicaName.isKey(path)) {
-            return Host.super.look(path); // an actor of this node alone, where all share one journal
+            return Host.super.look(path); // a node-local actor, on a node with a shared journal
         }
         var found = new CompletableFuture<Stored>();
         wiring.loop().execute(() -> {
@@ -85,7 +87,7 @@ final class ActorEvents implements Host {
         return found;
     }
 
-    /** An actor that is known to one machine alone is always there, so its askers there see what it has thrown. */
+    /** A node-local actor is never remote, so its callers see the original exception. */
     @Override
     public AskException asSeenAnywhere(Participant asked, AskException why) {
         return ActorPaths.isOfCluster(asked.path()) ? failures.asSeenAnywhere(why) : why;
@@ -93,7 +95,7 @@ final class ActorEvents implements Host {
 
     @Override
     public void lost(HostedActor cell) {
-        wiring.loop().execute(() -> wiring.replication().lost(cell));
+        wiring.loop().execute(() -> wiring.replication().actors().lost(cell));
     }
 
     @Override
@@ -105,12 +107,7 @@ final class ActorEvents implements Host {
     @Override
     public void leavesTombstone(HostedActor cell) {
         if (ActorPaths.isClustered(cell)) {
-            var name = ActorPaths.nameOf(cell);
-            wiring.loop()
-                    .execute(() -> wiring.view()
-                            .others()
-                            .forEach(each ->
-                                    NamedTargets.sayNowhere(wiring.links().to(each), name)));
+            wiring.replication().invalidateRoutes(ActorPaths.nameOf(cell));
         }
     }
 
@@ -127,19 +124,19 @@ final class ActorEvents implements Host {
         wiring.loop().execute(() -> {
             handovers.stopped(cell);
             if (isReplicated) {
-                wiring.replication().stopped(cell);
+                wiring.replication().actors().stopped(cell);
             } else {
                 wiring.directory().registrations().stopped(cell, leavesState);
             }
         });
     }
 
-    /** The names of actors without replicas stand in the keys of the journal; those of others are the business of replicas. */
+    /** The journal keys of actors without replicas contain their names; all other keys belong to replicas. */
     @Override
     public void wake(String key) {
         var names = ActorPaths.namesOfPath(key);
         if (names.isEmpty()) {
-            wiring.replication().wake(key);
+            wiring.replication().waker().wake(key);
         } else {
             wiring.loop()
                     .execute(() -> wiring.directory().search().wake(names.getFirst(), names.subList(1, names.size())));

@@ -2,23 +2,13 @@ package dev.casty.cluster.node;
 
 import dev.casty.ActorRef;
 import dev.casty.ActorSpec;
-import dev.casty.ActorSystem;
 import dev.casty.cluster.NodeAddress;
-import dev.casty.cluster.admission.ClusterIdCheck;
-import dev.casty.cluster.authority.Authority;
-import dev.casty.cluster.membership.Change;
 import dev.casty.cluster.membership.Peer;
-import dev.casty.cluster.membership.SwimSettings;
-import dev.casty.cluster.messaging.Limits;
-import dev.casty.cluster.ownership.OwnershipSettings;
+import dev.casty.cluster.replicas.StorageMode;
 import dev.casty.cluster.routing.NamedTarget;
 import dev.casty.cluster.routing.RemoteTarget;
 import dev.casty.cluster.transport.Loop;
-import dev.casty.cluster.transport.Transport;
 import dev.casty.runtime.host.HostedSystem;
-import dev.casty.runtime.host.Seams;
-import dev.casty.runtime.host.SystemConfig;
-import dev.casty.runtime.host.TypeIndex;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.telemetry.Figure;
 import java.util.List;
@@ -27,20 +17,19 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * One node: how it begins and ends, and what users do with it. What it is made of is in its {@link Wiring}. What other nodes send arrives on the loop and is
- * handled there; actors and other threads send by themselves, and leave all that needs a decision to the loop.
+ * The lifecycle and operations of one cluster node, whose components are in its {@link Wiring}. Messages from other
+ * nodes are handled on the event loop. Actors and other threads send directly, and leave everything that needs a
+ * decision to the loop. The methods of this class can be called on any thread.
  */
 public final class Node {
-    /** How long it may take to say good-bye. */
+    /** The timeout of each shutdown step. */
     private static final long GOOD_BYE_NANOS = 1_000_000_000;
 
-    /** How long the founders may take to replace some of them. */
     private static final long REPLACE_NANOS = 5_000_000_000L;
 
-    /** How long an authority may take to say where other nodes are. A node that does not know yet begins alone, and looks again. */
+    /** How long to wait for the coordination store. A node that gets no peers from it starts alone and asks again. */
     private static final long FIND_NANOS = 5_000_000_000L;
 
     private static final long GOOD_BYE_CHECK_NANOS = 1_000_000;
@@ -48,77 +37,45 @@ public final class Node {
     private final Wiring wiring;
     private final Loop loop;
     private final HostedSystem local;
-    private final Leaving leaving;
 
-    /**
-     * What a node is made of.
-     *
-     * @param system the system as users see it
-     * @param clusterId the name of the cluster
-     * @param transport the network, not started
-     * @param seams time, threads and chance
-     * @param local what the system of this machine is to be
-     * @param swim how members are watched
-     * @param ownership how long what has to do with replicas may take
-     * @param limits the bounds
-     * @param authority who decides who owns what; null if founders do, or a journal that all nodes share
-     * @param types the actor classes that are known here
-     * @param listener who is told of changes of the membership, on the loop
-     */
-    public record Parts(
-            ActorSystem system,
-            String clusterId,
-            Transport transport,
-            Seams seams,
-            SystemConfig local,
-            SwimSettings swim,
-            OwnershipSettings ownership,
-            Limits limits,
-            @Nullable Authority authority,
-            TypeIndex types,
-            Consumer<Change> listener) {}
-
-    /** A node that is alone and not started. */
-    public Node(Parts parts) {
-        wiring = new Wiring(parts);
-        loop = parts.transport().loop();
+    Node(Wiring wiring) {
+        this.wiring = wiring;
+        loop = wiring.loop();
         local = wiring.local();
-        leaving = new Leaving(
-                wiring, parts.ownership().workNanos(), parts.ownership().takeoverNanos());
     }
 
-    /** What it is made of. */
     Wiring wiring() {
         return wiring;
     }
 
-    // ---- its life: any thread
+    StorageMode mode() {
+        return wiring.mode();
+    }
 
-    /** Begins, and introduces itself to these nodes. */
-    public void start(List<NodeAddress> seeds) {
+    /** Starts the node and contacts the seeds. */
+    void start(List<NodeAddress> seeds) {
         wiring.lookFor(seeds);
         wiring.transport().start(self(), wiring.peers());
         loop.execute(wiring::start);
     }
 
-    /** What was heard of the seeds. */
     SeedSearch seeds() {
         return wiring.seeds();
     }
 
-    /** Whether it has met somebody and knows what they know. */
-    public boolean hasJoined() {
+    /** Returns whether this node has met a peer and has synchronized its directory. */
+    boolean hasJoined() {
         return members().size() > 1 && wiring.directory().comparisons().isSynced();
     }
 
-    /** Gives away what it owns, stops its actors, says good-bye, and closes its connections. */
-    public void close() {
-        leaving.run();
+    /** Hands over its shards, stops its actors, announces its departure and closes its connections. */
+    void close() {
+        new Leaving(wiring).run();
         closeWithOthers();
     }
 
-    /** As {@link #close}, when all nodes end and nobody is left to take over. */
-    public void closeWithOthers() {
+    /** Closes without a handover, for when all nodes stop together. */
+    void closeWithOthers() {
         wiring.close();
         onLoop(wiring.replication()::stop);
         local.close();
@@ -127,10 +84,10 @@ public final class Node {
         wiring.transport().close();
     }
 
-    /** Ends at once, as if the process were killed: nobody is told. */
-    public void kill() {
+    /** Stops immediately without notifying any peer, as if the process were killed. */
+    void kill() {
         wiring.close();
-        // Else actors would wait for what nobody can say any more.
+        // Otherwise actors would wait for replies that can no longer arrive.
         onLoop(() -> {
             wiring.replication().stop();
             wiring.end();
@@ -146,7 +103,7 @@ public final class Node {
         });
     }
 
-    /** Waits until something that begins on the loop is done, and what it has sent is on its way; or for so long. */
+    /** Starts a task on the event loop, and waits until it is done and its messages are sent, or until the timeout. */
     private void await(long nanos, Consumer<Runnable> task) {
         var done = new AtomicBoolean();
         loop.execute(() -> task.accept(() -> loop.execute(() -> done.set(true))));
@@ -156,83 +113,42 @@ public final class Node {
         }
     }
 
-    // ---- for tests: any thread
-
-    /** Forgets no actor that was spoken to: else it depends on the garbage collector what is asked again, and no seed decides that. */
-    public void keepTargets() {
-        wiring.targets().keepTargets();
-    }
-
-    /** Of how many other processes it remembers what was said. */
-    public int acquaintances() {
-        return wiring.links().all().size();
-    }
-
-    /** Of how many clustered actors it knows, or knows that they have stopped. Of those with replicas only what has run here counts. */
-    public int knownActors() {
-        return wiring.directory().registrations().size() + wiring.replication().knownActors();
-    }
-
-    /** How many stores the nodes have agreed on, as this one knows. */
-    public int agreedStores() {
-        var owners = wiring.replication().owners();
-        return owners == null ? 0 : owners.agreedStores();
-    }
-
-    /** How many of the founders, as this node knows them, are members. */
-    public int liveFounders() {
-        return wiring.replication().participation().liveFounders();
-    }
-
-    // ---- for users: any thread
-
-    /** Whether all other members have said how their actors are made. */
+    /** Returns whether all other members have reported their actor constructors. */
     boolean hasHeardFromOthers() {
         var others = members().stream().filter(each -> !each.equals(self())).toList();
         return wiring.match().hasHeardFrom(others);
     }
 
-    /** Why this program can't run the actors of others, or they its own; empty if they can. */
+    /** Returns why this application version and another node's can't run each other's actors, if so. */
     Optional<String> misfit() {
         return wiring.match().misfit();
     }
 
-    /** Why this node is no replica until it is started anew; empty if it is one. */
+    /** Returns why this node must not host replicas, if so. */
     Optional<String> outdated() {
-        return foreignJournal().or(wiring.replication()::outdated);
+        return wiring.discovery().foreignJournal().or(wiring.replication()::outdated);
     }
 
-    /** Returns why this node must not use its shared journal, if that is known to belong to another cluster. */
-    Optional<String> foreignJournal() {
-        return Optional.ofNullable(wiring.clusterIdCheck()).flatMap(ClusterIdCheck::refusal);
-    }
-
-    /** Records the cluster id in a shared journal that has none. Blocks briefly, and then continues in the background. */
+    /** Records the cluster ID in a shared journal that has none. Blocks briefly, then continues in the background. */
     void recordClusterId() {
-        var check = wiring.clusterIdCheck();
-        if (check != null) {
-            await(FIND_NANOS, check::record);
+        if (wiring.discovery() instanceof SharedJournalJoin shared) {
+            await(FIND_NANOS, shared.clusterId()::record);
         }
     }
 
-    /** Numbers for the operator: those of the actors of this machine, and of its part in the cluster. */
+    /** Returns the metrics of the local actors and of the cluster. */
     List<Figure> figures() {
         return Stream.concat(local.figures().stream(), ClusterFigures.of(wiring).stream())
                 .toList();
     }
 
-    /** Why there is no connection with others. */
-    Difficulties difficulties() {
-        return wiring.difficulties();
-    }
-
-    /** For how long no majority of the founders has let this node own anything any more; 0 if one does, or none ever has. */
+    /** Returns how long this node has been without a lease, or 0 if it has one or never had one. */
     long lackingNanos() {
         var owners = wiring.replication().owners();
         return owners == null ? 0 : owners.lackingNanos();
     }
 
-    /** Whether it has just begun, and will take part in replicated actors in a moment. */
+    /** Returns whether this node has just started and is about to take part in shard ownership. */
     boolean isArriving() {
         return !wiring.replication().hold().isHeld()
                 && wiring.replication().participation().isArriving();
@@ -244,22 +160,12 @@ public final class Node {
         local.startBackgroundWork();
     }
 
-    /** What to do if this node has no founders, and there should be some: others ask for them, or have copies for it. */
-    void whenFoundersAreNeeded(Runnable task) {
-        wiring.replication().whenFoundersAreNeeded(task);
-    }
-
-    /** Lets it own replicas, under an authority of these nodes, when they have met. Blocks for its journal; once, the same on all nodes. */
-    void found(List<NodeAddress> founders) {
-        wiring.replication().found(founders);
-    }
-
-    /** Lets others take the places of founders that are away. Blocks until none is away, or that has failed. */
+    /** Replaces the founders that are down. Blocks until all founders are alive, or the replacement has failed. */
     boolean replaceFounders() {
         return replace(wiring.replication().participation()::replaceFounders);
     }
 
-    /** The same, and lets there be so many from then on. */
+    /** Like {@link #replaceFounders()}, and also changes the number of founders. */
     boolean replaceFounders(int number) {
         return replace(done -> wiring.replication().participation().replaceFounders(number, done));
     }
@@ -275,64 +181,78 @@ public final class Node {
         return replaced.get();
     }
 
-    /** The nodes that may be there already, as far as the authority knows, and this one. Blocks for a moment; before the start. */
+    /** Returns this node and the nodes that the coordination store lists. Blocks briefly; call it before the start. */
     List<NodeAddress> findNodes() {
         var found = new AtomicReference<>(List.<NodeAddress>of());
         await(
                 FIND_NANOS,
-                done -> wiring.findListed(nodes -> {
+                done -> wiring.discovery().findListed(nodes -> {
                     found.set(nodes);
                     done.run();
                 }));
         return Stream.concat(found.get().stream(), Stream.of(self().address())).toList();
     }
 
-    /** Whether all nodes share one journal. */
-    boolean sharesJournal() {
-        return wiring.sharesJournal();
-    }
-
-    /** Whether founders decide who owns what, if anybody does. */
-    boolean hasFounders() {
-        return wiring.replication().hasFounders();
-    }
-
-    /** Whether it may own replicas. */
-    public boolean isFounded() {
-        return wiring.replication().isFounded();
-    }
-
-    /** All members, this node among them. */
-    public List<Peer> members() {
+    /** Returns all members, including this node. */
+    List<Peer> members() {
         return wiring.view().members();
     }
 
-    /** This process. */
     public Peer self() {
         return wiring.self();
     }
 
-    /** How this node is called. */
-    public String id() {
+    String id() {
         return self().address().toString();
     }
 
-    /** The actors of this machine. */
-    public HostedSystem local() {
+    HostedSystem local() {
         return local;
     }
 
-    /** The clustered actor of this name: the one that exists, or a new one. */
-    public <R extends ActorRef> R actor(String name, ActorSpec<R> spec) {
+    /** Returns the clustered actor with this name, creating it if necessary. */
+    <R extends ActorRef> R actor(String name, ActorSpec<R> spec) {
         return wiring.targets().actor(name, spec);
     }
 
     /** Stops an actor that may be on another node. */
-    public void stop(ActorRef ref) {
+    void stop(ActorRef ref) {
         switch (GeneratedRef.of(ref).target()) {
             case NamedTarget named -> named.stop();
             case RemoteTarget remote -> remote.stop();
             default -> local.stop(ref);
         }
+    }
+
+    // ---- hooks for tests, the test kit and DevelopmentCluster; a production node never calls them
+
+    /**
+     * Keeps all routing targets in memory. Otherwise the garbage collector would decide which actors have to be located
+     * again, and a simulation would not be reproducible. Simulations therefore don't cover the eviction of targets.
+     */
+    public void keepTargets() {
+        wiring.targets().keepTargets();
+    }
+
+    /** Returns how many peers this node keeps a link for. */
+    public int acquaintances() {
+        return wiring.links().all().size();
+    }
+
+    /** Returns how many directory entries, live or stopped, and locally hosted replicated actors it remembers. */
+    public int knownActors() {
+        return wiring.directory().registrations().size()
+                + wiring.replication().actors().known();
+    }
+
+    /** Returns how many nodes the shards are distributed over, as far as this node knows. */
+    public int agreedStores() {
+        var owners = wiring.replication().owners();
+        return owners == null ? 0 : owners.agreedStores();
+    }
+
+    /** Returns how many founders this node considers alive. */
+    public int liveFounders() {
+        return wiring.replication().participation().liveFounders();
     }
 }

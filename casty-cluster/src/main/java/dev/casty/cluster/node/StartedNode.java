@@ -10,9 +10,6 @@ import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.Member;
 import dev.casty.cluster.MemberEvent;
 import dev.casty.cluster.NodeAddress;
-import dev.casty.cluster.membership.SwimSettings;
-import dev.casty.cluster.messaging.Limits;
-import dev.casty.cluster.ownership.OwnershipSettings;
 import dev.casty.cluster.transport.NettyTransport;
 import dev.casty.cluster.transport.Transport;
 import dev.casty.cluster.transport.TransportSettings;
@@ -31,9 +28,9 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** A node as its users see it. */
+/** The implementation of {@link ClusterSystem}, which creates a {@link Node} from the configuration and joins it. */
 public final class StartedNode implements ClusterSystem {
-    /** A member that has just failed says nothing. */
+    /** How long to wait for the members' actor constructors. A member that has just failed never sends them. */
     private static final int PERIODS_TO_HEAR = 5;
 
     private static final long CHECK_NANOS = 2_000_000;
@@ -46,18 +43,18 @@ public final class StartedNode implements ClusterSystem {
     private final ScopeRules scopes;
     private final FutureTask<Boolean> end = new FutureTask<>(this::leave, true);
 
-    /** A node on this network and these seams, which is to {@link #join}. */
+    /** Creates a node that has yet to {@link #join}. */
     public StartedNode(ClusterConfig config, Transport transport, Seams seams, TypeIndex types) {
         this(config, transport, seams, types, List.of());
     }
 
-    /** As the other one, with listeners that hear of all that happens. */
+    /** Creates a node with listeners that has yet to {@link #join}. */
     public StartedNode(
             ClusterConfig config, Transport transport, Seams seams, TypeIndex types, List<SystemListener> listeners) {
         this(config, transport, seams, types, listeners, false);
     }
 
-    @SuppressWarnings("this-escape") // nothing calls it before the constructor has ended
+    @SuppressWarnings("this-escape") // nothing calls back before the constructor has returned
     private StartedNode(
             ClusterConfig config,
             Transport transport,
@@ -67,32 +64,12 @@ public final class StartedNode implements ClusterSystem {
             boolean holdsBackgroundWork) {
         this.config = config;
         events = new MemberEvents(seams.callbacks(), transport.loop()::nanoTime);
-        var swim = new SwimSettings(
-                config.protocolPeriod().toNanos(),
-                config.pingTimeout().toNanos(),
-                config.fanout(),
-                config.suspicionMultiplier(),
-                config.forgetAfter().toNanos());
         var journal = config.journal() == null ? null : new StartingJournal(config.journal());
+        var name = transport.address().toString();
         try {
-            node = new Node(new Node.Parts(
-                    this,
-                    config.clusterId(),
-                    transport,
-                    seams,
-                    new SystemConfig(
-                            transport.address().toString(),
-                            config.askTimeout(),
-                            journal,
-                            listeners,
-                            config.provisions(),
-                            holdsBackgroundWork),
-                    swim,
-                    ownershipOf(config),
-                    new Limits(config.maxMessageBytes()),
-                    config.authority(),
-                    types,
-                    events::happened));
+            var local = new SystemConfig(
+                    name, config.askTimeout(), journal, listeners, config.provisions(), holdsBackgroundWork);
+            node = new Node(new Wiring(this, config, local, transport, seams, types, events::happened));
         } catch (RuntimeException | Error e) {
             if (journal != null) {
                 journal.giveBack(e);
@@ -104,7 +81,7 @@ public final class StartedNode implements ClusterSystem {
         scopes = new ScopeRules(node, defaultFounders, isDevelopment(config));
     }
 
-    /** A node on this machine's network, threads and time. */
+    /** Starts a node with the real network, threads and clock. */
     public static ClusterSystem start(
             ClusterConfig config, List<SystemListener> listeners, boolean holdsBackgroundWork) {
         var bind = new NodeAddress(config.bindHost(), config.port());
@@ -123,7 +100,7 @@ public final class StartedNode implements ClusterSystem {
         try {
             started = new StartedNode(config, transport, seams, types, listeners, holdsBackgroundWork);
         } catch (RuntimeException | Error e) {
-            // The journal can't be opened, say. What runs would keep the JVM alive.
+            // For example, the journal can't be opened. The running threads would keep the JVM alive.
             seams.shutdown();
             transport.close();
             throw e;
@@ -132,7 +109,7 @@ public final class StartedNode implements ClusterSystem {
         return started;
     }
 
-    /** Begins, and waits until it has joined others or is the first. If that fails, it has ended. */
+    /** Starts the node and waits until it has joined a cluster or is its first node. Stops the node on failure. */
     public void join() {
         try {
             begin();
@@ -144,7 +121,7 @@ public final class StartedNode implements ClusterSystem {
         health.joined();
     }
 
-    /** Others say soon how their actors are made. A program that can't make them leaves again, in order: they go on. */
+    /** Leaves again gracefully if this application version can't run the actors of the other members. */
     private void requireMatch() {
         var local = node.local();
         long deadline =
@@ -159,14 +136,17 @@ public final class StartedNode implements ClusterSystem {
     }
 
     private void begin() {
-        if (node.hasFounders()) {
-            node.whenFoundersAreNeeded(defaultFounders::begin);
-        }
-        var seeds = seeds();
-        requireOwnJournal();
-        node.start(seeds);
-        if (node.hasFounders() && !config.founders().isEmpty()) {
-            node.found(config.founders());
+        var replication = node.wiring().replication();
+        if (node.mode().hasFounders()) {
+            replication.authority().whenFoundersAreNeeded(defaultFounders::begin);
+            node.start(config.seeds());
+            if (!config.founders().isEmpty()) {
+                replication.found(config.founders());
+            }
+        } else {
+            var seeds = Stream.concat(config.seeds().stream(), node.findNodes().stream());
+            requireOwnJournal();
+            node.start(seeds.distinct().toList());
         }
         new Joining(node, config).await();
         node.recordClusterId();
@@ -174,21 +154,12 @@ public final class StartedNode implements ClusterSystem {
     }
 
     private void requireOwnJournal() {
-        node.foreignJournal().ifPresent(reason -> {
+        node.wiring().discovery().foreignJournal().ifPresent(reason -> {
             throw new IllegalStateException(reason);
         });
     }
 
-    /** Those that are configured, and, where an authority knows them, all that are there. */
-    private List<NodeAddress> seeds() {
-        return node.hasFounders()
-                ? config.seeds()
-                : Stream.concat(config.seeds().stream(), node.findNodes().stream())
-                        .distinct()
-                        .toList();
-    }
-
-    /** Whether no other machine reaches it, and it was not told of several nodes. */
+    /** Returns whether the node is unreachable from other machines and has neither founders nor several seeds. */
     private static boolean isDevelopment(ClusterConfig config) {
         return config.tls() == null
                 && !config.insecure()
@@ -197,26 +168,18 @@ public final class StartedNode implements ClusterSystem {
                 && config.seeds().size() < DefaultFounders.FEWEST;
     }
 
-    private static OwnershipSettings ownershipOf(ClusterConfig config) {
-        return new OwnershipSettings(
-                config.lease().toNanos(),
-                config.quorumTimeout().toNanos(),
-                config.replaceAfter().toNanos(),
-                config.leaveTimeout().toNanos());
-    }
-
-    /** Ends at once, as if the process were killed: nobody is told. */
+    /** Stops immediately without notifying any peer, as if the process were killed. */
     public void kill() {
         node.kill();
     }
 
-    /** As {@link #close}, when all nodes end and nobody is left to take over. */
+    /** Closes without a handover, for when all nodes stop together. */
     public void closeWithOthers() {
         health.leaves();
         node.closeWithOthers();
     }
 
-    /** What goes on inside of it, for tests. */
+    /** Returns the underlying node, for tests and the development cluster. */
     public Node node() {
         return node;
     }
@@ -246,8 +209,8 @@ public final class StartedNode implements ClusterSystem {
     @Override
     public boolean replaceFounders(int number) {
         if (number < 1 || number > ClusterConfig.MAX_FOUNDERS) {
-            throw new IllegalArgumentException(
-                    "a cluster has 1 to " + ClusterConfig.MAX_FOUNDERS + " founders, not " + number);
+            throw new IllegalArgumentException("the number of founders must be between 1 and "
+                    + ClusterConfig.MAX_FOUNDERS + ", but was " + number);
         }
         return node.replaceFounders(number);
     }
@@ -275,8 +238,8 @@ public final class StartedNode implements ClusterSystem {
     @Override
     public <R extends ActorRef> R actor(ActorSpec<R> spec) {
         if (Objects.requireNonNull(spec, "spec").scope() != null) {
-            throw new IllegalArgumentException("an actor of the cluster is known by its name: spawn "
-                    + spec.type().name() + " with actor(name, spec)");
+            throw new IllegalArgumentException(
+                    "a clustered actor must have a name: spawn " + spec.type().name() + " with actor(name, spec)");
         }
         return node.local().actor(spec);
     }
@@ -321,7 +284,7 @@ public final class StartedNode implements ClusterSystem {
         return health.health();
     }
 
-    /** A second call waits for the first: to leave once more would wait in vain for nodes that count on this one no longer. */
+    /** A second call waits for the first, because leaving again would wait for nodes that have already moved on. */
     @Override
     public void close() {
         end.run();

@@ -1,49 +1,33 @@
 package dev.casty.cluster.replicas;
 
-import dev.casty.cluster.Consistency;
-import dev.casty.cluster.replication.Copy;
 import dev.casty.cluster.replication.ReplicaName;
-import dev.casty.cluster.replication.SharedStates;
-import dev.casty.cluster.replication.Store;
 import dev.casty.cluster.routing.ActorPaths;
 import dev.casty.codec.CodecException;
 import dev.casty.journal.Entry;
 import dev.casty.journal.OpenJournal;
-import dev.casty.journal.Stored;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The states that one node keeps of actors, found by the names that users have given them, whatever their scopes. On the loop. */
-final class KeptStates {
-    private final Store copies;
-    private final UncoordinatedStore versions;
-    private final @Nullable OpenJournal journal;
-    private final @Nullable SharedStates shared;
+/**
+ * Searches this node's stored states for an actor with the same name in another scope. Confined to the event loop.
+ *
+ * @param journal the journal of the actors without replicas, or null if this node has none
+ */
+record KeptStates(StateJournal replicated, @Nullable OpenJournal journal) {
 
     /**
-     * Of one node.
-     *
-     * @param journal where the states of actors without replicas are; null if nowhere
-     * @param shared the states in the journal that all nodes share; null if each has one of its own
+     * Finds an actor of this type with the same name but another scope. Completes on any thread, with its path or null.
      */
-    KeptStates(
-            Store copies, UncoordinatedStore versions, @Nullable OpenJournal journal, @Nullable SharedStates shared) {
-        this.shared = shared;
-        this.copies = copies;
-        this.versions = versions;
-        this.journal = journal;
-    }
-
-    /** The path of an actor of this class that has the name of the one at {@code path} and another scope; null if there is none. On any thread. */
     CompletableFuture<@Nullable String> findOther(String path, String type) {
         var name = ActorPaths.withoutScope(path);
         var found = new ArrayList<CompletableFuture<@Nullable String>>();
         ReplicaName.allOf(name)
                 .filter(each -> !each.key().equals(path))
-                .forEach(each -> found.add(copy(each).thenApply(copy -> ifOf(type, each.key(), replicatedType(copy)))));
+                .forEach(each -> found.add(
+                        replicated.peek(each).thenApply(copy -> ifOf(type, each.key(), replicatedType(copy)))));
         if (journal != null) {
             Stream.of("/" + name, ActorPaths.pathOf(name))
                     .filter(each -> !each.equals(path))
@@ -54,29 +38,17 @@ final class KeptStates {
                 .handle((done, failure) -> firstOf(found));
     }
 
-    /** The copy of an actor; nothing if there is none. */
-    CompletableFuture<List<Entry>> copy(ReplicaName name) {
-        if (shared != null) {
-            return shared.find(name.key()).thenApply(Stored::entries);
-        }
-        if (name.consistency() != Consistency.ONE) {
-            return copies.find(name.key()).thenApply(Copy::entries);
-        }
-        var held = versions.copies().get(name.key());
-        return CompletableFuture.completedFuture(held == null ? List.of() : held.current.entries());
-    }
-
     private static @Nullable String replicatedType(List<Entry> copy) {
         var encoded = ReplicatedEntry.encodedSpec(copy);
         return encoded == null ? null : encoded.type();
     }
 
-    /** An actor without replicas writes its class into its first entry, beside its fields. */
+    /** An actor without replicas stores its type in its first entry, along with its fields. */
     private static @Nullable String plainType(List<Entry> entries) {
         try {
             return PlainEntries.type(entries);
         } catch (CodecException unreadable) {
-            return null; // whoever owns it is told
+            return null; // reported when the actor itself is activated
         }
     }
 
@@ -84,7 +56,7 @@ final class KeptStates {
         return type.equals(known) ? path : null;
     }
 
-    /** What can't be read keeps nobody from beginning. */
+    /** Ignores unreadable states, which must not prevent an activation. */
     private static @Nullable String firstOf(List<CompletableFuture<@Nullable String>> found) {
         for (var each : found) {
             var path = each.isCompletedExceptionally() ? null : each.join();

@@ -2,6 +2,7 @@ package dev.casty.cluster.replicas;
 
 import dev.casty.cluster.replication.FencedPrimary;
 import dev.casty.cluster.replication.ReplicaName;
+import dev.casty.cluster.replication.Shard;
 import dev.casty.cluster.replication.SharedStates;
 import dev.casty.cluster.routing.EncodedSpec;
 import dev.casty.journal.Draft;
@@ -11,6 +12,7 @@ import dev.casty.journal.JournalUnavailableException;
 import dev.casty.journal.QueryableState;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -21,8 +23,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The journal of actors whose states all nodes share. An actor's thread hands each change straight to the owner of the shard, who writes it with its token. See {@link
- * ReplicatedJournal} for actors with replicas.
+ * The journal that actors write to when all nodes share one database. The actor's thread passes each change directly to
+ * the shard's owner, which writes it with its fencing token. {@link ReplicatedJournal} is the counterpart for nodes
+ * with their own journals.
  */
 final class SharedStateJournal implements StateJournal {
     private final SharedStates states;
@@ -32,22 +35,14 @@ final class SharedStateJournal implements StateJournal {
     private final Consumer<String> deleting;
     private final Map<String, Reading> readings = new ConcurrentHashMap<>();
     /**
-     * The top-level actors that have found no entries, and have written none since. Their first entry, which records the
+     * The top-level actors that found no entries and have written none since. Their first entry, which records the
      * spec, was written before they started, so the journal has lost it.
      */
     private final Set<String> withoutSpec = ConcurrentHashMap.newKeySet();
 
-    /** Under which owner a state was read: of another one it is an old state, whoever owns the shard now. */
+    /** The owner and journal generation under which a state was read. Under any other owner the state is outdated. */
     private record Reading(ReplicaName name, FencedPrimary owner, long generation) {}
 
-    /**
-     * Of one node.
-     *
-     * @param replicas who owns an actor
-     * @param specs how the actor of a key, or whose child has it, is made; null if it does not run here
-     * @param closing whether the node ends
-     * @param deleting told the key of a state that is about to be deleted
-     */
     SharedStateJournal(
             SharedStates states,
             Function<ReplicaName, Replicas> replicas,
@@ -85,17 +80,17 @@ final class SharedStateJournal implements StateJournal {
     }
 
     /**
-     * A top-level actor that can't read its state is retired, and its next message activates it again. Only its parent can
-     * create a child, so a child fails instead, and is restarted until the journal answers.
+     * A top-level actor that can't read its state is retired, and its next message activates it again. Only its parent
+     * can create a child, so a child fails instead, and is restarted until the journal responds.
      */
     private static JournalException readFailure(String key, ReplicaName name, Throwable failure) {
         return !name.root().equals(key) && failure.getCause() instanceof JournalUnavailableException unavailable
                 ? unavailable
-                : ReplicatedJournal.lost(key, "the journal does not answer: " + failure.getMessage());
+                : ReplicatedJournal.lost(key, "the journal did not respond: " + failure.getMessage());
     }
 
     private static JournalException moved(String key) {
-        return ReplicatedJournal.lost(key, "its shard is not this node's any more");
+        return ReplicatedJournal.lost(key, "this node no longer owns its shard");
     }
 
     @Override
@@ -126,23 +121,21 @@ final class SharedStateJournal implements StateJournal {
         }
     }
 
-    /** Who writes the changes of an actor; null if nobody does, and the receipt says why. */
+    /** Returns the owner that writes an actor's changes, or fails the receipt and returns null. */
     private @Nullable FencedPrimary owner(String key, @Nullable EncodedSpec spec, Receipt receipt) {
         var reading = readings.get(key);
         if (closing.getAsBoolean()) {
-            receipt.failed(ReplicatedJournal.lost(key, "its node ends, and nothing of this was written"));
+            receipt.failed(ReplicatedJournal.lost(key, "its node is closing, and nothing was written"));
         } else if (spec == null || reading == null || lost(key) != null) {
-            receipt.failed(ReplicatedJournal.lost(
-                    key, "its shard is not this node's any more, and nothing of this was written"));
+            receipt.failed(ReplicatedJournal.lost(key, "this node no longer owns its shard, and nothing was written"));
         } else {
             return reading.owner();
         }
         return null;
     }
 
-    /** A change as the journal is to have it. */
+    /** Adds the replicated framing to a coalescing write. */
     private record WrappedChange(Draft change, EncodedSpec spec) implements Draft {
-        /** A byte in front. */
         private static final int MORE_BYTES = 1;
 
         @Override
@@ -188,7 +181,7 @@ final class SharedStateJournal implements StateJournal {
         return reading.owner().epoch();
     }
 
-    /** A key without a reading has lost its state, so it gets a generation that no live actor shares. */
+    /** A key that was not read has lost its state, so it gets a generation that no live actor shares. */
     @Override
     public long generation(String key) {
         var reading = readings.get(key);
@@ -215,12 +208,9 @@ final class SharedStateJournal implements StateJournal {
         return states.journal().snapshotThresholdBytes();
     }
 
-    /** With a snapshot goes how the actor is made. */
     @Override
     public int maxPayloadBytes(String key) {
-        var spec = specs.apply(key);
-        int besides = EncodedSpec.MAX_TYPE_BYTES + (spec == null ? 0 : spec.bytes().length);
-        return Math.max(0, states.journal().maxPayloadBytes(key) - besides);
+        return ReplicatedEntry.maxPayloadBytes(states.journal().maxPayloadBytes(key), specs.apply(key));
     }
 
     @Override
@@ -229,12 +219,33 @@ final class SharedStateJournal implements StateJournal {
     }
 
     @Override
+    public CompletableFuture<List<Entry>> peek(ReplicaName name) {
+        return states.find(name.key()).thenApply(Stored::entries);
+    }
+
+    @Override
+    public void findSharedSingletons(Consumer<Shard> found) {
+        states.findKeys(
+                Shard.allOfSharedSingletons(),
+                keys -> keys.stream()
+                        .map(each -> ReplicaName.parse(each).shard())
+                        .distinct()
+                        .sorted()
+                        .forEach(found));
+    }
+
+    @Override
+    public SharedStates sharedStates() {
+        return states;
+    }
+
+    @Override
     public void forget(String key) {
         readings.remove(key);
         withoutSpec.remove(key);
     }
 
-    /** The node closes what all share. */
+    /** The node closes the shared journal. */
     @Override
     public void close() {}
 }
