@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The peers that have sent frames before being admitted, and those frames. Senders would repeat them eventually, so
- * holding them only speeds up joining, and anything beyond the limits is dropped.
+ * Buffers the frames of peers that have not been admitted yet. Senders would repeat them eventually, so holding them
+ * only speeds up joining, and anything beyond the limits is dropped.
  */
 final class Applicants {
     private static final int MAX_PEERS = 256;

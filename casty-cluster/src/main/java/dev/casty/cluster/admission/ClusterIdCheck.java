@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a node out of a shared journal that records another cluster id. Otherwise a second cluster would take over the
- * actors of the first while that one is stopped.
+ * actors of the first while the first is stopped.
  *
  * <p>Earlier versions record no id, so a node records its own only after it has joined: a node that the running cluster
  * rejects must not lock that cluster out. Runs on the loop unless noted otherwise.
@@ -34,7 +34,6 @@ public final class ClusterIdCheck {
 
     private volatile @Nullable String refusal;
 
-    /** Creates the check for the node with this name and cluster id. */
     public ClusterIdCheck(String clusterId, String node, Registers registers, Loop loop) {
         this.clusterId = clusterId;
         this.node = node;
@@ -106,7 +105,7 @@ public final class ClusterIdCheck {
         LOG.error("{}", refusal);
     }
 
-    /** Returns why this node must not use the journal, if that is known. Any thread. */
+    /** Returns why this node must not use the journal, if that is known. Thread-safe. */
     public Optional<String> refusal() {
         return Optional.ofNullable(refusal);
     }

@@ -36,7 +36,7 @@ public final class Discovery {
     /** The next poll, if it is a slow one. */
     private @Nullable Cancellable slowPoll;
 
-    /** The rest of the node. Called on the loop. */
+    /** The operations that discovery needs from the rest of the node. Called on the loop. */
     public interface Membership {
         /** Reads the listings of the nodes that have not left and aren't members; none if the journal doesn't answer. */
         void findListings(Consumer<List<Listing>> found);
@@ -57,7 +57,6 @@ public final class Discovery {
         void usesAnotherJournal(NodeAddress address);
     }
 
-    /** Creates the discovery of one node, with its protocol period and lease duration. */
     public Discovery(
             Peer self,
             Transport transport,
@@ -85,7 +84,7 @@ public final class Discovery {
         return gate.lets(from, lane, frame);
     }
 
-    /** Returns whether the address book is known to have no node at this address that renews its lease. Any thread. */
+    /** Returns whether the address book is known to have no node at this address that renews its lease. Thread-safe. */
     public boolean isStale(NodeAddress address) {
         var known = active;
         return known != null && !known.contains(address);
@@ -116,7 +115,7 @@ public final class Discovery {
         }
     }
 
-    /** A process that writes a marker uses its uid as the number of its store. */
+    /** A process that writes a marker uses its uid as its storage ID. */
     private static Peer peerOf(Listing listing) {
         return new Peer(listing.address(), listing.store());
     }

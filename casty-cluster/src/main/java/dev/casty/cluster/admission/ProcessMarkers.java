@@ -5,9 +5,9 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * The registers that processes write to the shared journal when they start, each named after the random uid of its
- * process. A copy of the journal lacks the markers of processes that start later, and the original lacks the markers that
- * are written to the copy. Runs on the loop.
+ * Writes and looks up the marker registers with which processes prove that they use the same shared journal. Each
+ * process writes one at startup, named after its random uid. A copy of the journal lacks the markers of processes that
+ * start later, and the original lacks the markers that are written to the copy. Runs on the loop.
  */
 public final class ProcessMarkers {
     private static final byte[] VALUE = {1};

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 
-/** Where the nodes of a cluster can be reached, in registers that all of them see: so they find each other without seeds. On the loop. */
+/**
+ * Publishes this node's address in a register and looks up those of the other nodes, so that nodes on a shared journal
+ * find each other without seeds. Runs on the loop.
+ */
 public final class AddressBook {
     private final long self;
     private final NodeAddress address;
@@ -17,10 +20,10 @@ public final class AddressBook {
     /** The journal generation in which the address was written; -1 before that. */
     private long enteredIn = -1;
 
-    /** A node that has not left, with its lease as it was read. */
+    /** The address and lease of a node that has not left. */
     public record Listing(long store, NodeAddress address, Lease lease) {}
 
-    /** As the node of this store uses it, which others reach at the address. */
+    /** Creates the address book for the node with the given storage ID and advertised address. */
     public AddressBook(long self, NodeAddress address, Authority authority, Loop loop) {
         this.self = self;
         this.address = address;
@@ -31,7 +34,10 @@ public final class AddressBook {
         return "address/" + Long.toHexString(store);
     }
 
-    /** Enters this node, once in each generation of the journal. Must be called again if the authority doesn't answer. */
+    /**
+     * Publishes this node's address, once per journal generation. Must be called again if the authority doesn't
+     * respond.
+     */
     public void enter(long generation) {
         if (enteredIn == generation) {
             return;
@@ -51,10 +57,10 @@ public final class AddressBook {
     }
 
     /**
-     * Finds the nodes that have not left, as far as is known.
+     * Lists the nodes that are not known to have left.
      *
-     * @param isKnown tells which stores need not be looked for
-     * @param found gets none if the authority does not answer
+     * @param isKnown selects the storage IDs to skip
+     * @param found receives an empty list if the authority doesn't respond
      */
     public void find(LongPredicate isKnown, Consumer<List<Listing>> found) {
         registers.read(StoreList.REGISTER, register -> {

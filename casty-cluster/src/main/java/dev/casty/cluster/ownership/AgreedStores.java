@@ -16,14 +16,17 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The list of stores that all have agreed on, and where shards belong by it. A node adds itself, and others that are new; one that is away for long is removed by the
- * first of those that are there. One whose node has another journal by now is removed at once: until then its shards lack a copy, and the next disk may be lost.
+ * Maintains the cluster-wide roster of stores, and places shards on them by consistent hashing.
+ *
+ * <p>A node adds itself and any other new stores. The first live node on the roster removes stores that have been
+ * unreachable for too long. A store whose node has returned with a different journal is removed immediately, because
+ * its shards are under-replicated until then and another disk may fail.
  */
 final class AgreedStores {
     private static final int CHECKS_BETWEEN_READS = 8;
-    /** So many checks another new one has for adding this one, too. */
+    /** The number of checks for which a new node waits to be added by another new node. */
     private static final int MAX_WAITS = 8;
-    /** So many look after the lease of one that does not answer. */
+    /** The number of nodes that monitor the lease of an unresponsive node. */
     private static final int WATCHERS = 8;
 
     private final long self;
@@ -33,32 +36,28 @@ final class AgreedStores {
     private final StoreNetwork network;
     private final StartupHold hold;
     private final Map<Long, Long> awaySince = new HashMap<>();
-    /** What counts as long as the register says nothing. */
+    /** The roster to use while the register is empty. */
     private StoreList first = new StoreList(new TreeSet<>());
 
     private StoreList list = first;
-    /** As it was when somebody asked last: nobody does where there are no actors with replicas. */
+    /** Updated lazily, because clusters without replicated actors never need it. */
     private final HashRing ring = new HashRing();
-    /** Which stores are on it. */
+    /** The stores that are on the ring. */
     private SortedSet<Long> placed = Collections.emptySortedSet();
-    /** What the ring has said. Whoever owns hundreds of shards looks after all of them several times a second. */
+    /** Caches the ring's results, because an owner checks hundreds of shards several times a second. */
     private final Map<Shard, List<Long>> placements = new HashMap<>();
 
     private boolean changing;
-    /** What goes on when the list has been read anew. */
+    /** The callbacks that wait for the next read of the roster. */
     private final List<Runnable> waiting = new ArrayList<>();
 
     private int checks;
-    /** So often in a row somebody was there who is not on the list. */
+    /** The number of consecutive checks that found a live store missing from the roster. */
     private int missing;
 
     private int waits;
     private boolean leaving;
     private boolean left;
-
-    AgreedStores(long self, Registers registers, Loop loop, OwnershipSettings settings, StoreNetwork network) {
-        this(self, registers, loop, settings, network, new StartupHold(false));
-    }
 
     AgreedStores(
             long self,
@@ -75,7 +74,7 @@ final class AgreedStores {
         this.network = network;
     }
 
-    /** These stores have founded the cluster: so all of them begin with the same list, and needn't vie for adding themselves. */
+    /** Uses the founders as the initial roster, so that they don't have to compete to add themselves. */
     void founded(List<Long> stores) {
         first = new StoreList(new TreeSet<>(stores));
         if (list.stores().isEmpty()) {
@@ -87,7 +86,10 @@ final class AgreedStores {
         return list;
     }
 
-    /** Where a shard belongs: the owner first. One whose states all nodes see belongs to each of them, in this order. */
+    /**
+     * Returns the stores that should hold a shard, with the preferred owner first. For a shard in a shared journal,
+     * returns all stores in order of preference.
+     */
     List<Long> placementOf(Shard shard) {
         return placements.computeIfAbsent(shard, this::place);
     }
@@ -113,7 +115,7 @@ final class AgreedStores {
         return Long.toHexString(store);
     }
 
-    /** Time passes. */
+    /** Called periodically to read or update the roster. */
     void check() {
         if (changing) {
             return;
@@ -132,14 +134,20 @@ final class AgreedStores {
         }
     }
 
-    /** Of those that come at the same time one adds all: a hundred that each add themselves would be in each other's way. It may fail, so nobody waits for long. */
+    /**
+     * When several nodes join at once, the one with the lowest ID adds them all, which avoids contention on the
+     * register. That node may fail, so the wait is bounded.
+     */
     private boolean isToWait() {
         return waits++ < MAX_WAITS
                 && network.newStores().stream()
                         .anyMatch(each -> each < self && !list.stores().contains(each));
     }
 
-    /** Soon after somebody has come who is not on the list, and then less and less often: where many come, somebody is always missing. */
+    /**
+     * Rereads the roster when a live store is missing from it, with exponential backoff, because some store is always
+     * missing while many nodes join.
+     */
     private boolean isToBeRead() {
         missing = list.stores().containsAll(network.liveStores()) ? 0 : missing + 1;
         return Integer.bitCount(missing) == 1;
@@ -168,7 +176,7 @@ final class AgreedStores {
         });
     }
 
-    /** Goes on when it has been read what is agreed on now, or nobody can say. */
+    /** Runs a callback after the roster has been read again, or the read has failed. */
     void refresh(Runnable then) {
         waiting.add(then);
         if (!changing) {
@@ -211,7 +219,7 @@ final class AgreedStores {
         });
     }
 
-    /** Who has begun to wait meanwhile may need to know what came after that. */
+    /** Callbacks that were added during the operation need a read that starts after them. */
     private void changed() {
         changing = false;
         if (!waiting.isEmpty()) {
@@ -231,12 +239,15 @@ final class AgreedStores {
         }
     }
 
-    /** This node is to have nothing any more. It is {@link #hasLeft taken off the list} with one of the next checks. */
+    /** Marks this node as leaving. One of the next checks {@linkplain #hasLeft removes it from the roster}. */
     void leave() {
         leaving = true;
     }
 
-    /** Whether this node is one of the few that look after the lease of a store: those behind it on the list. All the others would only ask the same. */
+    /**
+     * Returns whether this node should monitor a store's lease. Only the next few live stores on the roster do so,
+     * since more would only duplicate the reads.
+     */
     boolean watches(long store) {
         var stores = list.stores();
         return Stream.concat(stores.tailSet(store).stream(), stores.headSet(store).stream())
@@ -245,7 +256,7 @@ final class AgreedStores {
                 .anyMatch(each -> each == self);
     }
 
-    /** Whether this node is to have something, and others don't know that yet. */
+    /** Returns whether this node should be on the roster but is not yet. */
     boolean isToBeAdded() {
         return !leaving && !hold.isHeld() && !list.stores().contains(self);
     }
@@ -256,7 +267,7 @@ final class AgreedStores {
                 && list.stores().stream().filter(network::isLive).count() >= (shard.isShared() ? 1 : shard.needed());
     }
 
-    /** Whether all can know that this node leaves. */
+    /** Returns whether this node has been removed from the roster after {@link #leave}. */
     boolean hasLeft() {
         return left;
     }

@@ -7,8 +7,9 @@ import java.util.ArrayList;
 import java.util.Set;
 
 /**
- * How a node leaves. It is taken off the list of stores, so that nothing new comes to it; gives each of its shards to a node that stays; and waits until its copies
- * are not needed any more. So whoever leaves at the same time, or dies, there are always as many copies as before. On the loop.
+ * Moves all shards and replicas off a node that is leaving gracefully. The node is removed from the roster so that it
+ * gets no new shards, hands each owned shard to a remaining node, and waits until its replicas are no longer needed.
+ * The number of replicas therefore doesn't drop, even if other nodes leave or fail at the same time. Runs on the loop.
  */
 final class Departure {
     private static final long CHECK_NANOS = 20_000_000;
@@ -25,7 +26,7 @@ final class Departure {
         this.copies = copies;
     }
 
-    /** Begins. Once. */
+    /** Starts draining. Call once. */
     void begin(Store store, Runnable left) {
         agreed.leave();
         copies.begin(store);
@@ -33,27 +34,25 @@ final class Departure {
     }
 
     /**
-     * What is not with others yet, and what brings it back.
+     * Describes for an operator what has not been handed over yet, and how to recover it.
      *
      * @param owned the shards that this node still owns
      */
     String leftBehind(Set<Shard> owned) {
         var parts = new ArrayList<String>();
         if (!owned.isEmpty()) {
-            parts.add("actors of " + owned.size() + " shards have not finished, as in "
-                    + owned.iterator().next() + "; another node goes on with what their replicas have");
+            parts.add("the actors of " + owned.size() + " shards (such as " + owned.iterator().next() + ") have not finished; another node will recover them from their replicas");
         }
         if (copies.size() > 0) {
-            parts.add(copies.size() + " shards may need the copies of this node, because too few others have them; if"
-                    + " their actors are refused, start it again with its journal");
+            parts.add(copies.size() + " shards may still need this node's copies, because too few other nodes have" + " them; if their actors are unavailable, restart this node with its journal");
         }
         return parts.isEmpty()
-                ? "it may still be one of the founders; if the others are no majority, start it again with its journal"
+                ? "it may still be a founder; if the remaining founders are not a majority, restart it with its journal"
                 : String.join(", and ", parts);
     }
 
     private void check(Runnable left) {
-        // Others may leave, too, so the list is read each time.
+        // Other nodes may be leaving too, so reread the roster each time.
         agreed.check();
         boolean isReleased = agreed.hasLeft() && rebalancer.releaseAll();
         boolean isCopied = agreed.hasLeft() && copies.check();

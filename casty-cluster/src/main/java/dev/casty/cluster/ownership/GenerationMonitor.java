@@ -5,12 +5,12 @@ import dev.casty.journal.OpenSharedJournal;
 import java.util.function.LongSupplier;
 
 /**
- * Tracks the {@linkplain OpenSharedJournal#generation generation} of a shared journal, which changes when the journal may
- * have lost commits.
+ * Tracks the {@linkplain OpenSharedJournal#generation generation} of a shared journal, which changes when the journal
+ * may have lost commits.
  *
- * <p>Leases and grants are lost along with everything else, so the registers no longer show who owned a shard. A node that
- * hasn't noticed the loss may answer from memory until its lease expires. Shards are therefore not taken in a new
- * generation before every lease of the previous one has expired. Runs on the loop.
+ * <p>Leases and shard assignments are lost along with everything else, so the registers no longer show which node owned
+ * a shard. A node that hasn't noticed the loss may answer from memory until its lease expires. Shards are therefore not
+ * taken in a new generation before every lease of the previous one has expired. Runs on the loop.
  */
 final class GenerationMonitor {
     private final LongSupplier journal;
@@ -53,8 +53,10 @@ final class GenerationMonitor {
         return other == journal.getAsLong();
     }
 
-    /** Returns whether an owner from an earlier generation may still be serving the shard that has this grant. */
-    boolean mayHaveLostOwner(Grant grant) {
-        return grant.epoch() < generation && loop.nanoTime() - knownSince < waitNanos;
+    /**
+     * Returns whether an owner from an earlier generation may still be serving a shard whose recorded epoch is given.
+     */
+    boolean mayHaveLostOwner(long epoch) {
+        return epoch < generation && loop.nanoTime() - knownSince < waitNanos;
     }
 }

@@ -11,16 +11,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What is agreed on about a shard.
+ * The owner, replicas and epoch of a shard, as recorded in its register.
  *
- * @param epoch grows with each change of owner or replicas
- * @param owner the store whose node owns it; 0 if nobody does
- * @param tenure of the owner: the grant ends with it
- * @param replicas between which stores it is copied
- * @param former the stores that count until {@code opened}; none for a new shard
- * @param opened whether a quorum of the replicas has all that the former ones had
- * @param baseline that quorum, for the last epoch that was opened. It is stored last: earlier versions don't read it, and
- *     omit it from the grants they write, so it never describes the wrong epoch
+ * @param epoch incremented by every change of owner or replicas
+ * @param owner the storage ID of the owner, or 0 if there is none
+ * @param tenure the owner's lease term; the assignment ends with it
+ * @param replicas the stores that replicate the shard
+ * @param former the stores that remain authoritative until the epoch is opened; empty for a new shard
+ * @param opened whether a quorum of the replicas has caught up with the previous ones
+ * @param baseline that quorum, for the last epoch that was opened. It is stored last: earlier versions don't read it,
+ *     and omit it from the assignments they write, so it never describes the wrong epoch
  */
 record Grant(
         long epoch,
@@ -41,22 +41,25 @@ record Grant(
         return "shard/" + shard;
     }
 
-    /** The stores that have what was acknowledged. */
+    /** Returns the stores that hold the acknowledged writes. */
     List<Long> active() {
         return opened ? replicas : former;
     }
 
-    /** Of another owner, who has to open it first. */
+    /** Returns the assignment for the next epoch, which its owner still has to open. */
     Grant to(long newOwner, long newTenure, List<Long> newReplicas) {
         return new Grant(epoch + 1, newOwner, newTenure, newReplicas, active(), false, baseline);
     }
 
-    /** Returns the grant for a new owner of a shard in a shared journal. Its epoch is at least the journal's generation. */
+    /**
+     * Returns the assignment for a new owner of a shard in a shared journal. Its epoch is at least the journal's
+     * generation.
+     */
     Grant sharedTo(long newOwner, long newTenure, long generation) {
         return shared(Math.max(epoch + 1, generation), newOwner, newTenure);
     }
 
-    /** The same owner's, after an epoch of which nothing is agreed on. */
+    /** Returns an assignment to the same owner that supersedes an epoch which the register has no record of. */
     Grant after(long other) {
         return shared(other + 1, owner, tenure);
     }
@@ -65,12 +68,12 @@ record Grant(
         return new Grant(epoch, owner, tenure, List.of(owner), List.of(), true, Baseline.NONE);
     }
 
-    /** Returns the grant that opens this epoch, once a quorum of its replicas is up to date. */
+    /** Returns the assignment that opens this epoch, once a quorum of its replicas is up to date. */
     Grant open(Baseline upToDate) {
         return new Grant(epoch, owner, tenure, replicas, former, true, upToDate);
     }
 
-    /** Nobody's. */
+    /** Returns this assignment without an owner. */
     Grant released() {
         return new Grant(epoch, 0, 0, replicas, former, opened, baseline);
     }

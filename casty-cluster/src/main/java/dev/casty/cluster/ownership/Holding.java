@@ -2,16 +2,22 @@ package dev.casty.cluster.ownership;
 
 import dev.casty.cluster.replication.EpochOwner;
 
-/** A shard that is this node's: what is agreed on about it, and who orders its changes. On the loop, but for what is final. */
+/**
+ * A shard that this node owns, with its assignment and the primary that orders its writes. Mutable fields are confined
+ * to the loop.
+ */
 final class Holding {
     final EpochOwner primary;
-    /** What the shard's register holds. Each next grant follows from it, so it changes with the version. */
+    /**
+     * The contents of the shard's register. The next assignment is derived from it, so it must change together with the
+     * version.
+     */
     Grant grant;
-    /** Of the shard's register, with this grant. */
+    /** The register version that holds the assignment. */
     long version;
-    /** Since when somebody may wait for it to be open. */
+    /** The start of the current wait for the shard to open. */
     long since;
-    /** Whether it has taken so long to open that those who waited were told. */
+    /** Whether opening has timed out, and the waiting callers have been notified. */
     boolean isLate;
 
     Holding(EpochOwner primary, Grant grant, long version, long now) {

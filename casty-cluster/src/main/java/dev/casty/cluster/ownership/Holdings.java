@@ -9,7 +9,9 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The shards that are this node's, as long as its lease holds. Changed on the loop; any thread may look. */
+/**
+ * The table of the shards that this node owns while its lease is valid. Modified on the loop; readable from any thread.
+ */
 final class Holdings {
     private final OwnLease lease;
     private final Map<Shard, Holding> all = new ConcurrentSkipListMap<>();
@@ -27,7 +29,7 @@ final class Holdings {
         return all.get(shard);
     }
 
-    /** What this owner has of its shard; null if that has another one by now, or none. */
+    /** Returns the entry of this primary, or null if the shard has a different primary by now, or none. */
     @Nullable
     Holding of(EpochOwner owner) {
         var holding = all.get(owner.ofShard());
@@ -42,22 +44,17 @@ final class Holdings {
         all.put(holding.primary.ofShard(), holding);
     }
 
-    void remove(Shard shard) {
-        all.remove(shard);
-    }
-
-    /** Owns none of them any more. */
     void closeAll(String why) {
         for (var each : List.copyOf(all.values())) {
             each.primary.close(why);
         }
     }
 
-    // ---- for actors, on any thread
+    // ---- queries for actors: any thread
 
     /**
-     * Stands for this node's uninterrupted ownership of a shard: the same object as long as that lasts. Null if it may not answer for the
-     * shard at this moment.
+     * Returns a token that stays the same object during this node's uninterrupted ownership of a shard, or null if the
+     * node must not serve the shard now.
      */
     @Nullable
     Object ownership(Shard shard) {
@@ -65,20 +62,20 @@ final class Holdings {
         return holding != null && lease.isHeld() ? holding.primary.ownership() : null;
     }
 
-    /** The epoch of this node's ownership of a shard; 0 if it is not this node's. */
+    /** Returns the epoch in which this node owns a shard, or 0 if it doesn't. */
     long epoch(Shard shard) {
         var holding = all.get(shard);
         return holding == null ? 0 : holding.primary.epoch();
     }
 
-    /** What is to be changed and read for a shard; null if it is not this node's. */
+    /** Returns the primary that serves a shard's reads and writes, or null if this node doesn't own it. */
     @Nullable
     EpochOwner owner(Shard shard) {
         var holding = all.get(shard);
         return holding == null || holding.primary.ownership() == null ? null : holding.primary;
     }
 
-    /** The shards of a shared journal that this node owns at this moment. */
+    /** Returns the ranges of the shared journal that this node currently owns. */
     Set<Integer> ranges() {
         return lease.isHeld()
                 ? all.values().stream()

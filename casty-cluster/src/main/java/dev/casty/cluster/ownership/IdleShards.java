@@ -8,9 +8,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Sees to it that what nobody asks for has all its copies, too. New copies are the business of a shard's owner, and one whose owner is gone has none until
- * somebody asks for it; meanwhile the next disk could be lost. So whenever the stores are others than before, each node has an owner found for all shards of which
- * it has copies, a few at a time.
+ * Gets idle shards an owner, so that their lost replicas are replaced. Only an owner re-replicates a shard, and a shard
+ * whose owner has failed would otherwise have none until its next message, while another disk could fail. Whenever the
+ * roster changes, each node therefore resolves the owners of all shards that it stores, a few at a time.
  */
 final class IdleShards {
     private static final int AT_ONCE = 16;
@@ -27,7 +27,7 @@ final class IdleShards {
         this.copies = copies;
     }
 
-    /** Time passes. */
+    /** Called periodically to resolve the next batch. */
     void check() {
         if (!agreed.list().stores().equals(stores)) {
             stores = agreed.list().stores();

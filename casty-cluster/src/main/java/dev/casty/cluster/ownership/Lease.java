@@ -6,17 +6,17 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 
 /**
- * What is agreed on about a store's node: whether it may own anything now.
+ * The contents of a node's lease register, which determines whether the node may own shards.
  *
- * @param tenure grows each time the node begins anew; what was owned in an earlier one is not any more
- * @param beat grows with each renewal
- * @param ended whether the tenure is over; it does not come back
- * @param age {@linkplain StoreAge how new} its journal was; 0 if nobody has said
+ * @param tenure incremented whenever the node acquires the lease; ownership from earlier terms is void
+ * @param beat incremented by each renewal
+ * @param ended whether the term has ended, which is permanent
+ * @param age the {@linkplain StoreAge generation} of the node's journal, or 0 if unknown
  */
 public record Lease(long tenure, long beat, boolean ended, long age) {
     static final Lease NONE = new Lease(0, 0, true, 0);
 
-    /** The register that has that of a store. */
+    /** Returns the name of a store's lease register. */
     public static String register(long store) {
         return "lease/" + Long.toHexString(store);
     }
@@ -46,7 +46,7 @@ public record Lease(long tenure, long beat, boolean ended, long age) {
         return ByteBufUtil.getBytes(out);
     }
 
-    /** What a register has; earlier versions write no age. */
+    /** Decodes a register. Earlier versions write no store generation. */
     public static Lease of(Register register) {
         if (register.version() == 0) {
             return NONE;

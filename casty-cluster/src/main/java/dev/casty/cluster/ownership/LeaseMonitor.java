@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out whether tenures of others are over, and ends those that were not renewed for longer than they hold. */
+/** Watches the leases of other nodes, and revokes those that have expired. */
 final class LeaseMonitor {
-    /** How much longer others wait: clocks that differ by less in speed do no harm. */
+    /** The factor by which other nodes wait longer than the lease duration, to tolerate clock drift. */
     private static final double MARGIN = 1.25;
-    /** So often in the time of a lease it is looked whether it was renewed: as often as that is done. */
+    /** The number of polls per lease duration, which matches the renewal rate. */
     private static final int LOOKS = 4;
 
     private final Registers registers;
@@ -30,11 +30,11 @@ final class LeaseMonitor {
     private record Subject(long store, long tenure) {}
 
     /**
-     * A lease that may not be renewed any more.
+     * The observation of a lease that may be expiring.
      *
-     * @param seen what its register held
-     * @param since when that was seen first
-     * @param renewed whether it was renewed meanwhile
+     * @param seen the last value of its register
+     * @param since when that value was first seen
+     * @param renewed whether a renewal has been seen during this observation
      * @param generation the generation in which the register was read
      */
     private record Watch(Subject subject, Register seen, long since, boolean renewed, long generation) {}
@@ -50,7 +50,7 @@ final class LeaseMonitor {
         return (long) (leaseNanos * MARGIN);
     }
 
-    /** Ends a tenure if it is not renewed, and says what became of it. */
+    /** Watches a lease term, revokes it if it is not renewed, and reports the outcome. */
     void inspect(long store, long tenure, Consumer<Verdict> asker) {
         var subject = new Subject(store, tenure);
         var known = waiting.get(subject);
@@ -62,7 +62,7 @@ final class LeaseMonitor {
         read(subject);
     }
 
-    /** Ends the tenure that a store has now if it is not renewed. */
+    /** Revokes a store's current lease term if it is not renewed. */
     void inspectNewest(long store) {
         registers.read(Lease.register(store), register -> {
             if (register != null && !Lease.of(register).ended()) {
@@ -83,7 +83,7 @@ final class LeaseMonitor {
         });
     }
 
-    /** Waits until a lease is over that is not renewed, and looks now and then whether it was: then it counts from there. */
+    /** Polls the lease until it expires. A renewal restarts the wait. */
     private void watch(Watch watch) {
         long left = watch.since() + expiryNanos(leaseNanos) - loop.nanoTime();
         if (watch.generation() != registers.generation()) {
@@ -105,7 +105,7 @@ final class LeaseMonitor {
         } else if (watch.renewed()) {
             tell(watch.subject(), Verdict.HELD);
         } else {
-            // One renewal may have been under way when its node died; who renews twice lives.
+            // One renewal may have been in flight when the node died. Only a second one proves that it is alive.
             watch(new Watch(watch.subject(), register, loop.nanoTime(), true, registers.generation()));
         }
     }

@@ -8,17 +8,20 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Says when actors of this node have fewer copies than they should, and when they have all again: not each time that one comes a little late. On the loop. */
+/**
+ * Logs when this node's actors become under-replicated, and when they are fully replicated again. Brief replication lag
+ * is not reported. Runs on the loop.
+ */
 final class MissingCopies {
-    /** So many looks have to find the same. */
+    /** The number of consecutive checks that must agree before a change is logged. */
     private static final int SETTLED = 3;
-    /** Where there are too few nodes. */
+    /** The placeholder for a replica that has no store, because there are too few nodes. */
     private static final long NOWHERE = 0;
 
     private final Store store;
     private final StoreNetwork network;
     private final Consumer<String> log;
-    /** How many actors lack a copy on which store. */
+    /** The number of actors that lack a replica, by storage ID. */
     private volatile Map<Long, Long> found = Map.of();
 
     private Map<Long, Long> said = Map.of();
@@ -30,7 +33,7 @@ final class MissingCopies {
         this.log = log;
     }
 
-    /** How many of these actors lack a copy on which node; on none where there are too few. */
+    /** Returns the number of actors that lack a replica, by node name. The name is empty if there are too few nodes. */
     Map<String, Long> report(Map<Shard, Holding> holdings) {
         var named = new TreeMap<String, Long>();
         count(holdings).forEach((each, actors) -> named.put(each == NOWHERE ? "" : network.nameOf(each), actors));
@@ -54,13 +57,13 @@ final class MissingCopies {
         return missing;
     }
 
-    /** A replica that had all when its node went has nothing that anybody could read. */
+    /** A replica on a dead node is missing even if it was in sync. */
     private boolean lacks(Holding holding, long replica) {
         return replica != holding.primary.terms().self()
                 && !(network.isLive(replica) && holding.primary.isSynced(replica));
     }
 
-    /** Looks at what this node owns. */
+    /** Called periodically with the shards that this node owns. */
     void look(Map<Shard, Holding> holdings) {
         var missing = count(holdings);
         looks = missing.keySet().equals(found.keySet()) ? looks + 1 : 1;
@@ -72,7 +75,7 @@ final class MissingCopies {
         }
     }
 
-    /** How many there are. Any thread. */
+    /** Returns the number of missing replicas at the last check. Thread-safe. */
     long count() {
         return found.values().stream().mapToLong(Long::longValue).sum();
     }
@@ -82,10 +85,8 @@ final class MissingCopies {
                 + found.entrySet().stream()
                         .map(each -> String.format(Locale.ROOT, "%,d ", each.getValue())
                                 + (each.getKey() == NOWHERE
-                                        ? "for which there are too few nodes: start more"
-                                        : "on " + network.nameOf(each.getKey())
-                                                + ", which does not answer or is behind: start it, or others"
-                                                + " take its place"))
+                                        ? "because there are too few nodes; start more"
+                                        : "on " + network.nameOf(each.getKey()) + ", which is unreachable or lagging;" + " start it, or wait for another node to replace it"))
                         .collect(Collectors.joining("; "));
     }
 }

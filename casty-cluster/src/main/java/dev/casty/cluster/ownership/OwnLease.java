@@ -6,17 +6,18 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This node's own lease: takes it, renews it, and knows until when it holds. It counts from when the renewal was sent; others count from when
- * they have seen it, and wait longer. So it needs no common time, only clocks that run at about the same speed. Where that of this machine may have stood still,
- * because it has slept, the lease is over.
+ * Acquires and renews this node's lease, and tracks how long it remains valid. The holder counts from when it sent a
+ * renewal, whereas other nodes count from when they saw it and wait longer. Clocks therefore need not be synchronized,
+ * only run at about the same rate. If the machine was suspended, its clock may have stopped, so the lease counts as
+ * expired.
  *
- * <p>One thing follows from another, and whenever it begins anew nothing more follows from what was before. Else two who both take the lease
- * for this node could follow each other: then the later number counts for others, and what is owned under the earlier one is theirs.
+ * <p>Each acquisition cancels the callbacks of the previous one. Otherwise two acquisitions could both succeed, and
+ * other nodes would see the later term and take over the shards that this node still serves under the earlier one.
  */
 final class OwnLease {
     private static final int RENEWALS = 4;
     private static final int RETRIES = 16;
-    /** Who has slept for less has not lost what others leave it. */
+    /** A shorter suspension is covered by the margin that other nodes add. */
     private static final long NOTICED_NANOS = 50_000_000;
 
     private final long store;
@@ -25,28 +26,28 @@ final class OwnLease {
     private final long leaseNanos;
     private final Listener listener;
     private final StoreAge age;
-    /** What follows from an earlier run does not happen any more. */
+    /** Incremented by each acquisition, to cancel the callbacks of earlier ones. */
     private int run;
 
     private Lease lease = Lease.NONE;
     private long version;
     private volatile long holdsUntil;
-    /** How long the machine had slept when the last renewal was sent. */
+    /** The machine's total suspended time when the last renewal was sent. */
     private volatile long sleptBefore;
 
     private volatile boolean woken;
     private volatile boolean held;
-    /** Whether this process has ever had it. */
+    /** Whether this process has ever held the lease. */
     private volatile boolean known;
 
     private boolean ended;
 
-    /** Who wants to know. On the loop. */
+    /** Notified on the loop when a lease term starts or ends. */
     interface Listener {
-        /** A tenure has begun. */
+        /** Called when a term has started. */
         void begun();
 
-        /** It is over: nothing is owned any more. */
+        /** Called when the term has ended, and with it all ownership. */
         void over();
     }
 
@@ -60,7 +61,10 @@ final class OwnLease {
         holdsUntil = loop.nanoTime();
     }
 
-    /** Takes the lease: whoever had it was an earlier process of this store. What this one had in an earlier tenure is over. */
+    /**
+     * Acquires the lease in a new term, which ends the previous term and its ownership. No wait is needed, because any
+     * other holder was an earlier process on this store.
+     */
     void begin() {
         if (ended) {
             return;
@@ -122,7 +126,7 @@ final class OwnLease {
             woken = false;
             holds(next, register.version(), sent);
         } else if (register == null && isHeld()) {
-            // Not known; it may still be renewed before it is over.
+            // The outcome is unknown, but there may still be time to renew.
             readAgain();
         } else {
             begin();
@@ -163,12 +167,12 @@ final class OwnLease {
         }
     }
 
-    /** Whether this node may own something at this moment. Any thread. */
+    /** Returns whether the lease is valid now. Thread-safe. */
     boolean isHeld() {
         return held && loop.nanoTime() - holdsUntil < 0 && !hasSlept();
     }
 
-    /** Others may have ended the lease meanwhile. */
+    /** Returns whether the machine was suspended, in which case another node may have revoked the lease. */
     private boolean hasSlept() {
         if (loop.sleptNanos() - sleptBefore < NOTICED_NANOS) {
             return false;
@@ -180,17 +184,17 @@ final class OwnLease {
         return true;
     }
 
-    /** Whether this process has ever had it. Any thread. */
+    /** Returns whether this process has ever held the lease. Thread-safe. */
     boolean wasHeld() {
         return known;
     }
 
-    /** How long it has not been held any more; 0 if it is, or if this process has not had it yet. Any thread. */
+    /** Returns the time since the lease expired, or 0 if it is valid or was never held. Thread-safe. */
     long lackingNanos() {
         return isHeld() || !known ? 0 : Math.max(1, loop.nanoTime() - holdsUntil);
     }
 
-    /** How long it holds without being renewed; 0 if it is not held. Any thread. */
+    /** Returns the time until the lease expires, or 0 if it is not held. Thread-safe. */
     long nanosLeft() {
         return held ? Math.max(0, holdsUntil - loop.nanoTime()) : 0;
     }
@@ -199,13 +203,13 @@ final class OwnLease {
         return lease.tenure();
     }
 
-    /** Gives it back, when everything is released. */
+    /** Gives up the lease. This node must no longer serve any shard. */
     void resign(Runnable done) {
         stop();
         registers.change(Lease.register(store), version, lease.over().toBytes(), register -> done.run());
     }
 
-    /** Does nothing more. */
+    /** Stops renewing the lease. */
     void stop() {
         ended = true;
         held = false;

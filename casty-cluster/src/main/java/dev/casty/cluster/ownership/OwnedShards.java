@@ -16,14 +16,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Owns the shards that have fallen to this node: opens them, gives them other replicas, and releases them. Each of these steps is written to the shard's register first, or
- * counts only when that was agreed on. On the loop.
+ * Opens, reconfigures and releases the shards that are assigned to this node. Each step takes effect for other nodes
+ * only once it is recorded in the shard's register.
  *
- * <p>The owner has the epoch after the last one, and begins when a quorum of replicas obeys it, or the journal that all nodes share.
+ * <p>A new owner uses the next epoch, and starts serving when a quorum of the replicas, or the shared journal, rejects
+ * older epochs. Runs on the loop.
  */
 final class OwnedShards implements Primary.Effects, FencedPrimary.Effects {
-    private static final String SOMEBODY_ELSE = "somebody else owns it";
-    private static final String GIVEN_AWAY = "its node has given it away";
+    private static final String SOMEBODY_ELSE = "another node owns it";
+    private static final String GIVEN_AWAY = "its node has handed it over";
 
     private final long self;
     private final Registers registers;
@@ -34,14 +35,14 @@ final class OwnedShards implements Primary.Effects, FencedPrimary.Effects {
     private final ShardActors actors;
     private final OwnLease lease;
     private final AgreedStores agreed;
-    /** Null if each node has a journal of its own. */
+    /** Null unless the cluster uses a shared journal. */
     private final @Nullable SharedStates shared;
 
     private final OwnerInquiries inquiries;
     private final OwnershipLog log;
     private final ReplicaProgress progress;
     private final Holdings holdings;
-    /** Who had the shards that this node is about to open. */
+    /** The previous owners of the shards that this node is opening. */
     private final Map<Shard, Long> takenFrom = new HashMap<>();
 
     private boolean ended;
@@ -76,25 +77,24 @@ final class OwnedShards implements Primary.Effects, FencedPrimary.Effects {
         holdings = new Holdings(lease);
     }
 
-    /** Which they are. */
     Holdings holdings() {
         return holdings;
     }
 
-    /** Owns nothing from now on. */
+    /** Closes all shards and stops renewing the lease. */
     void end() {
         ended = true;
         lease.stop();
-        holdings.closeAll("its node ends");
+        holdings.closeAll("its node is shutting down");
     }
 
     boolean hasEnded() {
         return ended;
     }
 
-    // ---- beginning
+    // ---- opening
 
-    /** A shard is this node's by now, as its register says. */
+    /** Starts opening a shard whose register now names this node as the owner. */
     void take(Shard shard, Grant former, Grant grant, long version) {
         if (!former.equals(Grant.NONE)) {
             takenFrom.put(shard, former.owner());
@@ -151,7 +151,7 @@ final class OwnedShards implements Primary.Effects, FencedPrimary.Effects {
         inquiries.answer(owner.ofShard(), new Owner.Here(owner));
     }
 
-    /** The grant says already that nobody has to be asked for copies. */
+    /** The assignment is already marked as opened, because a shared journal has no replicas to catch up. */
     @Override
     public void fenced(FencedPrimary owner) {
         if (holdings.of(owner) != null) {
@@ -160,8 +160,8 @@ final class OwnedShards implements Primary.Effects, FencedPrimary.Effects {
     }
 
     /**
-     * If the grant is still this node's, nobody has taken the shard since. The registers are younger than the journal then, as when they were lost, and epochs go on behind
-     * those that the journal has seen.
+     * If the register still names this node, no other node has taken the shard, and the journal's epoch predates the
+     * registers (they may have been lost). The owner then continues above that epoch.
      */
     @Override
     public void outdated(FencedPrimary owner, long newestEpoch) {
@@ -183,7 +183,7 @@ final class OwnedShards implements Primary.Effects, FencedPrimary.Effects {
         });
     }
 
-    /** Time passes for those that have something to do. */
+    /** Called periodically to drive the retries and timeouts of busy primaries. */
     void tick() {
         for (var each : List.copyOf(holdings.all().values())) {
             if (each.primary.isBusy()) {
@@ -193,7 +193,7 @@ final class OwnedShards implements Primary.Effects, FencedPrimary.Effects {
         }
     }
 
-    /** It goes on trying, but who waits is told that it takes long. */
+    /** Fails the pending lookups of a shard that is slow to open. The primary keeps trying. */
     private void impatient(Holding holding) {
         long now = loop.nanoTime();
         if (holdings.has(holding) && !holding.primary.isOpen() && now - holding.since > settings.patienceNanos()) {
@@ -206,11 +206,11 @@ final class OwnedShards implements Primary.Effects, FencedPrimary.Effects {
         }
     }
 
-    // ---- other replicas
+    // ---- reconfiguration
 
     /**
-     * New replicas may end before a quorum of them has all, such as when one leaves and another one dies. Then the former ones still count, and others can take the
-     * place of those that are gone.
+     * Replaces new replicas that disappeared before a quorum of them caught up, for example because one left and
+     * another died. This is safe because the previous replicas are still authoritative.
      */
     private void replaceSilent(Holding holding, Primary replicated) {
         var shard = holding.primary.ofShard();
@@ -230,7 +230,7 @@ final class OwnedShards implements Primary.Effects, FencedPrimary.Effects {
         });
     }
 
-    /** Gives the shard other replicas, without interrupting its actors. */
+    /** Changes a shard's replicas without interrupting its actors. */
     void reconfigure(Shard shard, List<Long> replicas) {
         var holding = holdings.of(shard);
         if (holding != null && holding.primary instanceof Primary primary && primary.isOpen() && lease.isHeld()) {
@@ -248,9 +248,9 @@ final class OwnedShards implements Primary.Effects, FencedPrimary.Effects {
         }
     }
 
-    // ---- ending
+    // ---- releasing
 
-    /** Owns the shard no more, and says so to all; then the node of that store is asked to take it. */
+    /** Closes a shard, records that it has no owner, and then asks the successor, unless that is 0, to take it. */
     void release(Shard shard, long successor, Runnable released) {
         var holding = holdings.of(shard);
         if (holding == null) {
@@ -281,7 +281,7 @@ final class OwnedShards implements Primary.Effects, FencedPrimary.Effects {
     private void ended(EpochOwner primary, String why) {
         var shard = primary.ofShard();
         if (holdings.of(primary) != null) {
-            holdings.remove(shard);
+            holdings.all().remove(shard);
             actors.lost(shard);
             if (!why.equals(GIVEN_AWAY) && !ended) {
                 log.lost(shard, why);
@@ -290,9 +290,8 @@ final class OwnedShards implements Primary.Effects, FencedPrimary.Effects {
         }
     }
 
-    // ---- what passes between nodes
+    // ---- messages between nodes
 
-    /** The replica of a store has answered. */
     void received(long from, Message.Answer answer) {
         var holding = holdings.of(answer.shard());
         if (holding != null) {
@@ -300,7 +299,7 @@ final class OwnedShards implements Primary.Effects, FencedPrimary.Effects {
         }
     }
 
-    /** The node of a store can be reached, again or for the first time. */
+    /** Called when a store's node becomes reachable. */
     void reachable(long other) {
         for (var each : List.copyOf(holdings.all().values())) {
             each.primary.reachable(other);

@@ -2,14 +2,14 @@ package dev.casty.cluster.ownership;
 
 import dev.casty.cluster.replication.EpochOwner;
 
-/** Who owns a shard, as far as this node can tell. */
+/** The result of looking up a shard's owner. */
 public sealed interface Owner {
-    /** This node does, and takes changes. */
+    /** This node owns the shard and accepts writes. */
     record Here(EpochOwner owner) implements Owner {}
 
-    /** The node of that store does, or should. */
+    /** The node with this storage ID owns the shard, or should take it. */
     record There(long store) implements Owner {}
 
-    /** Nobody now, or nobody can tell. Soon that may be different. */
+    /** The shard has no owner, or the owner can't be determined. A retry may succeed. */
     record Nobody(String why) implements Owner {}
 }

@@ -5,12 +5,11 @@ import dev.casty.cluster.replication.Shard;
 import java.util.function.Consumer;
 
 /**
- * Finds out who owns a shard. If nobody does, and it falls to this node, it is this node's from then on. On the loop.
- *
- * <p>A shard changes its owner when the one that it has releases it, or when that one's tenure is over.
+ * Finds a shard's owner, and claims the shard if it has none and this node is next in line. Ownership changes only when
+ * the owner releases the shard or its lease term ends. Runs on the loop.
  */
 final class OwnerFinder {
-    /** So often two may come in each other's way before somebody who waits is told to come again. */
+    /** The number of conflicts on the register after which a lookup fails. */
     private static final int MAX_TRIES = 5;
 
     private final long self;
@@ -22,7 +21,7 @@ final class OwnerFinder {
     private final StoreNetwork network;
     private final OwnedShards owned;
     private final OwnerInquiries inquiries;
-    /** Whether this node gives all away: nothing falls to it any more. */
+    /** Whether this node is leaving, and therefore claims no shards. */
     private boolean leaving;
 
     OwnerFinder(
@@ -46,18 +45,18 @@ final class OwnerFinder {
         this.inquiries = inquiries;
     }
 
-    /** This node takes nothing more. */
+    /** Stops claiming shards. */
     void leave() {
         leaving = true;
     }
 
-    /** Tells who owns a shard; at once if it is this node. */
+    /** Reports a shard's owner, synchronously if this node has the shard open. */
     void find(Shard shard, Consumer<Owner> asker) {
         var holding = owned.holdings().of(shard);
         if (holding != null && holding.primary.isOpen()) {
             asker.accept(new Owner.Here(holding.primary));
         } else if (holding != null && holding.isLate) {
-            // Another node would not wait until this one is impatient again, and could not say why.
+            // A remote caller would give up before the next timeout here, and would not learn the reason.
             asker.accept(new Owner.Nobody(holding.primary.obstacle()));
         } else if (inquiries.add(shard, asker) && holding == null) {
             look(shard, 0);
@@ -77,16 +76,16 @@ final class OwnerFinder {
     private void decide(Shard shard, Register register, int tries) {
         var grant = Grant.of(register);
         if (tries >= MAX_TRIES) {
-            nobody(shard, "others take it at the same time");
+            nobody(shard, "other nodes are competing for its shard");
         } else if (isOthers(grant) && network.isLive(grant.owner())) {
             inquiries.answer(shard, new Owner.There(grant.owner()));
         } else {
-            // Who was its owner in an earlier tenure is the owner for all others: only it can say otherwise.
+            // Other nodes still regard the owner from an earlier term as the owner, so it has to reclaim the shard.
             long candidate = grant.owner() == self && !leaving
                     ? self
                     : succession.ownerOf(shard, grant, !leaving && !owned.hasEnded());
             if (candidate == 0) {
-                nobody(shard, "no other node lives");
+                nobody(shard, "no other node is alive");
             } else if (candidate != self) {
                 inquiries.answer(shard, new Owner.There(candidate));
             } else if (isOthers(grant)) {
@@ -113,7 +112,7 @@ final class OwnerFinder {
                         decide(shard, register, tries + 1);
                     }
                 });
-            case HELD -> nobody(shard, "its owner can't be reached, and has a lease");
+            case HELD -> nobody(shard, "its owner can't be reached, but still holds a lease");
             case UNKNOWN -> nobody(shard, undecided());
         }
     }
@@ -123,7 +122,7 @@ final class OwnerFinder {
             nobody(shard, undecided());
             return;
         }
-        if (shard.isShared() && generations.mayHaveLostOwner(grant)) {
+        if (shard.isShared() && generations.mayHaveLostOwner(grant.epoch())) {
             nobody(shard, "the shared journal may have lost commits, and earlier leases have not expired yet");
             return;
         }
@@ -136,7 +135,7 @@ final class OwnerFinder {
             } else if (!register.holds(next.toBytes())) {
                 decide(shard, register, tries + 1);
             } else if (next.tenure() != lease.number() || !lease.isHeld() || owned.hasEnded()) {
-                nobody(shard, "this node's lease is over");
+                nobody(shard, "this node's lease has expired");
             } else {
                 owned.take(shard, grant, next, register.version());
             }
@@ -151,8 +150,7 @@ final class OwnerFinder {
         long seconds = lease.lackingNanos() / 1_000_000_000;
         var whom = network.ownName() + (seconds == 0 ? "" : " for " + seconds + " s");
         return network.hasFounders()
-                ? "no majority of the founders answers " + whom
-                        + ": start those that have stopped, or mend the network between. Then it goes on by itself"
+                ? "no majority of the founders answers " + whom + ". Start the founders that are down, or repair the" + " network between them. Actors then resume automatically"
                 : "the authority does not answer " + whom + ". With a shared journal that is the database, and health()"
                         + " has its latest error. Actors resume automatically when it is available";
     }

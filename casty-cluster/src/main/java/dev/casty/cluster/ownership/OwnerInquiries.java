@@ -7,18 +7,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Those who want to know who owns a shard, until that is found. On the loop. */
+/** The callbacks that are waiting for a shard's owner to be determined. Runs on the loop. */
 final class OwnerInquiries {
     private final Map<Shard, List<Consumer<Owner>>> waiting = new HashMap<>();
 
-    /** Somebody waits for the owner. Whether nobody did before. */
+    /** Adds a callback, and returns whether it is the first for the shard. */
     boolean add(Shard shard, Consumer<Owner> asker) {
         var askers = waiting.computeIfAbsent(shard, any -> new ArrayList<>());
         askers.add(asker);
         return askers.size() == 1;
     }
 
-    /** Tells all who wait. */
+    /** Completes all pending lookups of the shard. */
     void answer(Shard shard, Owner owner) {
         var askers = waiting.remove(shard);
         if (askers != null) {

@@ -17,13 +17,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who owns each shard, as one node takes part in it: {@link OwnerFinder} finds that out, and {@link OwnedShards} owns what falls to this node. Here is what both need as
- * time passes, and how it begins and ends.
+ * The entry point to shard ownership on one node. It wires the parts of this package together, runs their periodic
+ * checks, and starts and stops them. {@link OwnerFinder} looks up and claims shards, and {@link OwnedShards} manages
+ * the claimed ones.
  *
- * <p>On the loop, but for what says otherwise.
+ * <p>Runs on the loop unless noted otherwise.
  */
 public final class Owners implements OwnLease.Listener {
-    /** So often what waits is looked after. */
+    /** The interval at which retries and timeouts are checked. */
     private static final long TICK_NANOS = 100_000_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(Owners.class);
@@ -45,21 +46,21 @@ public final class Owners implements OwnLease.Listener {
     private final Rebalancer rebalancer;
     private final Departure departure;
     private final IdleShards idle;
-    /** Null if each node has a journal of its own. */
+    /** Null unless the cluster uses a shared journal. */
     private final @Nullable SharedShards sharedShards;
 
     private final OwnershipLog log;
     private final MissingCopies missing;
     private final ReplicaProgress progress;
-    /** Whether it gives all away: nothing falls to this node any more. */
+    /** Whether this node is leaving, and therefore takes no shards. */
     private boolean leaving;
 
     private boolean begun;
 
     /**
-     * The owners, as the node of this store sees them.
+     * Creates the service for the node with the storage ID {@code self}.
      *
-     * @param shared the states in the journal that all nodes share; null if each has one of its own
+     * @param shared the states in the shared journal, or null if each node has its own journal
      * @param commitsLost called on the loop when the shared journal may have lost commits
      */
     public Owners(
@@ -108,9 +109,9 @@ public final class Owners implements OwnLease.Listener {
         sharedShards = shared == null ? null : new SharedShards(finder, holdings, self, agreed, succession, network);
     }
 
-    // ---- its life
+    // ---- lifecycle
 
-    /** Begins, once it is certain that the store has all that it should. Once. */
+    /** Acquires the lease and starts the periodic checks. Call once, after the journal is known not to be stale. */
     public void begin() {
         begun = true;
         lease.begin();
@@ -118,7 +119,7 @@ public final class Owners implements OwnLease.Listener {
         check();
     }
 
-    /** In the place of {@link #begin}, if the store lacks something: nothing falls to this node, and it still finds the owners for its askers. */
+    /** Replaces {@link #begin} if the journal is stale: the node takes no shards, but still looks up owners. */
     public void standAside() {
         finder.leave();
         followStores();
@@ -130,7 +131,7 @@ public final class Owners implements OwnLease.Listener {
         }
     }
 
-    /** The nodes of these stores decide from now on, and are the first between which shards are shared out. */
+    /** Uses the initial founders as the first roster. */
     public void founded(List<Long> stores) {
         agreed.founded(stores);
     }
@@ -145,7 +146,7 @@ public final class Owners implements OwnLease.Listener {
         }
     }
 
-    /** The actors are already unable to write or answer. This ends them, and starts over with a new lease. */
+    /** Stops the actors, which are already unable to write or reply, and acquires a new lease. */
     private void recoverFromLostCommits() {
         LOG.warn(
                 "{}: the shared journal may have lost commits, as after a failover to a lagging standby or a restore."
@@ -156,7 +157,7 @@ public final class Owners implements OwnLease.Listener {
         commitsLost.run();
         lease.begin();
         if (sharedShards != null) {
-            // By then every node can take shards again, also those that notice the loss one lease renewal later.
+            // By then every node can take shards again, including those that notice the loss one renewal later.
             long delay = LeaseMonitor.expiryNanos(settings.leaseNanos()) + settings.leaseNanos() / 2;
             loop.schedule(delay, sharedShards::checkAllSoon);
         }
@@ -185,10 +186,10 @@ public final class Owners implements OwnLease.Listener {
 
     @Override
     public void over() {
-        owned.holdings().closeAll("its lease is over");
+        owned.holdings().closeAll("its lease has expired");
     }
 
-    /** Gives all away in order; then nothing is owned here any more. */
+    /** Hands over all shards and replicas, gives up the lease and stops. */
     public void leave(Runnable left) {
         leaving = true;
         finder.leave();
@@ -200,33 +201,32 @@ public final class Owners implements OwnLease.Listener {
                 }));
     }
 
-    /** Owns nothing from now on, though not all was given away: others need not wait until the lease has run out. */
+    /** Stops without a handover, but gives up the lease so that other nodes need not wait for it to expire. */
     public void abandon(Runnable abandoned) {
         stop();
         lease.resign(abandoned);
     }
 
-    /** What others may miss when this node ends now, though it has not left in order. */
+    /** Describes what the cluster may lack if this node stops before its handover is complete. */
     public String leftBehind() {
         return departure.leftBehind(owned.holdings().all().keySet());
     }
 
-    /** Ends at once. */
+    /** Stops immediately. */
     public void stop() {
         owned.end();
     }
 
-    /** For how long nobody who decides has let this node own anything any more; 0 if somebody does, or nobody ever has. Any thread. */
+    /** Returns the time since the lease expired, or 0 if it is valid or was never held. Thread-safe. */
     public long lackingNanos() {
         return lease.lackingNanos();
     }
 
-    /** Whether this node was ever allowed to own something. Any thread. */
+    /** Returns whether this process has ever held its lease. Thread-safe. */
     public boolean hasOwned() {
         return lease.wasHeld();
     }
 
-    /** What this node owns, for people. */
     public OwnershipReport report() {
         var holdings = owned.holdings().all();
         return new OwnershipReport(
@@ -236,24 +236,23 @@ public final class Owners implements OwnLease.Listener {
                 log.moves());
     }
 
-    /** Whether a store is one of those between which shards are shared out: one that leaves is not. */
+    /** Returns whether a store is on the roster. A store that is leaving is not. */
     public boolean isAgreed(long other) {
         return agreed.list().stores().contains(other);
     }
 
-    /** Whether the store of this node is to become one of them. */
+    /** Returns whether this node's store is still waiting to be added to the roster. */
     public boolean isToBeAgreed() {
         return agreed.isToBeAdded();
     }
 
-    /** How many stores the nodes have agreed on. */
     public int agreedStores() {
         return agreed.list().stores().size();
     }
 
-    // ---- what passes between nodes
+    // ---- messages between nodes
 
-    /** A message from the node of a store. */
+    /** Dispatches a replication request to the backup, or a response to the shard's primary. */
     public void received(long from, Message message) {
         switch (message) {
             case Message.Order order -> {
@@ -265,14 +264,14 @@ public final class Owners implements OwnLease.Listener {
         }
     }
 
-    /** The node of a store can be reached, again or for the first time. */
+    /** Called when a store's node becomes reachable. */
     public void reachable(long other) {
         owned.reachable(other);
     }
 
-    // ---- who owns a shard
+    // ---- owner lookup
 
-    /** Finds out who owns a shard; if nobody does, and it falls to this node, it does from then on. */
+    /** Finds a shard's owner, and claims the shard if it has none and this node is next in line. */
     public void find(Shard shard, Consumer<Owner> asker) {
         if (hold.isHeld()) {
             agreed.refresh(() -> findByCurrentList(shard, asker));
@@ -293,13 +292,14 @@ public final class Owners implements OwnLease.Listener {
         finder.find(shard, asker);
     }
 
-    /** Returns whether this node still leaves all shards to other nodes. Any thread. */
+    /** Returns whether this node still leaves all shards to other nodes. Thread-safe. */
     public boolean isHeld() {
         return hold.isHeld();
     }
 
     /**
-     * Another node asks to take a shard, or to copy it to where it belongs now, because it leaves. Tells who owns the shard then.
+     * Handles another node's request to take a shard, or to re-replicate it because that node is leaving. Reports the
+     * resulting owner.
      */
     public void lookAfter(Shard shard, Consumer<Owner> asker) {
         agreed.refresh(() -> findByCurrentList(shard, owner -> {
@@ -311,8 +311,8 @@ public final class Owners implements OwnLease.Listener {
     }
 
     /**
-     * The node of a store does not answer. If it does not renew its lease either, that is ended as soon as it may be, so that nobody has to wait for it
-     * when the node is taken for gone.
+     * Starts watching the lease of a suspected node, so that it has already been revoked by the time the node is
+     * declared dead.
      */
     public void doubted(long other) {
         if (agreed.watches(other)) {
@@ -320,47 +320,43 @@ public final class Owners implements OwnLease.Listener {
         }
     }
 
-    // ---- what this node owns
+    // ---- owned shards: any thread
 
-    /**
-     * Stands for this node's uninterrupted ownership of a shard: the same object as long as that lasts. Null if it may not answer for the
-     * shard at this moment. Any thread.
-     */
+    /** See {@link Holdings#ownership}. */
     public @Nullable Object ownership(Shard shard) {
         return owned.holdings().ownership(shard);
     }
 
-    /** The epoch of this node's ownership of a shard; 0 if it is not this node's. Any thread. */
+    /** Returns the epoch in which this node owns a shard, or 0 if it doesn't. */
     public long epoch(Shard shard) {
         return owned.holdings().epoch(shard);
     }
 
-    /** What is to be changed and read for a shard; null if it is not this node's. Any thread. */
+    /** Returns the primary that serves a shard's reads and writes, or null if this node doesn't own it. */
     public @Nullable EpochOwner owner(Shard shard) {
         return owned.holdings().owner(shard);
     }
 
-    /** The shards of a shared journal that this node owns at this moment. Any thread. */
+    /** Returns the ranges of the shared journal that this node currently owns. */
     public Set<Integer> ownedRanges() {
         return owned.holdings().ranges();
     }
 
-    /** How many shards are this node's. Any thread. */
     public int ownedShards() {
         return owned.holdings().all().size();
     }
 
-    /** How many copies its actors lacked when it was looked last. Any thread. */
+    /** Returns the number of replicas that this node's actors lacked at the last check. */
     public long missingCopies() {
         return missing.count();
     }
 
-    /** What other nodes had of the actors of this node when it was looked last, by the names of those nodes. Any thread. */
+    /** Returns the replication progress at the last check, by node name. */
     public Map<String, ReplicaProgress.Copies> replicas() {
         return progress.last();
     }
 
-    /** How long it may still own something without a word from the founders. Any thread. */
+    /** Returns the time until the lease expires unless it is renewed. */
     public long leaseNanos() {
         return lease.nanosLeft();
     }

@@ -14,12 +14,13 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Says which replicated actors come to this node, and which go. What happens together to many is one line with some of their names. On the loop.
+ * Logs which replicated actors move to and from this node. Moves that happen together are combined into one line with a
+ * few sample names. Runs on the loop.
  */
 final class OwnershipLog {
     private static final long GATHER_NANOS = 1_000_000_000;
     private static final int MAX_NAMES = 5;
-    /** More reasons than happen in one second. */
+    /** More distinct lines than are expected within one batch. */
     private static final int MAX_LINES = 20;
 
     private static final int MAX_MOVES = 100;
@@ -28,12 +29,12 @@ final class OwnershipLog {
     private final StoreNetwork network;
     private final Loop loop;
     private final Consumer<String> log;
-    /** What a line begins with, and the shards that it is about. */
+    /** The shards of the current batch, grouped by log line. */
     private final Map<Line, List<Shard>> gathered = new LinkedHashMap<>();
-    /** The last lines, for people who look when it has happened. */
+    /** The most recent lines, kept for inspection. */
     private final Deque<Move> moves = new ArrayDeque<>();
 
-    /** A line, but for the number and the names of the actors. */
+    /** The text before and after the number of actors. */
     private record Line(String before, String after) {}
 
     OwnershipLog(Store store, StoreNetwork network, Loop loop, Consumer<String> log) {
@@ -43,19 +44,19 @@ final class OwnershipLog {
         this.log = log;
     }
 
-    /** The actors of a shard run here from now on. The node of the other store had them before; 0 if it has given them away. */
+    /** Records that a shard has moved here. {@code from} is the previous owner, or 0 if the shard was released. */
     void took(Shard shard, long from) {
         add(
-                new Line("runs", from == 0 ? "that another node gave away" : "that " + network.nameOf(from) + " had"),
+                new Line("runs", from == 0 ? "handed over by another node" : "previously on " + network.nameOf(from)),
                 shard);
     }
 
-    /** The actors of a shard are to run on the node of that store. */
+    /** Records that a shard was handed over to a store's node, or to no particular node if {@code to} is 0. */
     void gave(Shard shard, long to) {
-        add(new Line("gave", "to " + (to == 0 ? "whoever is asked for them" : network.nameOf(to))), shard);
+        add(new Line("gave", "to " + (to == 0 ? "the next node that needs them" : network.nameOf(to))), shard);
     }
 
-    /** The actors of a shard don't run here any more. */
+    /** Records that this node has lost a shard. */
     void lost(Shard shard, String why) {
         add(new Line("gave up", "because " + why), shard);
     }
@@ -106,7 +107,7 @@ final class OwnershipLog {
         }
     }
 
-    /** The last ones, the oldest first. */
+    /** Returns the most recent moves, oldest first. */
     List<Move> moves() {
         return List.copyOf(moves);
     }

@@ -4,14 +4,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a node owns, for people.
+ * A summary of the replicated actors that a node owns and stores, for inspection.
  *
- * @param actors how many replicated actors are its own
- * @param copies of how many it has a copy
- * @param missing how many of its own lack a copy on which node; on none, where there are too few
- * @param moves what came to it and went, the oldest first
+ * @param actors the number of replicated actors that the node owns
+ * @param copies the number of actors of which it stores a replica
+ * @param missing the number of owned actors that lack a replica, by node name; the name is empty if there are too few
+ *     nodes
+ * @param moves the most recent moves to and from this node, oldest first
  */
 public record OwnershipReport(long actors, long copies, Map<String, Long> missing, List<Move> moves) {
-    /** What came or went, and when by the clock of the loop. */
+    /** A logged move, with its time on the loop's clock. */
     public record Move(long nanoTime, String text) {}
 }

@@ -1,15 +1,15 @@
 package dev.casty.cluster.ownership;
 
 /**
- * How long things may take.
+ * The lease duration and timeouts of shard ownership.
  *
- * @param leaseNanos how long a node owns without a word of the authority: so long others wait at least before they take its shards
- * @param patienceNanos how long a change may wait for replicas
- * @param replaceAfterNanos how long a node is away before others take its place as replicas
- * @param workNanos how long actors may finish what they have begun when their node leaves, or they belong to another one
+ * @param leaseNanos how long a node owns its shards without a renewal; other nodes wait at least this long to take over
+ * @param patienceNanos how long a write may wait for replicas
+ * @param replaceAfterNanos how long a node may be unreachable before its replicas are replaced
+ * @param workNanos how long actors may take to finish their work before they move to another node
  */
 public record OwnershipSettings(long leaseNanos, long patienceNanos, long replaceAfterNanos, long workNanos) {
-    /** Long enough for another node to take over what this one owns. */
+    /** Returns a time that is sufficient for another node to take over this node's shards. */
     public long takeoverNanos() {
         return patienceNanos + 2 * leaseNanos;
     }

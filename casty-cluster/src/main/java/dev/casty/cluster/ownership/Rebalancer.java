@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Sees to it that the shards of this node are where they belong by the agreed list of stores: gives them other replicas, or away. A few at a
- * time, so that asks meanwhile wait for few.
+ * Moves this node's shards toward their placement on the roster, by changing their replicas or handing them over. Only
+ * a few shards move at a time, so that few requests are delayed.
  */
 final class Rebalancer {
     private static final int MOVES = 16;
@@ -29,7 +29,7 @@ final class Rebalancer {
         this.actors = actors;
     }
 
-    /** Time passes. */
+    /** Called periodically to start the next moves. */
     void check() {
         int room = MOVES - moving.size();
         for (var each : List.copyOf(owned.holdings().all().keySet())) {
@@ -42,7 +42,7 @@ final class Rebalancer {
         }
     }
 
-    /** Begins what is to be done about a shard of this node, if there is something. */
+    /** Starts a reconfiguration or handover if an owned shard needs one, and returns whether it did. */
     boolean lookAfter(Shard shard) {
         var holding = owned.holdings().of(shard);
         if (holding == null || !holding.primary.isOpen() || moving.contains(shard)) {
@@ -58,7 +58,7 @@ final class Rebalancer {
         long first = shard.isShared()
                 ? placement.stream().filter(this::isThere).findFirst().orElse(placement.getFirst())
                 : placement.getFirst();
-        // A singleton is interrupted only when its node goes.
+        // A singleton moves only when its node leaves or fails.
         if (!shard.isOfSingletons() && isHeir(first, holding)) {
             giveTo(shard, first);
             return true;
@@ -66,7 +66,7 @@ final class Rebalancer {
         return false;
     }
 
-    /** Whether a store's node can go on at once, with all that there is. */
+    /** Returns whether a store's node is alive and in sync, so that it can take over immediately. */
     private boolean isHeir(long store, Holding holding) {
         return store != holding.primary.terms().self()
                 && (holding.primary.ofShard().isShared()
@@ -75,7 +75,7 @@ final class Rebalancer {
                 && holding.primary.isSynced(store);
     }
 
-    /** Begins to copy the shard to where it belongs, if that can be done without interrupting its actors. */
+    /** Starts moving the shard's replicas to their placement, if that is possible without interrupting its actors. */
     private boolean replaceReplicas(Shard shard, List<Long> placement, Holding holding) {
         if (shard.isShared()) {
             return false;
@@ -94,13 +94,14 @@ final class Rebalancer {
     }
 
     /**
-     * The stores to which a shard belongs. Where they are fewer than a quorum, some stay that it has now: alone the others could not begin. Who has
-     * left is no replica any more, even if nobody takes its place: so the others need not wait for it to know what there is.
+     * Returns the replicas that a shard should have. If the placement is smaller than a quorum, some current replicas
+     * stay, because the epoch could not open otherwise. Apart from that, a store that has left is dropped even without
+     * a replacement, so that the next owner doesn't have to wait for it.
      */
     private List<Long> wanted(Shard shard, List<Long> placement, Holding holding) {
         var wanted = new LinkedHashSet<>(placement);
         if (!wanted.contains(self)) {
-            // The own store stays among them until another owner has begun.
+            // The owner must remain a replica until it has handed the shard over.
             if (wanted.size() == shard.replicas()) {
                 wanted.remove(placement.getLast());
             }
@@ -116,7 +117,7 @@ final class Rebalancer {
         return List.copyOf(wanted);
     }
 
-    /** Gives a shard away once its actors have ended here. The node of that store is asked to take it; of none, if it is 0. */
+    /** Stops the shard's actors, releases the shard, and asks the successor, unless that is 0, to take it. */
     private void giveTo(Shard shard, long successor) {
         moving.add(shard);
         actors.evict(
@@ -127,9 +128,9 @@ final class Rebalancer {
                 }));
     }
 
-    // ---- when this node leaves
+    // ---- leaving
 
-    /** Gives away what somebody can have who stays. Whether nothing is left. */
+    /** Hands over every shard that a remaining node can take, and returns whether none is left. */
     boolean releaseAll() {
         for (var each : List.copyOf(owned.holdings().all().entrySet())) {
             var shard = each.getKey();
@@ -143,7 +144,7 @@ final class Rebalancer {
     private void release(Shard shard, Holding holding) {
         var placement = agreed.placementOf(shard);
         if (placement.isEmpty()) {
-            giveTo(shard, 0); // nobody stays
+            giveTo(shard, 0); // No node remains.
         } else if (!replaceReplicas(shard, placement, holding)) {
             placement.stream().filter(each -> isHeir(each, holding)).findFirst().ifPresent(heir -> giveTo(shard, heir));
         }

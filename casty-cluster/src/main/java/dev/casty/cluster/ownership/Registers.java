@@ -9,8 +9,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The authority's registers, with answers on the loop. The answer is null if the outcome is not known in time, or if the
- * journal's generation has changed: a version read before a loss of commits may denote a different value afterwards.
+ * Reads and changes the authority's registers, and delivers the results on the loop. The result is null if the outcome
+ * is not known in time, or if the journal's generation has changed: a version read before a loss of commits may denote
+ * a different value afterwards.
  */
 public final class Registers {
     private final Authority authority;

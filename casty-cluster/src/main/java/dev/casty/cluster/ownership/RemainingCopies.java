@@ -8,11 +8,11 @@ import java.util.Deque;
 import java.util.function.Predicate;
 
 /**
- * The copies of a node that leaves, as long as they count: each is one of those that a quorum may need. Who owns their shards is asked to copy them to a node
- * that stays. On the loop.
+ * Tracks the replicas on a leaving node that a quorum may still need, and asks their shards' owners to re-replicate
+ * them to the remaining nodes. Runs on the loop.
  */
 final class RemainingCopies {
-    /** How many grants are read at the same time. */
+    /** The maximum number of concurrent register reads. */
     private static final int READS = 64;
 
     private final long self;
@@ -24,11 +24,6 @@ final class RemainingCopies {
     private final Deque<Shard> counting = new ArrayDeque<>();
     private int reading;
 
-    /**
-     * Those of one node.
-     *
-     * @param isHeld whether the node owns a shard
-     */
     RemainingCopies(
             long self,
             Registers registers,
@@ -49,7 +44,7 @@ final class RemainingCopies {
         store.shards().stream().sorted().forEach(counting::add);
     }
 
-    /** Looks which of them still count. Whether none does. */
+    /** Rechecks the remaining shards, and returns whether none of them needs this node's replica. */
     boolean check() {
         while (reading < READS && !counting.isEmpty()) {
             var shard = counting.remove();
@@ -64,7 +59,7 @@ final class RemainingCopies {
         return reading == 0 && counting.isEmpty();
     }
 
-    /** How many there are. */
+    /** Returns the number of shards that may still need this node's replica. */
     int size() {
         return counting.size() + reading;
     }
@@ -76,7 +71,7 @@ final class RemainingCopies {
         }
         if (grant.owner() == self) {
             if (!isHeld.test(shard)) {
-                // It was the owner before it was started anew, and nobody has asked for the shard since.
+                // This node owned the shard in an earlier term, and the shard has not been used since.
                 registers.change(
                         Grant.register(shard),
                         register.version(),
@@ -88,13 +83,13 @@ final class RemainingCopies {
         boolean hasOwner = grant.owner() != 0 && network.isLive(grant.owner());
         var placement = agreed.placementOf(shard);
         if (placement.isEmpty()) {
-            return hasOwner; // who leaves as well, and may still need it
+            return hasOwner; // The owner is leaving too, and may still need this replica.
         }
         if (placement.size() < shard.quorum()
                 && placement.contains(grant.owner())
                 && grant.opened()
                 && grant.replicas().size() <= shard.quorum()) {
-            return false; // who stays has all; more can't be done
+            return false; // The remaining owner has everything, and there is no other node to replicate to.
         }
         long owner = hasOwner ? grant.owner() : succession.ownerOf(shard, grant, false);
         if (owner != 0) {

@@ -5,19 +5,22 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** How much other nodes get of what actors of this node change, and how far they are behind. On the loop, but for {@link #last}. */
+/**
+ * Tracks how many writes this node has sent to each replica node, and how far each one lags. Runs on the loop, except
+ * for {@link #last}.
+ */
 public final class ReplicaProgress {
     private final StoreNetwork network;
-    /** How many changes were sent to each store. */
+    /** The number of writes sent, by storage ID. */
     private final Map<Long, Long> sent = new HashMap<>();
 
     private volatile Map<String, Copies> last = Map.of();
 
     /**
-     * What a node has.
+     * The replication progress of one node.
      *
-     * @param changes how many changes were sent to it since this node has begun
-     * @param behind how many changes it has not confirmed
+     * @param changes the number of writes sent to it since this node started
+     * @param behind the number of writes that it has not acknowledged
      */
     public record Copies(long changes, long behind) {}
 
@@ -25,12 +28,11 @@ public final class ReplicaProgress {
         this.network = network;
     }
 
-    /** A change goes to a store. */
     void sent(long store) {
         sent.merge(store, 1L, Long::sum);
     }
 
-    /** Looks at what this node owns. Stores that have nothing of it any more are forgotten when their nodes are gone. */
+    /** Recomputes the progress. Forgets dead stores that no longer replicate any of the given shards. */
     void look(Map<Shard, Holding> holdings) {
         var behind = new HashMap<Long, Long>();
         for (var each : holdings.values()) {
@@ -44,7 +46,7 @@ public final class ReplicaProgress {
         last = named;
     }
 
-    /** What each node had when it was looked last. Any thread. */
+    /** Returns the progress at the last update, by node name. Thread-safe. */
     Map<String, Copies> last() {
         return last;
     }

@@ -2,17 +2,19 @@ package dev.casty.cluster.ownership;
 
 import dev.casty.cluster.replication.Shard;
 
-/** The actors of this node, by the shards to which they belong. Called on the loop. */
+/** Stops and resumes this node's actors, shard by shard, as ownership changes. Called on the loop. */
 public interface ShardActors {
-    /** This node owns a shard no more: its actors forget what they have. */
+    /** Called when this node has lost a shard. Its actors must discard their state. */
     void lost(Shard shard);
 
-    /** Lets the actors of a shard finish what they have begun, and end in order; then begins none of them any more, until {@link #resume}. */
+    /**
+     * Lets a shard's actors finish their work and stop gracefully, and activates none of them until {@link #resume}.
+     */
     void evict(Shard shard, Runnable evicted);
 
-    /** Actors of the shard may begin here again. */
+    /** Allows the shard's actors to be activated here again. */
     void resume(Shard shard);
 
-    /** No replica knows an actor any more that was deleted. */
+    /** Called when the tombstone of a deleted actor has been purged. */
     void forgotten(String key);
 }

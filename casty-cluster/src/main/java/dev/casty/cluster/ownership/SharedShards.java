@@ -9,17 +9,21 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Sees to it that each shard of a journal that all nodes share has an owner, though nobody sends its actors anything: some of them may want to be woken, and the journal
- * is asked for those by the owner alone. Each node takes what falls to it, some at a time: when the nodes are others than before, and now and then, because an owner may lose
- * a shard and live.
+ * Ensures that every shard of a shared journal has an owner, even without traffic, because only the owner polls the
+ * journal for due reminders. Each node claims its shards a few at a time, whenever the set of nodes changes, and also
+ * periodically, because a live owner can lose a shard.
  *
- * <p>A node whose lease has ended is still named as the owner of what it had, and nobody may take that from it as long as it lives. It does not look at shards that fall to
- * others. So the node to which such a shard falls asks it to look after the shard: it takes the shard once more, and gives it away.
+ * <p>A node whose lease term has ended is still recorded as the owner of its shards, and no other node may take them
+ * while it is alive. It doesn't check shards that are placed on other nodes, so the preferred node asks it to reclaim
+ * such a shard and hand it over.
  *
- * <p>On the loop.
+ * <p>Runs on the loop.
  */
 final class SharedShards {
-    /** Each takes some questions to the authority, and this node's lease has to be renewed between them: if more wait there than it answers in time, all that the node owns is lost. */
+    /**
+     * Each lookup takes several register operations, which compete with lease renewals. If too many are queued, a
+     * renewal is late and the node loses all of its shards.
+     */
     private static final int AT_ONCE = 12;
 
     private static final int CHECKS_BETWEEN_ROUNDS = 80;
@@ -32,14 +36,14 @@ final class SharedShards {
     private final StoreNetwork network;
     private final List<Shard> all = Shard.allShared();
     private final Deque<Shard> left = new ArrayDeque<>();
-    /** Those that could have no owner yet. */
+    /** The shards whose lookup failed and must be retried. */
     private final List<Shard> again = new ArrayList<>();
-    /** How many are looked at just now. */
+    /** The number of lookups in progress. */
     private int looking;
 
     private Set<Long> nodes = Set.of();
     private int checks;
-    /** Whether the nodes are those of the last round, so that their owners have had time to give shards away. */
+    /** Whether the nodes are unchanged since the last round, so that owners have had time to hand over shards. */
     private boolean isSettled;
 
     SharedShards(
@@ -57,7 +61,7 @@ final class SharedShards {
         this.network = network;
     }
 
-    /** Time passes. */
+    /** Called periodically to start or continue a round. */
     void check() {
         if (!agreed.list().stores().contains(self)) {
             return;

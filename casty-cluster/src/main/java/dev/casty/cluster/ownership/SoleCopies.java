@@ -5,16 +5,16 @@ import dev.casty.cluster.replication.Baseline;
 import dev.casty.cluster.replication.Shard;
 import java.util.List;
 
-/** What the registers of shards say when one store alone has what is left of them. */
+/** Reads and creates shard assignments for the offline rescue of a cluster that has lost its quorum. */
 public final class SoleCopies {
     private SoleCopies() {}
 
-    /** The register of a shard. */
+    /** Returns the name of a shard's register. */
     public static String register(Shard shard) {
         return Grant.register(shard);
     }
 
-    /** The stores that have what was acknowledged in a shard whose register holds this. */
+    /** Returns the stores that hold the acknowledged writes, according to a shard's register. */
     public static List<Long> holders(Register register) {
         return Grant.of(register).active();
     }
@@ -24,7 +24,7 @@ public final class SoleCopies {
         return Grant.of(register).baseline();
     }
 
-    /** What it says: nobody owns the shard, and whoever is next begins with what this store has. */
+    /** Returns an assignment without an owner, from which the next owner recovers the state on the given store. */
     public static byte[] grant(long epoch, long store) {
         return new Grant(epoch, 0, 0, List.of(store), List.of(), true, Baseline.NONE).toBytes();
     }

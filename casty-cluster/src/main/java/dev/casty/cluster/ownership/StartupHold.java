@@ -1,10 +1,9 @@
 package dev.casty.cluster.ownership;
 
 /**
- * Keeps a node from taking shards while its application is still starting. A held node stays off the agreed list of
- * stores, so no shard is assigned to it, but it votes, serves its existing replicas and forwards messages to their
- * owners. The hold ends when the application releases it, or earlier if a message can't be served without this node.
- * Thread-safe.
+ * Keeps a node from taking shards while its application is still starting. A held node stays off the roster, so no
+ * shard is assigned to it, but it votes, serves its existing replicas and forwards messages to their owners. The hold
+ * ends when the application releases it, or earlier if a message can't be served without this node. Thread-safe.
  */
 public final class StartupHold {
     private volatile boolean held;
@@ -17,7 +16,7 @@ public final class StartupHold {
         return held;
     }
 
-    /** Ends the hold for good. The node adds itself to the list of stores at its next periodic check. */
+    /** Ends the hold permanently. The node adds itself to the roster at its next periodic check. */
     public void release() {
         held = false;
     }

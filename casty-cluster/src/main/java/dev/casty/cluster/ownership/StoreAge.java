@@ -2,8 +2,14 @@ package dev.casty.cluster.ownership;
 
 import java.util.function.LongConsumer;
 
-/** How new what a node's journal has is. The node tells it with its lease, so that others can tell an older copy of the journal apart. On the loop. */
+/**
+ * A durable counter that increases as a node's journal is written. The node publishes it with its lease, so that a
+ * journal restored from a backup can be detected. Runs on the loop.
+ */
 public interface StoreAge {
-    /** Gives a number that is in the journal, and greater than the last one if anything was written since that. At once or soon. */
+    /**
+     * Passes a durable generation to the callback, possibly asynchronously. It is greater than the previous one if
+     * anything was written in between.
+     */
     void grow(LongConsumer then);
 }

@@ -9,9 +9,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The stores that the nodes have agreed on: between them shards are shared out.
+ * The cluster-wide set of stores across which shards are distributed, as recorded in a register.
  *
- * @param stores by their numbers
+ * @param stores their storage IDs
  */
 record StoreList(SortedSet<Long> stores) {
     static final String REGISTER = "stores";

@@ -4,34 +4,34 @@ import dev.casty.cluster.replication.Message;
 import dev.casty.cluster.replication.Shard;
 import java.util.Set;
 
-/** The other nodes, by their stores. Called on the loop. */
+/** The liveness of the other nodes and the means to message them, addressed by storage ID. Called on the loop. */
 public interface StoreNetwork {
-    /** Whether the node of a store seems to live. */
+    /** Returns whether a store's node appears to be alive. */
     boolean isLive(long store);
 
-    /** Whether a store will not come back: where its node was, there is one with another journal now. */
+    /** Returns whether a store is permanently gone, because its node's address now has a different journal. */
     boolean isReplaced(long store);
 
-    /** The stores of all nodes that seem to live. */
+    /** Returns the stores of all nodes that appear to be alive. */
     Set<Long> liveStores();
 
-    /** Those of them that had yet to be added to the list of all when they said so. */
+    /** Returns the live stores that were not on the roster when they announced themselves. */
     Set<Long> newStores();
 
-    /** How to call the node of a store in a log. */
+    /** Returns the name of a store's node, for log messages. */
     String nameOf(long store);
 
-    /** Whether some of the nodes decide who owns what, and not an authority elsewhere. */
+    /** Returns whether the authority consists of founders rather than an external service. */
     default boolean hasFounders() {
         return true;
     }
 
-    /** How to call this node. */
+    /** Returns the name of this node, for log messages. */
     String ownName();
 
-    /** Sends a message to the node of a store. It may be lost. */
+    /** Sends a message to a store's node. It may be lost. */
     void send(long store, Message message);
 
-    /** Asks the node of a store to take a shard that nobody owns. May be lost. */
+    /** Asks a store's node to take or rebalance a shard. The request may be lost. */
     void askToTake(long store, Shard shard);
 }

@@ -4,7 +4,7 @@ import dev.casty.cluster.replication.Shard;
 import java.util.LinkedHashSet;
 import java.util.List;
 
-/** Who comes after the owner of a shard, and with which replicas. */
+/** Chooses the next owner of a shard, and that owner's replicas. */
 final class Succession {
     private final long self;
     private final AgreedStores agreed;
@@ -17,10 +17,10 @@ final class Succession {
     }
 
     /**
-     * Who should own a shard, of those that seem to live: first of all one that has its copies, unless all nodes share them, and last of all one that is not on the list,
-     * because it leaves. 0 if there is none.
+     * Returns the live store that should own a shard, or 0 if there is none. Stores that hold its replicas come first,
+     * unless the journal is shared, and stores that have left the roster come last.
      *
-     * @param mayBeThis whether this node takes anything
+     * @param mayBeThis whether this node is a candidate
      */
     long ownerOf(Shard shard, Grant grant, boolean mayBeThis) {
         var candidates = new LinkedHashSet<Long>();
@@ -37,7 +37,10 @@ final class Succession {
                 .orElse(0L);
     }
 
-    /** Which replicas a shard has when this node owns it: those that it has, if they are enough. */
+    /**
+     * Returns the replicas to use if this node takes the shard: the current ones, if they include this node and
+     * suffice.
+     */
     List<Long> replicasOf(Shard shard, Grant grant) {
         var placement = agreed.placementOf(shard);
         if (grant.replicas().contains(self) && grant.replicas().size() >= placement.size()) {

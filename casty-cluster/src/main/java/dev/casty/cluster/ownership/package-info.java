@@ -1,8 +1,9 @@
 /**
- * Who owns which shard, and for how long. What has to be agreed on is in registers of the {@link dev.casty.cluster.authority.Authority}: a
- * lease for each store, an owner and replicas for each shard, and the list of stores. On a node's loop.
+ * Decides which node owns each shard, and rebalances shards as nodes join and leave. The shard assignments and the
+ * roster of stores are kept in registers of the {@link dev.casty.cluster.authority.Authority}.
  *
- * <p>A node that leaves follows {@link dev.casty.cluster.ownership.Departure}.
+ * <p>A <i>store</i> is a node's journal. Nodes are identified by its storage ID, a {@code long}, rather than by
+ * address, because a node can return with an empty disk. Everything runs on the node's loop.
  */
 @NullMarked
 package dev.casty.cluster.ownership;

@@ -3,8 +3,8 @@ package dev.casty.cluster.placement;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A 64-bit hash that is the same in every JVM and version: nodes have to agree on it. FNV-1a over UTF-8, and the finalizer of
- * MurmurHash3, without which similar names would lie side by side.
+ * A 64-bit hash that is the same in every JVM and Casty version, so that nodes agree on placement. It is FNV-1a over
+ * UTF-8 followed by the MurmurHash3 finalizer, without which similar names would get similar hashes.
  */
 public final class StableHash {
     private static final long OFFSET = 0xcbf2_9ce4_8422_2325L;
@@ -13,7 +13,6 @@ public final class StableHash {
 
     private StableHash() {}
 
-    /** Of a text. */
     public static long of(String text) {
         long hash = OFFSET;
         for (byte each : text.getBytes(StandardCharsets.UTF_8)) {
@@ -22,12 +21,12 @@ public final class StableHash {
         return mix(hash);
     }
 
-    /** Another one for each number, made of the one of a text. */
+    /** Derives a different hash for each number from a base hash. */
     public static long numbered(long hash, long number) {
         return mix(hash + number * GOLDEN);
     }
 
-    /** Spreads what differs in a few bits over all. */
+    /** Applies the MurmurHash3 finalizer, which makes each input bit affect all output bits. */
     public static long mix(long bits) {
         long mixed = bits;
         mixed = (mixed ^ mixed >>> 33) * 0xff51_afd7_ed55_8ccdL;

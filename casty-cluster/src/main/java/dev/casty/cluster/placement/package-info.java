@@ -1,4 +1,4 @@
-/** Which node a key belongs to. */
+/** The stable hash function with which nodes place keys on shards and hash rings. */
 @NullMarked
 package dev.casty.cluster.placement;
 

@@ -22,16 +22,20 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * The side of a replica: obeys the owners of shards, the newest of each, and says what it has. On the loop.
+ * The backup role in primary-backup replication: applies the writes of each shard's newest primary to the local store,
+ * and rejects older epochs. Runs on the loop.
  */
 public final class Backup {
-    /** How many copies one message tells of. */
+    /** The maximum number of heads per message. */
     private static final int MARKS = 500;
 
     private final Store store;
     private final Map<Shard, Round> rounds = new HashMap<>();
 
-    /** What an owner has begun: its changes are taken in their order, none after one that is missing or was not written. */
+    /**
+     * A primary's current stream of writes. They are applied in order, and none is applied after a gap or a failed
+     * write.
+     */
     private static final class Round {
         private final long epoch;
         private final int number;
@@ -48,12 +52,11 @@ public final class Backup {
         }
     }
 
-    /** The replica of these copies. */
     public Backup(Store store) {
         this.store = store;
     }
 
-    /** Obeys an order. What there is to say goes to {@code owner}, now or later. */
+    /** Handles a request. Responses go to {@code owner}, possibly after this method has returned. */
     public void received(Order order, Consumer<Message> owner) {
         long newest = store.epoch(order.shard());
         if (order.epoch() < newest) {
@@ -70,7 +73,7 @@ public final class Backup {
     private void read(Read read, Consumer<Message> owner) {
         var known = rounds.get(read.shard());
         if (known != null && known.epoch == read.epoch() && known.number >= read.round()) {
-            return; // it came late
+            return; // A delayed or duplicate request.
         }
         var round = new Round(read.epoch(), read.round());
         rounds.put(read.shard(), round);
@@ -113,7 +116,7 @@ public final class Backup {
 
     private void change(Change change, Consumer<Message> owner) {
         if (!ReplicaName.parse(change.key()).shard().equals(change.shard())) {
-            throw new MalformedException(change.key() + " does not belong to the shard " + change.shard());
+            throw new MalformedException(change.key() + " does not belong to shard " + change.shard());
         }
         var round = rounds.get(change.shard());
         if (round == null || !round.is(change.epoch(), change.round()) || round.broken) {

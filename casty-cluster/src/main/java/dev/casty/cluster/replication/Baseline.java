@@ -13,7 +13,9 @@ import java.util.List;
  * @param stores a quorum of that epoch's replicas
  */
 public record Baseline(long epoch, List<Long> stores) {
-    /** Accepts every copy. Applies to a new shard, and to one whose grant was last written by an earlier version. */
+    /**
+     * Accepts every copy. Applies to a new shard, and to one whose assignment was last written by an earlier version.
+     */
     public static final Baseline NONE = new Baseline(0, List.of());
 
     public Baseline {

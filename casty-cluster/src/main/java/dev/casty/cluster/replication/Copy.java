@@ -5,23 +5,23 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A copy of one actor's state, or a piece of one.
+ * One replica's copy of an actor's state.
  *
- * @param head how far it goes
- * @param entries what the state is made of, the oldest first; none if it was deleted
+ * @param head the position of its last entry
+ * @param entries the journal entries that make up the state, oldest first; empty if the actor was deleted
  */
 public record Copy(Head head, List<Entry> entries) {
-    /** Of a key that nothing was ever written for. */
+    /** The state of a key that was never written. */
     public static final Copy NOTHING = new Copy(Head.NONE, List.of());
 
-    /** A piece is about as large as this, or one entry. */
+    /** The maximum size of a chunk, unless it consists of a single larger entry. */
     private static final int PIECE_BYTES = 128 * 1024;
 
     public Copy {
         entries = List.copyOf(entries);
     }
 
-    /** Cut into pieces that fit into messages; at least one. */
+    /** Splits the entries into chunks that fit in a message. Returns at least one. */
     List<List<Entry>> pieces() {
         var pieces = new ArrayList<List<Entry>>();
         var piece = new ArrayList<Entry>();

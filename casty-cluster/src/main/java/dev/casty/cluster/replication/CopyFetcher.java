@@ -11,11 +11,11 @@ import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 
 /**
- * Gets a new owner the newest copy of each key, of those that the stores of the former epoch have. A copy comes in pieces; where they stop coming, another
- * store that has it is asked. On the loop.
+ * Brings a new primary up to date by fetching the newest state of each key from the previous epoch's replicas. States
+ * arrive in chunks; if a transfer stalls, the next replica that has the state is tried. Runs on the loop.
  */
 final class CopyFetcher {
-    /** Without a piece of a copy for so long, it is fetched anew. */
+    /** The time without a chunk after which a transfer is restarted. */
     private static final long FETCH_NANOS = 2_000_000_000;
 
     private final Shard shard;
@@ -29,10 +29,10 @@ final class CopyFetcher {
     private int dropping;
 
     /**
-     * For the owner of a shard.
+     * Creates the fetcher for one epoch.
      *
-     * @param fetched called whenever a copy has been stored or dropped
-     * @param failed told why it can't go on
+     * @param fetched called whenever a state has been stored or dropped
+     * @param failed receives the reason if the fetcher can't continue
      */
     CopyFetcher(
             Shard shard, long epoch, Store store, Primary.Effects effects, Runnable fetched, Consumer<String> failed) {
@@ -44,12 +44,12 @@ final class CopyFetcher {
         this.failed = failed;
     }
 
-    /** A copy on its way to this store. */
+    /** A transfer in progress. */
     private static final class Fetching {
         private final Head wanted;
         private final List<Long> holders;
         private int next;
-        /** Who was asked last. A slow one before him may still send pieces, which are not to be mixed with his. */
+        /** The replica that was asked last. Late chunks from an earlier one must not be mixed with its chunks. */
         private long holder;
 
         private long since;
@@ -107,7 +107,7 @@ final class CopyFetcher {
                 dropping--;
                 fetched.run();
             } else {
-                failed.accept("its own store can't write");
+                failed.accept("a write to the local journal failed");
             }
         });
     }
@@ -119,7 +119,6 @@ final class CopyFetcher {
         effects.send(fetch.holder, new Fetch(shard, epoch, key));
     }
 
-    /** A piece has come. */
     void received(long from, Fetched piece) {
         var fetch = fetching.get(piece.key());
         if (fetch == null
@@ -129,14 +128,14 @@ final class CopyFetcher {
             return;
         }
         if (!piece.first() && !fetch.begun) {
-            return; // the beginning was lost
+            return; // The first chunk was lost.
         }
         fetch.begun = true;
         fetch.since = effects.nanoTime();
         fetch.written = piece.last();
         store.install(shard, piece.key(), piece.head(), piece.first(), piece.last(), piece.entries(), safe -> {
             if (!safe) {
-                failed.accept("its own store can't write");
+                failed.accept("a write to the local journal failed");
             } else if (piece.last()) {
                 fetching.remove(piece.key());
                 fetched.run();
@@ -144,7 +143,7 @@ final class CopyFetcher {
         });
     }
 
-    /** Fetches anew what does not come. */
+    /** Restarts stalled transfers. */
     void retry(long now) {
         List.copyOf(fetching.keySet()).forEach(key -> {
             var fetch = fetching.get(key);

@@ -11,52 +11,53 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a store writes into its journal for one key.
+ * The journal record in which a replica stores an appended entry, or a chunk of a transferred state.
  *
- * @param part what it does to the copy
- * @param head how far the copy goes with it
- * @param entries of the state
+ * @param part how the record changes the state
+ * @param head the state's head after this record
+ * @param entries the actor's journal entries
  */
 record CopyRecord(Part part, Head head, List<Entry> entries) {
-    /** What a record does to the copy. */
+    /** How a record changes the state. */
     enum Part {
-        /** Adds its entry. */
+        /** Appends one entry. */
         NEXT,
-        /** Replaces the copy. */
+        /** Replaces the state. */
         WHOLE,
-        /** Begins a copy that will replace this one: until it has ended, what was there before counts. */
+        /** The first chunk of a replacement. The old state stays valid until the last chunk is stored. */
         FIRST,
-        /** Goes on with it. */
+        /** A further chunk. */
         MIDDLE,
-        /** Ends it. */
+        /** The last chunk, which completes the replacement. */
         LAST
     }
 
     private static final List<Part> PARTS = List.of(Part.NEXT, Part.WHOLE, Part.FIRST, Part.MIDDLE, Part.LAST);
 
-    /** One more entry. */
     static CopyRecord next(Head head, Entry entry) {
         return new CopyRecord(Part.NEXT, head, List.of(entry));
     }
 
-    /** A piece of a copy. */
     static CopyRecord piece(Head head, boolean first, boolean last, List<Entry> entries) {
         var part = first ? last ? Part.WHOLE : Part.FIRST : last ? Part.LAST : Part.MIDDLE;
         return new CopyRecord(part, head, entries);
     }
 
-    /** Whether the copy goes as far as the head with it. */
+    /** Returns whether the state reaches the record's head once the record is applied. */
     boolean counts() {
         return part != Part.FIRST && part != Part.MIDDLE;
     }
 
-    /** Whether the copy is one of a deleted actor with it. */
+    /** Returns whether the record leaves a tombstone. */
     boolean deletes() {
         return part == Part.WHOLE && entries.isEmpty()
                 || part == Part.NEXT && entries.getFirst().kind() == Entry.Kind.DELETION;
     }
 
-    /** How the journal counts it: what makes all before superfluous is a snapshot, and what leaves nothing a deletion. */
+    /**
+     * Returns the kind of the enclosing journal entry: a snapshot if it supersedes earlier records, or a deletion if it
+     * leaves nothing.
+     */
     Entry.Kind kind() {
         if (head.equals(Head.NONE)) {
             return Entry.Kind.DELETION;
@@ -79,12 +80,12 @@ record CopyRecord(Part part, Head head, List<Entry> entries) {
         in.skipBytes(WakeTime.isIn(journaled.payload()) ? WakeTime.BYTES : 0);
         int part = Primitives.readByte(in);
         if (part >= PARTS.size()) {
-            throw new MalformedException("there is no record of the kind " + part);
+            throw new MalformedException("unknown replica record kind " + part);
         }
         return new CopyRecord(PARTS.get(part), MessageCodec.readHead(in), MessageCodec.readEntries(in));
     }
 
-    /** The copy that a journal has. */
+    /** Replays a key's records into its state. */
     static Copy copyOf(Stored stored) {
         var head = Head.NONE;
         var entries = new ArrayList<Entry>();

@@ -9,72 +9,69 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The owner of a shard for one epoch: a {@link Primary} if the states have copies on several nodes, a {@link FencedPrimary} if all nodes share a journal. On the loop, but
- * for what says otherwise.
+ * Serves the reads and writes of a shard on its owner during one epoch. It is a {@link Primary} if the state is
+ * replicated across nodes, and a {@link FencedPrimary} if the nodes share a journal. Runs on the loop unless noted
+ * otherwise.
  */
 public sealed interface EpochOwner permits Primary, FencedPrimary {
-    /** Which shard it is. */
     Shard ofShard();
 
-    /** The epoch that it owns. */
     long epoch();
 
-    /** Which stores have copies. */
     Primary.Terms terms();
 
-    /** Begins. Once. */
+    /** Starts taking over the shard. Call once. */
     void begin();
 
-    /** The authority has agreed. */
+    /** Starts accepting writes, after the authority has recorded that the epoch is open. */
     void open();
 
-    /** Whether it takes changes. */
+    /** Returns whether writes are accepted. */
     boolean isOpen();
 
-    /** Whether it has ended. */
     boolean isClosed();
 
-    /** Ends it. */
     void close(String why);
 
-    /** Whether it waits for something, and is to be called now and then. */
+    /** Returns whether {@link #tick} needs to be called. */
     boolean isBusy();
 
-    /** Time passes. */
+    /** Drives retries, and times out writes that have waited longer than the given time. */
     void tick(long patienceNanos);
 
-    /** Why it is not open yet, and what to do; for people. */
+    /** Describes for an operator why the shard is not open yet, and what to do. */
     String obstacle();
 
     /**
-     * What stays the same as long as one owner goes on: whoever has read a state under another one has an old one. Null while that owner may not answer. Any thread.
+     * Returns a token that stays the same during uninterrupted ownership, or null while the shard must not be served. A
+     * state that was read under a different token is stale. Thread-safe.
      */
     @Nullable
     Object ownership();
 
-    /** Whether the node of a store could go on with all that there is, now or soon. */
+    /** Returns whether a store has been sent all writes, so that its node could take over. */
     boolean isSynced(long store);
 
-    /** How many changes each other store with a copy has not confirmed. */
+    /** Returns the number of unacknowledged writes for each other replica. */
     default Map<Long, Long> behind() {
         return Map.of();
     }
 
-    /** An answer from the node of a store. */
+    /** Handles a backup's response. */
     default void received(long from, Answer answer) {}
 
-    /** The node of a store can be reached, again or for the first time; what was sent to it before may be lost. */
+    /** Called when a store's node becomes reachable. Earlier messages to it may have been lost. */
     default void reachable(long store) {}
 
-    /** Reads the state of a key. Only of use while it is open. */
+    /** Reads the state of a key. The result is valid only while the shard is open. */
     void read(String key, Consumer<Copy> reader);
 
-    /** Makes a change. */
+    /** Writes an entry, and reports the outcome to the receipt. */
     void append(String key, long sequence, Entry entry, Receipt receipt);
 
-    /** Whether there is certainly no actor of this key: none was ever made, or it was deleted. */
+    /** Returns whether the key is known to have no actor, because none was created or it was deleted. */
     boolean isUnknown(String key);
 
-    /** Finds the keys that have a state. */
+    /** Lists the keys that have a state. */
     void findKeys(Consumer<Collection<String>> found);
 }

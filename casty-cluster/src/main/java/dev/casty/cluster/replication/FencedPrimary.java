@@ -15,16 +15,17 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The owner of a shard whose states are in a journal that all nodes share. It has the journal refuse older owners, and then nothing is left to be copied:
+ * The primary of a shard in a shared journal. Nothing needs to be replicated, so taking over consists of fencing off
+ * earlier owners in the journal:
  *
  * <pre>
- *  FENCING  asks the journal to take nothing with an older token
- *  FENCED   the journal does so: what is read from now on is all that was ever acknowledged
- *  OPEN     changes are taken, each with the epoch as its token
- *  CLOSED   a newer owner was heard of, or the lease is over
+ *  FENCING  asks the journal to reject writes with an older token
+ *  FENCED   the journal does so; reads now include every write that was ever acknowledged
+ *  OPEN     accepts writes, and passes the epoch as their fencing token
+ *  CLOSED   a newer owner exists, or the lease has expired
  * </pre>
  *
- * <p>On the loop, but for changes: an actor's thread hands them straight to the journal, which may let it wait.
+ * <p>Runs on the loop, except for writes: an actor's thread passes them directly to the journal, which may block it.
  */
 public final class FencedPrimary implements EpochOwner {
     private static final long RETRY_NANOS = 200_000_000;
@@ -45,23 +46,22 @@ public final class FencedPrimary implements EpochOwner {
         CLOSED
     }
 
-    /** Who is told what becomes of it. On the loop. */
+    /** Notified of phase changes, on the loop. */
     public interface Effects {
-        /** The journal refuses older owners. */
+        /** Called when the journal rejects earlier owners. */
         void fenced(FencedPrimary owner);
 
-        /** The journal has seen a newer owner, or one of another authority. */
+        /** Called when the journal has seen a higher epoch, from a newer owner or from another authority. */
         void outdated(FencedPrimary owner, long newestEpoch);
 
-        /** It owns nothing any more. */
+        /** Called when the primary has closed. */
         void closed(FencedPrimary owner, String why);
     }
 
-    /** An owner that has not begun, on the node of this store. */
     public FencedPrimary(Shard shard, long epoch, long self, SharedStates states, Loop loop, Effects effects) {
         this.shard = shard;
         this.epoch = epoch;
-        terms = new Primary.Terms(self, List.of(self), List.of());
+        terms = new Primary.Terms(self, List.of(self), List.of(), Baseline.NONE);
         claim = new Claim(shard.range(), epoch);
         this.states = states;
         this.loop = loop;
@@ -83,7 +83,7 @@ public final class FencedPrimary implements EpochOwner {
         return terms;
     }
 
-    // ---- its life
+    // ---- lifecycle
 
     @Override
     public void begin() {
@@ -136,13 +136,13 @@ public final class FencedPrimary implements EpochOwner {
         return phase != Phase.OPEN;
     }
 
-    /** It tries again by itself. */
+    /** Does nothing, because retries are scheduled on the loop. */
     @Override
     public void tick(long patienceNanos) {}
 
     @Override
     public String obstacle() {
-        return "the journal does not answer";
+        return "the shared journal is not responding";
     }
 
     /** Ownership ends the moment the journal reports a new generation, without waiting for the loop to close this epoch. */
@@ -151,7 +151,7 @@ public final class FencedPrimary implements EpochOwner {
         return phase == Phase.OPEN && epoch >= states.generation() ? this : null;
     }
 
-    /** All nodes have the journal. */
+    /** Always true, because all nodes share the journal. */
     @Override
     public boolean isSynced(long store) {
         return true;
@@ -159,7 +159,7 @@ public final class FencedPrimary implements EpochOwner {
 
     // ---- states
 
-    /** Tries until the journal answers, or the shard is another node's. */
+    /** Retries until the journal responds or the shard is closed. */
     @Override
     public void read(String key, Consumer<Copy> reader) {
         states.read(key, stored -> {
@@ -173,7 +173,7 @@ public final class FencedPrimary implements EpochOwner {
         });
     }
 
-    /** Any thread. The receipt is told on any, too. */
+    /** May be called on any thread, and may notify the receipt on any thread. */
     @Override
     public void append(String key, long sequence, Entry entry, Receipt receipt) {
         if (phase == Phase.OPEN) {
@@ -183,7 +183,10 @@ public final class FencedPrimary implements EpochOwner {
         }
     }
 
-    /** As {@link #append(String, long, Entry, Receipt)}, of a change that may grow while it waits. */
+    /**
+     * Like {@link #append(String, long, Entry, Receipt)}, for a write that coalesces further changes while it is
+     * queued.
+     */
     public void append(String key, long sequence, Draft change) {
         if (phase == Phase.OPEN) {
             states.append(claim, key, sequence, change, new Outcome(key, change));
@@ -193,10 +196,10 @@ public final class FencedPrimary implements EpochOwner {
     }
 
     private static ReplicationException notOwned(String key) {
-        return new ReplicationException(key + " is not owned here any more, and nothing of this was written");
+        return new ReplicationException(key + " is no longer owned by this node; nothing was written");
     }
 
-    /** Tells an actor what it has to know of a failure: whether the state that it has in memory still counts. */
+    /** Translates journal failures, so that the actor knows whether its in-memory state is still valid. */
     private final class Outcome implements Receipt {
         private final String key;
         private final Receipt receipt;
@@ -220,7 +223,7 @@ public final class FencedPrimary implements EpochOwner {
                 }
                 case JournalUnavailableException away ->
                     receipt.failed(new ReplicationException(
-                            "the last change of " + key + " may survive or not: " + away.getMessage()));
+                            "the last write of " + key + " may or may not have been stored: " + away.getMessage()));
                 default -> receipt.failed(cause);
             }
         }
@@ -231,7 +234,7 @@ public final class FencedPrimary implements EpochOwner {
         }
     }
 
-    /** Nobody knows without asking the journal. */
+    /** Always false, because only the journal knows. */
     @Override
     public boolean isUnknown(String key) {
         return false;

@@ -3,20 +3,20 @@ package dev.casty.cluster.replication;
 import java.util.Comparator;
 
 /**
- * How far a copy goes: its last entry, and the epoch in which that was written. No two entries of a key have the same one, because an
- * epoch has one owner, and an owner writes each number once.
+ * The position of the last entry in a replica's copy of a state, used to find the newest copy. It is unique per key,
+ * because an epoch has one primary, which uses each sequence number once.
  *
- * @param epoch of the owner who wrote it
- * @param sequence the number of the entry, counted from 1 for each key
+ * @param epoch the epoch in which the entry was written
+ * @param sequence the entry's number, counted from 1 for each key
  */
 public record Head(long epoch, long sequence) implements Comparable<Head> {
-    /** Of a copy that has nothing. */
+    /** The head of a state without any entry. */
     public static final Head NONE = new Head(0, 0);
 
     private static final Comparator<Head> ORDER =
             Comparator.comparingLong(Head::epoch).thenComparingLong(Head::sequence);
 
-    /** What a later owner wrote counts more, whatever its number. */
+    /** Orders by epoch first, so a later primary's entry wins regardless of its sequence number. */
     @Override
     public int compareTo(Head other) {
         return ORDER.compare(this, other);

@@ -5,27 +5,28 @@ import dev.casty.journal.Stored;
 import java.util.List;
 import java.util.zip.CRC32C;
 
-/** Copies in the journal of a store that no node has open. */
+/** Reads and creates the journal entries of replicas for offline tools, while no node has the journal open. */
 public final class JournaledCopy {
-    /** What the keys of copies begin with; the key of the replicated actor follows. */
+    /** The prefix of a replica's journal key, which is followed by the actor's key. */
     public static final String PREFIX = "replica:/";
 
     private JournaledCopy() {}
 
-    /** The copy that these entries of a journal make. */
+    /** Replays a replica's journal entries into its state. */
     public static Copy read(List<Entry> journaled) {
         return CopyRecord.copyOf(new Stored(journaled.size(), journaled));
     }
 
-    /** The entry of a journal that is a whole copy. */
+    /** Returns a journal entry that contains a complete state. */
     public static Entry entryOf(Copy copy) {
         var whole = CopyRecord.piece(copy.head(), true, true, copy.entries());
         return new Entry(whole.kind(), whole.toBytes());
     }
 
     /**
-     * The entry of the journal that adds one to a copy, which has something. It is numbered far above the last one, by what is in it: so it is newer than
-     * what other stores have of this epoch, and no other entry anywhere has the same number.
+     * Returns a journal entry that appends to a non-empty state. Its sequence number is far above the last one and
+     * derived from its contents, so that it is newer than other replicas' entries of this epoch and doesn't collide
+     * with any of them.
      */
     public static Entry next(List<Entry> journaled, Entry entry) {
         var last = read(journaled).head();

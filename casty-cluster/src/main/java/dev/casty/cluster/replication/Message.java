@@ -3,47 +3,47 @@ package dev.casty.cluster.replication;
 import dev.casty.journal.Entry;
 import java.util.List;
 
-/** What owners and replicas of a shard say to each other. Between two of them messages keep their order while the connection lasts. */
+/**
+ * A message between a shard's primary and one of its backups. Messages stay in order for as long as the connection
+ * lasts.
+ */
 public sealed interface Message {
-    /** Which shard it is about. */
     Shard shard();
 
-    /** The epoch of the owner who speaks, or who is spoken to. */
+    /** The epoch of the primary that sends or receives the message. */
     long epoch();
 
-    /** From an owner to a replica. */
+    /** A message from a primary to a backup. */
     sealed interface Order extends Message {}
 
-    /** From a replica to an owner. */
+    /** A message from a backup to a primary. */
     sealed interface Answer extends Message {}
 
-    /** An order that changes copies. The orders of a round are numbered from 1, so that a gap shows. */
+    /** A request that modifies a replica. The writes of a round are numbered from 1, so that gaps can be detected. */
     sealed interface Change extends Order {
-        /** The round to which it belongs. */
         int round();
 
-        /** Its number in the round. */
+        /** The position in the round. */
         long index();
 
-        /** Whose copy it changes. */
         String key();
     }
 
     /**
-     * Obey no older owner from now on, and say what you have. It begins a round.
+     * Starts a round: the backup promises to reject older epochs, and reports its heads.
      *
-     * @param round greater than any before in the epoch
+     * @param round greater than that of any earlier round in the epoch
      */
     record Read(Shard shard, long epoch, int round) implements Order {}
 
-    /** Send the copy of this key. */
+    /** Asks for the state of a key. */
     record Fetch(Shard shard, long epoch, String key) implements Order {}
 
     /**
-     * A piece of a copy that replaces what the replica has.
+     * A chunk of a state that replaces the backup's.
      *
-     * @param first whether it is the first piece
-     * @param last whether it is the last: before that the copy counts for nothing
+     * @param first whether this is the first chunk
+     * @param last whether this is the last chunk, which makes the new state take effect
      */
     record Install(
             Shard shard,
@@ -57,37 +57,37 @@ public sealed interface Message {
             List<Entry> entries)
             implements Change {}
 
-    /** Forget this key: no state of it counts. */
+    /** Removes a key from the backup. */
     record Drop(Shard shard, long epoch, int round, long index, String key) implements Change {}
 
-    /** One more entry. */
+    /** Appends one entry to a state. */
     record Append(Shard shard, long epoch, int round, long index, String key, Head head, Entry entry)
             implements Change {}
 
-    /** How far the copy of a key goes. */
+    /** The head of one key. */
     record Mark(String key, Head head) {}
 
     /**
-     * What a replica has.
+     * A page of the backup's heads.
      *
-     * @param last whether that was all
+     * @param last whether this is the last page
      */
     record Heads(Shard shard, long epoch, int round, boolean last, List<Mark> marks) implements Answer {}
 
-    /** A piece of a copy that was asked for. */
+    /** A chunk of a requested state. */
     record Fetched(Shard shard, long epoch, String key, boolean first, boolean last, Head head, List<Entry> entries)
             implements Answer {}
 
-    /** All changes of the round up to this one will survive a crash. */
+    /** Confirms that all writes of the round up to the index are durable. */
     record Ack(Shard shard, long epoch, int round, long index) implements Answer {}
 
-    /** Something of the round did not arrive, or could not be written: begin a new one. */
+    /** Reports that a write of the round was lost or has failed, so the primary must start a new round. */
     record Lost(Shard shard, long epoch, int round) implements Answer {}
 
     /**
-     * You are no owner any more.
+     * Reports that the primary has been superseded.
      *
-     * @param newer the epoch that the replica obeys
+     * @param newer the epoch that the backup has promised
      */
     record Refused(Shard shard, long epoch, long newer) implements Answer {}
 }

@@ -24,9 +24,9 @@ import io.netty.buffer.ByteBufUtil;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Messages of replication as bytes. What is read is hostile: no length is believed that the buffer does not hold. */
+/** Encodes and decodes replication messages. Input is untrusted, so every length is checked against the buffer. */
 public final class MessageCodec {
-    /** How long a key may be in UTF-8. */
+    /** The maximum length of a key in UTF-8. */
     public static final int MAX_KEY_BYTES = 2048;
 
     private static final int READ = 1;
@@ -43,12 +43,11 @@ public final class MessageCodec {
     private static final int FIRST = 1;
     private static final int LAST = 2;
 
-    /** The order is the protocol's. */
+    /** The order is part of the wire protocol. */
     private static final List<Entry.Kind> KINDS = List.of(Entry.Kind.CHANGE, Entry.Kind.SNAPSHOT, Entry.Kind.DELETION);
 
     private MessageCodec() {}
 
-    /** Writes one. */
     public static void write(ByteBuf out, Message message) {
         out.writeByte(numberOf(message));
         message.shard().write(out);
@@ -133,7 +132,6 @@ public final class MessageCodec {
         out.writeBytes(entry.payload());
     }
 
-    /** Reads one. */
     public static Message read(ByteBuf in) {
         int number = readByte(in);
         var shard = Shard.read(in);
@@ -150,7 +148,7 @@ public final class MessageCodec {
             case ACK -> new Ack(shard, epoch, readRound(in), readNumber(in));
             case LOST -> new Lost(shard, epoch, readRound(in));
             case REFUSED -> new Refused(shard, epoch, readNumber(in));
-            default -> throw new MalformedException("there is no message of replication with the number " + number);
+            default -> throw new MalformedException("unknown replication message kind " + number);
         };
     }
 
@@ -188,7 +186,7 @@ public final class MessageCodec {
     private static Message readHeads(Shard shard, long epoch, ByteBuf in) {
         int round = readRound(in);
         boolean last = readByte(in) != 0;
-        // Each takes three bytes or more.
+        // Each head takes at least three bytes.
         int count = readNumber(in, in.readableBytes());
         var marks = new ArrayList<Mark>(Math.min(count, 1024));
         for (int at = 0; at < count; at++) {
@@ -213,12 +211,12 @@ public final class MessageCodec {
     private static Entry readEntry(ByteBuf in) {
         int kind = readByte(in);
         if (kind >= KINDS.size()) {
-            throw new MalformedException("there is no entry of the kind " + kind);
+            throw new MalformedException("unknown entry kind " + kind);
         }
         int length = readNumber(in, in.readableBytes());
         if (length > in.readableBytes()) {
             throw new MalformedException(
-                    "expected an entry of " + length + " bytes, and there are " + in.readableBytes());
+                    "expected an entry of " + length + " bytes, but found " + in.readableBytes());
         }
         var payload = ByteBufUtil.getBytes(in, in.readerIndex(), length);
         in.skipBytes(length);

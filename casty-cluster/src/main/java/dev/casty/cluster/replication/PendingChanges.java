@@ -4,15 +4,15 @@ import dev.casty.journal.Receipt;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** The changes of a shard that not enough replicas have yet, in the order in which they were made. On the loop. */
+/** The queue of a shard's writes that are waiting for enough replicas to acknowledge them. Runs on the loop. */
 final class PendingChanges {
     private final Deque<Pending> waiting = new ArrayDeque<>(1);
 
     /**
-     * One of them.
+     * A waiting write.
      *
-     * @param position its number among the shard's changes
-     * @param since when it was made
+     * @param position its number among the shard's writes
+     * @param since when it was submitted
      */
     private record Pending(long position, String key, long since, Receipt receipt) {}
 
@@ -20,7 +20,10 @@ final class PendingChanges {
         waiting.add(new Pending(position, key, now, receipt));
     }
 
-    /** Takes over those of the same owner's last epoch: they are in its own store, and so will be in all before anything new. */
+    /**
+     * Takes over the writes of this owner's previous epoch. They are in the local store, so the initial sync replicates
+     * them ahead of any new write.
+     */
     void takeOver(PendingChanges before, long now) {
         before.waiting.forEach(each -> add(0, each.key(), now, each.receipt()));
         before.waiting.clear();
@@ -30,13 +33,12 @@ final class PendingChanges {
         return waiting.isEmpty();
     }
 
-    /** Whether the oldest of them was made before that time. */
     boolean hasOlderThan(long time) {
         var oldest = waiting.peek();
         return oldest != null && oldest.since() < time;
     }
 
-    /** Enough replicas have all changes up to this one. */
+    /** Completes all writes up to the given position. */
     void acknowledge(long safe) {
         for (var first = waiting.peek(); first != null && first.position() <= safe; first = waiting.peek()) {
             waiting.remove();
@@ -44,12 +46,11 @@ final class PendingChanges {
         }
     }
 
-    /** Nobody will say what becomes of them: each may have been written or not. */
+    /** Fails all writes. Each of them may or may not have been stored. */
     void refuse(Shard shard, String why) {
         for (var first = waiting.poll(); first != null; first = waiting.poll()) {
             first.receipt()
-                    .failed(new ReplicationException("the last change of " + first.key()
-                            + " may survive or not: its node gave up the shard " + shard + ", because " + why));
+                    .failed(new ReplicationException("the last write of " + first.key() + " may or may not have been stored: its node gave up shard " + shard + " because " + why));
         }
     }
 }

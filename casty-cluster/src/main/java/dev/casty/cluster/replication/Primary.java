@@ -17,21 +17,22 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The owner of a shard for one epoch. It is Vertical Paxos (Lamport, Malkhi and Zhou, PODC 2009), with states for commands:
+ * The primary of a replicated shard for one epoch, which orders writes and acknowledges them once enough replicas have
+ * them. The protocol is Vertical Paxos (Lamport, Malkhi and Zhou, PODC 2009), with actor states in place of commands:
  *
  * <pre>
- *  READING   asks the stores of the former epoch what they have; none of them obeys an older owner afterwards
- *  FETCHING  so many have answered that one has all that was ever acknowledged: gets what it lacks itself
- *  SYNCING   sends each replica of this epoch what that one lacks
- *  SYNCED    a quorum has all: the authority may be told that nobody needs the former stores any more
- *  OPEN      the authority has agreed: changes are taken, and sent to each replica
- *  CLOSED    a newer owner was heard of, or too few replicas answer
+ *  READING   asks the previous replicas for their heads; they promise to reject older epochs
+ *  FETCHING  a read quorum has responded, which covers every acknowledged write; fetches what is missing locally
+ *  SYNCING   sends each replica of this epoch what it lacks
+ *  SYNCED    a quorum is up to date; the authority can record that the previous replicas are no longer needed
+ *  OPEN      the authority has recorded that; accepts writes and sends them to every replica
+ *  CLOSED    a newer epoch exists, or too few replicas respond
  * </pre>
  *
- * <p>A replica that comes later, or has lost something, is brought up to date beside the changes; it counts from then on. Until
- * then it may hold stale copies, which the next owner recognizes by the {@link Baseline}.
+ * <p>A replica that is late or has missed a write catches up concurrently with new writes, and counts toward the quorum
+ * from then on. Until then it may hold stale copies, which the next primary recognizes by the {@link Baseline}.
  *
- * <p>On the loop.
+ * <p>Runs on the loop.
  */
 public final class Primary implements EpochOwner {
     private final Shard shard;
@@ -40,20 +41,20 @@ public final class Primary implements EpochOwner {
     private final Store store;
     private final Effects effects;
     private final ReplicaStreams streams;
-    /** What this store had at first; null before it is certain. */
+    /** The local store's heads at the start of the epoch; null until its promise is durable. */
     private @Nullable Map<String, Head> own;
 
-    /** Any thread may look. */
+    /** Readable from any thread. */
     private volatile Phase phase = Phase.READING;
 
     private final CopyFetcher fetcher;
     private Baseline baseline = Baseline.NONE;
     private long position;
-    /** Whether it goes on where another epoch of the same owner has ended, and that one had all there was. */
+    /** Whether this epoch continues one that was serving on the same node, so the local store is already up to date. */
     private volatile boolean heir;
 
     private volatile Object ownership = new Object();
-    /** Changes that come before it is open. */
+    /** Writes that arrived before the epoch opened. */
     private final List<Runnable> early = new ArrayList<>();
 
     private final PendingChanges pending = new PendingChanges();
@@ -70,49 +71,44 @@ public final class Primary implements EpochOwner {
     }
 
     /**
-     * Between which stores a shard is replicated.
+     * The stores that take part in an epoch.
      *
-     * @param self the owner's own store, one of the replicas
+     * @param self the primary's own store, which is one of the replicas
      * @param replicas the stores of this epoch
-     * @param former the stores of the last epoch that was opened; none if there was none
-     * @param baseline the former stores that were up to date when their epoch was opened
+     * @param former the stores of the last epoch that was opened; empty if there was none
+     * @param baseline the previous stores that were up to date when their epoch was opened
      */
     public record Terms(long self, List<Long> replicas, List<Long> former, Baseline baseline) {
         public Terms {
             replicas = List.copyOf(replicas);
             former = List.copyOf(former);
         }
-
-        /** Creates terms without a baseline. */
-        public Terms(long self, List<Long> replicas, List<Long> former) {
-            this(self, replicas, former, Baseline.NONE);
-        }
     }
 
-    /** What an owner does to the world. */
+    /** The primary's network, clock and lifecycle callbacks. */
     public interface Effects {
-        /** Sends a message to the node of a store. It may be lost, and then all later ones until {@link #reachable}. */
+        /**
+         * Sends a message to a store's node. If it is lost, so are all later ones until {@link #reachable} is called.
+         */
         void send(long store, Message message);
 
-        /** A quorum of the new replicas has all: the former ones are not needed any more. */
+        /** Called when a quorum of the new replicas is up to date, so that the previous ones are no longer needed. */
         void synced(Primary primary);
 
-        /** It owns nothing any more. What it has not acknowledged is refused already. */
+        /** Called when the primary has closed, after it has failed its unacknowledged writes. */
         void closed(Primary primary, String why);
 
-        /** All replicas have forgotten a deleted actor, or are about to: no older copy of it can come back. */
+        /** Called when a tombstone is purged. Every replica has the deletion, so no older state can reappear. */
         default void forgotten(String key) {}
 
-        /** What time it is. */
         long nanoTime();
 
-        /** How people call the node of a store. */
+        /** Returns the name of a store's node, for error messages. */
         default String nameOf(long store) {
             return Long.toHexString(store);
         }
     }
 
-    /** An owner that has not begun. */
     public Primary(Shard shard, long epoch, Terms terms, Store store, Effects effects) {
         this.shard = shard;
         this.epoch = epoch;
@@ -121,10 +117,6 @@ public final class Primary implements EpochOwner {
         this.effects = effects;
         streams = new ReplicaStreams(terms, each -> new ReplicaStream(this, each));
         fetcher = new CopyFetcher(shard, epoch, store, effects, this::fetched, this::close);
-    }
-
-    Shard shard() {
-        return shard;
     }
 
     @Override
@@ -147,7 +139,7 @@ public final class Primary implements EpochOwner {
         return phase == Phase.OPEN;
     }
 
-    /** It stays the same with other replicas. */
+    /** The token survives a change of replicas. */
     @Override
     public @Nullable Object ownership() {
         return phase == Phase.OPEN || heir && phase != Phase.CLOSED ? ownership : null;
@@ -183,7 +175,7 @@ public final class Primary implements EpochOwner {
     @Override
     public void begin() {
         if (terms.replicas().size() < shard.quorum()) {
-            close("it needs " + shard.quorum() + " nodes with a copy, and there are "
+            close("it needs " + shard.quorum() + " nodes for its copies, but has only "
                     + terms.replicas().size());
             return;
         }
@@ -193,7 +185,7 @@ public final class Primary implements EpochOwner {
                 return;
             }
             if (!safe || store.epoch(shard) != epoch) {
-                close("its own store obeys the epoch " + store.epoch(shard));
+                close("the local replica has seen the newer epoch " + store.epoch(shard));
                 return;
             }
             own = store.heads(shard);
@@ -202,7 +194,10 @@ public final class Primary implements EpochOwner {
         streams.others().forEach(each -> streams.to(each).ask(now));
     }
 
-    /** Goes on for the same owner: what that one has not acknowledged is in its own store, and will be in all. Before {@link #begin}. */
+    /**
+     * Takes over from this node's primary of the previous epoch, including its unacknowledged writes. They are in the
+     * local store, so the initial sync replicates them. Call before {@link #begin}.
+     */
     public void forward(Primary before) {
         heir = before.ownership() != null;
         ownership = before.ownership;
@@ -218,7 +213,7 @@ public final class Primary implements EpochOwner {
             return;
         }
         if (answer instanceof Refused refused) {
-            close("a replica obeys the epoch " + refused.newer());
+            close("a replica has seen the newer epoch " + refused.newer());
             return;
         }
         var stream = streams.ifAny(from);
@@ -261,7 +256,7 @@ public final class Primary implements EpochOwner {
         }
     }
 
-    /** Finds out what has to be fetched, once enough is known. */
+    /** Starts fetching once a read quorum of the previous replicas has reported its heads. */
     private void compare() {
         var mine = own;
         if (phase != Phase.READING || mine == null) {
@@ -286,7 +281,7 @@ public final class Primary implements EpochOwner {
         fetched();
     }
 
-    /** Sends the replicas what they lack, once all is here. */
+    /** Starts syncing the backups once the local store is up to date. */
     private void fetched() {
         if (phase != Phase.FETCHING || !fetcher.isDone()) {
             return;
@@ -300,7 +295,7 @@ public final class Primary implements EpochOwner {
         progress();
     }
 
-    /** The replicas of this epoch are the ones that count. */
+    /** From now on, only the replicas of this epoch are authoritative. */
     @Override
     public void open() {
         if (phase == Phase.SYNCED) {
@@ -308,9 +303,7 @@ public final class Primary implements EpochOwner {
             streams.forgetFormer();
             store.deleted(shard).forEach(each -> tombstones.add(0, each, stored(each)));
             progress();
-            var came = List.copyOf(early);
-            early.clear();
-            came.forEach(Runnable::run);
+            runDeferred();
         }
     }
 
@@ -335,7 +328,7 @@ public final class Primary implements EpochOwner {
         }
         fetcher.retry(now);
         if (pending.hasOlderThan(now - patienceNanos)) {
-            close("too few nodes with a copy have answered within " + patienceNanos / 1_000_000 + " ms. Missing are "
+            close("too few replicas responded within " + patienceNanos / 1_000_000 + " ms; no response from "
                     + missing());
         }
     }
@@ -343,28 +336,24 @@ public final class Primary implements EpochOwner {
     @Override
     public String obstacle() {
         if (phase == Phase.READING && own != null) {
-            return "too few of the nodes that had its copies answer. Missing are "
-                    + streams.silentFormer(effects::nameOf)
-                    + ": start them. If the journals are lost, \"casty-journal rescue\" goes on with what"
-                    + " is left";
+            return "too few of the nodes that had its copies are responding. Start " + streams.silentFormer(effects::nameOf) + ". If their journals are lost, use \"casty-journal rescue\" to recover from the remaining copies";
         }
-        return "too few nodes with a copy answer. Missing are " + missing()
-                + ": start them, or wait until others take their place";
+        return "too few replicas are responding. Start " + missing() + ", or wait for other nodes to replace them";
     }
 
     private String missing() {
         return streams.missing(position, effects::nameOf);
     }
 
-    // ---- changes
+    // ---- reads and writes
 
-    /** Which entry is the last one of a key. */
+    /** Returns the head that the next entry of a key must follow. */
     public Head head(String key) {
         var known = stored(key);
         return known.equals(Head.NONE) ? tombstones.head() : known;
     }
 
-    /** How far the copy of a key goes that is in the own store. */
+    /** Returns the head of a key in the local store. */
     Head stored(String key) {
         return store.head(shard, key);
     }
@@ -382,18 +371,17 @@ public final class Primary implements EpochOwner {
                         copy.head().equals(Head.NONE) ? new Copy(tombstones.head(), copy.entries()) : copy));
     }
 
-    /** Reads what the own store has. */
     void readStored(String key, Consumer<Copy> reader) {
         store.read(key, reader);
     }
 
-    /** Also those that had a state. */
+    /** Includes keys that have only a tombstone. */
     @Override
     public void findKeys(Consumer<Collection<String>> found) {
         found.accept(store.heads(shard).keySet());
     }
 
-    /** The receipt is told on the loop, when as many replicas have the change as the shard's consistency asks for. */
+    /** Notifies the receipt on the loop, once as many replicas have the write as the consistency level requires. */
     @Override
     public void append(String key, long sequence, Entry entry, Receipt receipt) {
         if (heir && phase != Phase.OPEN && phase != Phase.CLOSED) {
@@ -401,24 +389,23 @@ public final class Primary implements EpochOwner {
             return;
         }
         if (phase != Phase.OPEN) {
-            receipt.failed(new ReplicationException(key + " is not owned here any more"));
+            receipt.failed(new ReplicationException(key + " is no longer owned by this node"));
             return;
         }
         if (store.epoch(shard) != epoch) {
-            // Its own store has promised: what it writes there now, a newer owner would not find.
-            close("its own store obeys the epoch " + store.epoch(shard));
-            receipt.failed(new ReplicationException(key + " is not owned here any more"));
+            // The local store has promised a newer epoch, whose primary would not see this write.
+            close("the local replica has seen the newer epoch " + store.epoch(shard));
+            receipt.failed(new ReplicationException(key + " is no longer owned by this node"));
             return;
         }
         if (shard.needed() > terms.replicas().size()) {
-            receipt.failed(new ReplicationException(key + " can't be changed: it needs " + shard.needed()
-                    + " replicas, and there are " + terms.replicas().size() + " nodes for them"));
+            receipt.failed(new ReplicationException(key + " can't be written: it needs " + shard.needed() + " replicas, but has only " + terms.replicas().size() + " nodes for them"));
             return;
         }
-        // Whoever has deleted an actor, or has found none, has a number from which nobody else counts.
+        // A key without a state may start at any sequence number, because it continues above purged tombstones.
         boolean begins = stored(key).equals(Head.NONE);
         if (begins ? sequence < 1 : sequence != stored(key).sequence() + 1) {
-            receipt.failed(new ReplicationException("entry " + sequence + " of " + key + " does not follow the last, "
+            receipt.failed(new ReplicationException("entry " + sequence + " of " + key + " does not follow the last entry, "
                     + head(key).sequence()));
             return;
         }
@@ -434,12 +421,12 @@ public final class Primary implements EpochOwner {
                 streams.written(at);
                 progress();
             } else {
-                close("its own store can't write");
+                close("a write to the local journal failed");
             }
         });
     }
 
-    /** What follows from what replicas have said. */
+    /** Advances the phase, completes writes and purges tombstones, according to the acknowledgments so far. */
     private void progress() {
         if (phase == Phase.SYNCING && streams.safeAt(shard.quorum()) >= 0) {
             phase = Phase.SYNCED;
@@ -454,7 +441,9 @@ public final class Primary implements EpochOwner {
         }
     }
 
-    /** All replicas know that an actor was deleted. Who has not heard of that is none, and has nothing that counts. */
+    /**
+     * Purges a tombstone that all replicas have. Any store that lacks it is not a replica, so its copy doesn't count.
+     */
     private void forget(String key, Head deletion) {
         if (store.epoch(shard) == epoch && stored(key).equals(deletion)) {
             store.drop(shard, key, safe -> {});
@@ -463,7 +452,7 @@ public final class Primary implements EpochOwner {
         }
     }
 
-    /** What was not acknowledged is refused, and may have been written or not. */
+    /** Fails the unacknowledged writes, each of which may or may not have been stored. */
     @Override
     public void close(String why) {
         if (phase == Phase.CLOSED) {
@@ -471,17 +460,21 @@ public final class Primary implements EpochOwner {
         }
         phase = Phase.CLOSED;
         pending.refuse(shard, why);
+        runDeferred();
+        effects.closed(this, why);
+    }
+
+    private void runDeferred() {
         var came = List.copyOf(early);
         early.clear();
         came.forEach(Runnable::run);
-        effects.closed(this, why);
     }
 
     void send(long replica, Message message) {
         effects.send(replica, message);
     }
 
-    /** How many changes it has made. */
+    /** Returns the number of writes in this epoch. */
     long position() {
         return position;
     }

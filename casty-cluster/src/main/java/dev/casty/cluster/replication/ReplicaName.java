@@ -7,36 +7,35 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The name of a replicated actor, and what it promises: both together tell it apart from others.
+ * The identity of a replicated actor: its name together with its consistency level and number of replicas.
  *
- * @param consistency when a change counts
- * @param replicas how many copies there are; 1 if all nodes share the journal
- * @param name as users know it; of a child, those of its parents before it, with slashes between them
+ * @param consistency determines how many replicas must acknowledge a write
+ * @param replicas the number of replicas, or 1 in a shared journal
+ * @param name the actor's name; for a child, preceded by the names of its ancestors, separated by slashes
  */
 public record ReplicaName(Consistency consistency, int replicas, String name) {
     private static final String SEPARATOR = ":/";
-    /** With what the names of singletons begin; no user gives such a name. */
+    /** The prefix of singleton names, which users' names can't have. */
     private static final String SINGLETON = "$";
 
-    /** With what the keys of actors begin whose states are in a journal that all nodes share. */
+    /** The prefix of keys in a shared journal. */
     private static final String SHARED = "shared:/";
 
-    /** That of an actor whose state is in a journal that all nodes share. */
+    /** Returns the name of an actor in a shared journal. */
     public static ReplicaName ofShared(String name) {
         return new ReplicaName(Consistency.QUORUM, Shard.SHARED, name);
     }
 
-    /** The same of a singleton. */
+    /** Returns the name of a singleton in a shared journal. */
     public static ReplicaName ofSharedSingleton(String name) {
         return ofShared(SINGLETON + name);
     }
 
-    /** That of a singleton. */
     public static ReplicaName ofSingleton(Consistency consistency, int replicas, String name) {
         return new ReplicaName(consistency, replicas, SINGLETON + name);
     }
 
-    /** The name of a key. */
+    /** Parses a {@link #key}. */
     public static ReplicaName parse(String key) {
         if (key.startsWith(SHARED)) {
             return ofShared(key.substring(SHARED.length()));
@@ -51,10 +50,10 @@ public record ReplicaName(Consistency consistency, int replicas, String name) {
                 }
             }
         }
-        throw new MalformedException("'" + key + "' is no key of a replicated actor, such as quorum-3:/cart");
+        throw new MalformedException("expected the key of a replicated actor, such as quorum-3:/cart, but found '" + key + "'");
     }
 
-    /** Whether this is such a key. */
+    /** Returns whether a string has the form of a {@link #key}. */
     public static boolean isKey(String text) {
         if (text.startsWith(SHARED)) {
             return true;
@@ -71,34 +70,36 @@ public record ReplicaName(Consistency consistency, int replicas, String name) {
         return consistency.name().toLowerCase(Locale.ROOT);
     }
 
-    /** Whether its state is in a journal that all nodes share. */
+    /** Returns whether the actor's state is in a shared journal. */
     public boolean isShared() {
         return replicas == Shard.SHARED;
     }
 
-    /** What its state is kept under, and its path: {@code quorum-3:/cart}, or {@code shared:/cart}. */
+    /**
+     * Returns the actor's storage key, which is also its path, such as {@code quorum-3:/cart} or {@code shared:/cart}.
+     */
     public String key() {
         return isShared() ? SHARED + name : prefixOf(consistency) + "-" + replicas + SEPARATOR + name;
     }
 
-    /** The shard to which it belongs: that of its topmost parent, with whom it lives. */
+    /** Returns the actor's shard. A child is in the shard of its top-level ancestor. */
     public Shard shard() {
         return isSingleton()
                 ? Shard.ofSingleton(consistency, replicas, root())
                 : Shard.of(consistency, replicas, root());
     }
 
-    /** Whether it, or its topmost parent, always runs. */
+    /** Returns whether the actor or its top-level ancestor is a singleton. */
     public boolean isSingleton() {
         return name.startsWith(SINGLETON);
     }
 
-    /** The name as the user has given it. */
+    /** Returns the name without the singleton prefix. */
     public String userName() {
         return isSingleton() ? name.substring(SINGLETON.length()) : name;
     }
 
-    /** All names that the actors have which the user calls so, one for each scope with replicas. */
+    /** Returns the identities that a user's name has in all replicated scopes. */
     public static Stream<ReplicaName> allOf(String userName) {
         return Stream.of(Consistency.values())
                 .flatMap(consistency -> IntStream.rangeClosed(Shard.MIN_REPLICAS, Shard.MAX_REPLICAS)
@@ -108,12 +109,12 @@ public record ReplicaName(Consistency consistency, int replicas, String name) {
                                 ofSingleton(consistency, replicas, userName))));
     }
 
-    /** Whether it has a parent, who alone can begin it. */
+    /** Returns whether the actor is a child, which only its parent can start. */
     public boolean isChild() {
         return name.indexOf('/') >= 0;
     }
 
-    /** The key of its topmost parent; its own, if it has none. */
+    /** Returns the key of the top-level ancestor, or the actor's own key if it has no parent. */
     public String root() {
         int slash = name.indexOf('/');
         return slash < 0 ? key() : new ReplicaName(consistency, replicas, name.substring(0, slash)).key();

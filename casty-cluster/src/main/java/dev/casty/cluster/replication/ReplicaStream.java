@@ -17,49 +17,49 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An owner's side of what passes between it and one replica: asks what the replica has, sends what it lacks, and then each change as it
- * is made. If anything of that is lost, a new round begins from the start.
+ * The primary's replication stream to one backup. It asks for the backup's heads, sends the states that differ, and
+ * then forwards each write. If anything is lost, a new round starts from the beginning.
  */
 final class ReplicaStream {
-    /** So many bytes of copies are on their way at a time. */
+    /** The maximum number of unacknowledged bytes of state transfers. */
     private static final int WINDOW = 1024 * 1024;
 
     private static final long FIRST_RETRY_NANOS = 300_000_000;
     private static final long LONGEST_RETRY_NANOS = 5_000_000_000L;
-    /** What a copy counts beside its payload. */
+    /** The bytes charged for a state in addition to its payload. */
     private static final int COPY_BYTES = 100;
 
     private final Primary owner;
     private final long replica;
     private int round;
     private long lastAsked;
-    /** How long to wait for an answer; twice as long each time, so that what is slow is not made slower. */
+    /** The response timeout. It doubles with each retry, so that a slow backup isn't slowed down further. */
     private long retryNanos = FIRST_RETRY_NANOS;
-    /** What the replica has, by key; not all of it is known before {@link #heard}. */
+    /** The backup's heads, which are complete once {@link #heard} is set. */
     private final Map<String, Head> heads = new TreeMap<>();
 
     private boolean heard;
-    /** Keys of which the replica has something else than the owner. Null before the owner's own copies are as they should be. */
+    /** The keys whose state still has to be sent; null until the sync starts. */
     private @Nullable TreeSet<String> differing;
-    /** The key whose copy is being read. */
+    /** The key whose state is being read from the local store. */
     private @Nullable String reading;
-    /** What was appended to it meanwhile. */
+    /** The entries that were appended to that key during the read. */
     private final List<Appended> behind = new ArrayList<>();
 
     private boolean synced;
     private long index;
     private long acknowledgedIndex;
-    /** All changes up to this one are safe there; -1 if not even what was there before. */
+    /** All writes up to this position are durable on the backup; -1 until the initial sync is. */
     private long acknowledged = -1;
 
     private final Deque<Checkpoint> checkpoints = new ArrayDeque<>(1);
     private final Deque<Sent> copies = new ArrayDeque<>(1);
     private int copyBytes;
 
-    /** With this index acknowledged, all changes of the owner up to a position are safe at the replica. */
+    /** Once the index is acknowledged, all writes up to the position are durable on the backup. */
     private record Checkpoint(long index, long position) {}
 
-    /** A copy on its way. */
+    /** An unacknowledged state transfer. */
     private record Sent(long index, int bytes) {}
 
     private record Appended(Head head, Entry entry) {}
@@ -73,7 +73,7 @@ final class ReplicaStream {
         return replica;
     }
 
-    /** Begins a round. */
+    /** Starts a new round. */
     void ask(long now) {
         round++;
         lastAsked = now;
@@ -88,10 +88,10 @@ final class ReplicaStream {
         checkpoints.clear();
         copies.clear();
         copyBytes = 0;
-        owner.send(replica, new Read(owner.shard(), owner.epoch(), round));
+        owner.send(replica, new Read(owner.ofShard(), owner.epoch(), round));
     }
 
-    /** Begins a new round if the last has led to nothing for long. */
+    /** Starts a new round if the current one has timed out. */
     void retry(long now) {
         if (!synced && reading == null && copies.isEmpty() && now - lastAsked > retryNanos) {
             retryNanos = Math.min(LONGEST_RETRY_NANOS, 2 * retryNanos);
@@ -103,7 +103,7 @@ final class ReplicaStream {
         return round == number;
     }
 
-    /** The replica says what it has. Whether that is all. */
+    /** Records a page of the backup's heads, and returns whether all pages have arrived. */
     boolean hear(Heads message) {
         if (message.round() == round && !heard) {
             message.marks().forEach(each -> heads.put(each.key(), each.head()));
@@ -121,7 +121,7 @@ final class ReplicaStream {
         return heads;
     }
 
-    /** Makes the replica's copies like these, if it is known what it has. */
+    /** Starts sending the states that differ from the given heads, provided that the backup's heads are known. */
     void sync(Map<String, Head> own) {
         if (!heard || differing != null) {
             return;
@@ -151,7 +151,7 @@ final class ReplicaStream {
 
     private void begin(String key) {
         if (owner.stored(key).equals(Head.NONE)) {
-            send(new Drop(owner.shard(), owner.epoch(), round, ++index, key));
+            send(new Drop(owner.ofShard(), owner.epoch(), round, ++index, key));
             return;
         }
         reading = key;
@@ -169,7 +169,7 @@ final class ReplicaStream {
         });
     }
 
-    /** It was forgotten while it was read. There may be a new one by now. */
+    /** Requeues a key that was dropped while it was being read, because it may have been recreated since. */
     private void differAgain(String key) {
         behind.clear();
         if (differing != null) {
@@ -184,13 +184,13 @@ final class ReplicaStream {
             var piece = pieces.get(at);
             bytes += piece.stream().mapToInt(each -> each.payload().length).sum();
             boolean last = at == pieces.size() - 1;
-            send(new Install(owner.shard(), owner.epoch(), round, ++index, key, at == 0, last, copy.head(), piece));
+            send(new Install(owner.ofShard(), owner.epoch(), round, ++index, key, at == 0, last, copy.head(), piece));
         }
         copies.add(new Sent(index, bytes));
         copyBytes += bytes;
         for (var each : behind) {
             if (each.head().compareTo(copy.head()) > 0) {
-                send(new Append(owner.shard(), owner.epoch(), round, ++index, key, each.head(), each.entry()));
+                send(new Append(owner.ofShard(), owner.epoch(), round, ++index, key, each.head(), each.entry()));
             }
         }
         behind.clear();
@@ -200,11 +200,11 @@ final class ReplicaStream {
         owner.send(replica, change);
     }
 
-    /** The owner has made a change. */
+    /** Forwards a write to the backup. */
     void append(String key, Head head, Entry entry, long position) {
         var todo = differing;
         if (todo == null || todo.contains(key)) {
-            return; // its copy will be sent
+            return; // The state transfer will include this write.
         }
         if (key.equals(reading)) {
             behind.add(new Appended(head, entry));
@@ -214,22 +214,22 @@ final class ReplicaStream {
         send(
                 begins
                         ? new Install(
-                                owner.shard(), owner.epoch(), round, ++index, key, true, true, head, List.of(entry))
-                        : new Append(owner.shard(), owner.epoch(), round, ++index, key, head, entry));
+                                owner.ofShard(), owner.epoch(), round, ++index, key, true, true, head, List.of(entry))
+                        : new Append(owner.ofShard(), owner.epoch(), round, ++index, key, head, entry));
         if (synced) {
             checkpoints.add(new Checkpoint(index, position));
         }
     }
 
-    /** The owner has forgotten a deleted key, and the replica is to do so, too. */
+    /** Tells the backup to purge a tombstone. */
     void drop(String key) {
         var todo = differing;
         if (todo != null && !todo.contains(key) && !key.equals(reading)) {
-            send(new Drop(owner.shard(), owner.epoch(), round, ++index, key));
+            send(new Drop(owner.ofShard(), owner.epoch(), round, ++index, key));
         }
     }
 
-    /** The replica has written all changes of the round up to this one. */
+    /** Records that the backup has durably stored all writes of the round up to the given index. */
     void acknowledge(long upTo, long now) {
         lastAsked = now;
         acknowledgedIndex = Math.max(acknowledgedIndex, upTo);
@@ -250,7 +250,7 @@ final class ReplicaStream {
         }
     }
 
-    /** The last change that is safe there, and all before it; -1 if it may lack even what was there before the owner. */
+    /** Returns the position up to which all writes are durable on the backup, or -1 before the initial sync is. */
     long acknowledged() {
         return acknowledged;
     }
@@ -261,7 +261,6 @@ final class ReplicaStream {
 
     @Override
     public String toString() {
-        return "stream to " + replica + ", round " + round + (heard ? ", heard" : "") + (synced ? ", synced" : "")
-                + ", acknowledged " + acknowledged;
+        return "stream to " + replica + ", round " + round + (heard ? ", heads received" : "") + (synced ? ", synced" : "") + ", acknowledged " + acknowledged;
     }
 }

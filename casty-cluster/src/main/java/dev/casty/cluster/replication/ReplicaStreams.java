@@ -11,30 +11,27 @@ import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** How far each replica of an epoch is, the owner's own store among them. On the loop. */
+/**
+ * Holds a primary's streams to its backups, and computes up to which position a quorum has the writes. Runs on the
+ * loop.
+ */
 final class ReplicaStreams {
     private final Terms terms;
     private final LongFunction<ReplicaStream> maker;
     private final Map<Long, ReplicaStream> streams = new TreeMap<>();
-    /** The last change that is safe in the own store. */
+    /** The position up to which all writes are durable in the local store. */
     private long ownSafe;
 
-    /**
-     * Of one epoch.
-     *
-     * @param maker makes the stream to another store
-     */
     ReplicaStreams(Terms terms, LongFunction<ReplicaStream> maker) {
         this.terms = terms;
         this.maker = maker;
     }
 
-    /** What passes between the owner and another store. */
+    /** Returns the stream to a store, creating it if necessary. */
     ReplicaStream to(long store) {
         return streams.computeIfAbsent(store, maker::apply);
     }
 
-    /** The same; null if nothing has passed yet. */
     @Nullable
     ReplicaStream ifAny(long store) {
         return streams.get(store);
@@ -44,7 +41,10 @@ final class ReplicaStreams {
         return streams.values();
     }
 
-    /** The other stores of this epoch and the former one. Those that are only of the former one come first. */
+    /**
+     * Returns the other stores of this epoch and the previous one, starting with those that are only in the previous
+     * one.
+     */
     List<Long> others() {
         var others = new ArrayList<>(terms.former());
         others.removeAll(terms.replicas());
@@ -53,7 +53,7 @@ final class ReplicaStreams {
         return others;
     }
 
-    /** Nobody needs those any more that are only of the former epoch. */
+    /** Drops the streams to stores that belong only to the previous epoch. */
     void forgetFormer() {
         for (long each : terms.former()) {
             if (!terms.replicas().contains(each)) {
@@ -77,7 +77,7 @@ final class ReplicaStreams {
                 .toList();
     }
 
-    /** How many of the changes up to this one each other replica has not confirmed. */
+    /** Returns the number of unacknowledged writes up to the position, for each backup. */
     Map<Long, Long> behind(long position) {
         var behind = new TreeMap<Long, Long>();
         for (long each : terms.replicas()) {
@@ -88,7 +88,7 @@ final class ReplicaStreams {
         return behind;
     }
 
-    /** Which nodes lack something of the changes up to this one, for people. */
+    /** Returns the names of the replicas that lack writes up to the position, for error messages. */
     String missing(long position, LongFunction<String> names) {
         return terms.replicas().stream()
                 .filter(each -> !isSynced(each) || each != terms.self() && to(each).acknowledged() < position)
@@ -96,7 +96,7 @@ final class ReplicaStreams {
                 .collect(Collectors.joining(", "));
     }
 
-    /** Which stores of the former epoch have not said what they have, for people. */
+    /** Returns the names of the previous replicas that have not reported their heads, for error messages. */
     String silentFormer(LongFunction<String> names) {
         return terms.former().stream()
                 .filter(each -> each != terms.self() && !to(each).hasHeard())
@@ -104,12 +104,15 @@ final class ReplicaStreams {
                 .collect(Collectors.joining(", "));
     }
 
-    /** The own store has this change, and all before it. */
+    /** Records that the local store has all writes up to the position. */
     void written(long position) {
         ownSafe = Math.max(ownSafe, position);
     }
 
-    /** The last change that so many replicas have, and all before it; -1 if so many don't even have what was before. */
+    /**
+     * Returns the highest position that is durable on at least {@code needed} replicas, or -1 if too few have completed
+     * the initial sync.
+     */
     long safeAt(int needed) {
         if (needed > terms.replicas().size()) {
             return -1;

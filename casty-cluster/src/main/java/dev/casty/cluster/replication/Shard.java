@@ -11,32 +11,30 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 
 /**
- * A share of the replicated actors: those that have one owner and are copied to the same stores. Those of another consistency are in other
- * shards, so that a change which waits for all replicas holds up none that needs a quorum.
+ * A group of replicated actors that has one owner and one set of replicas. Each consistency level has its own shards,
+ * so that a write which waits for all replicas doesn't delay one that needs only a quorum.
  *
- * @param consistency when a change counts
- * @param replicas how many copies each of them is to have
- * @param number 0 to {@value #COUNT} - 1, and as many again for singletons
+ * @param consistency determines how many replicas must acknowledge a write
+ * @param replicas the target number of replicas
+ * @param number 0 to {@value #COUNT} - 1, followed by a range of the same size for singletons
  */
 public record Shard(Consistency consistency, int replicas, int number) implements Comparable<Shard> {
-    /** How many shards there are for each number of replicas. */
+    /** The number of shards for each consistency level and number of replicas. */
     public static final int COUNT = 1024;
 
-    /** How many there are for actors whose states are in a journal that all nodes share. Each is a range of the journal, and moves with one step. */
+    /** The number of shards in a shared journal. Each is one range of the journal, and moves in a single step. */
     static final int SHARED_COUNT = 256;
 
-    /** In the place of the number of replicas if all nodes share the journal: there is one copy, in no node. */
+    /** The number of replicas that denotes a shared journal, which holds the only copy. */
     static final int SHARED = 1;
 
     private static final String SHARED_NAME = "shared/";
 
-    /** The fewest copies that are replicas of each other. */
     public static final int MIN_REPLICAS = 2;
 
-    /** The most. */
     public static final int MAX_REPLICAS = 7;
 
-    /** The order is the protocol's. */
+    /** The order is part of the wire protocol. */
     private static final List<Consistency> LEVELS = List.of(Consistency.ONE, Consistency.QUORUM, Consistency.ALL);
 
     private static final Comparator<Shard> ORDER = Comparator.comparing(Shard::consistency)
@@ -45,33 +43,33 @@ public record Shard(Consistency consistency, int replicas, int number) implement
 
     public Shard {
         if (replicas < SHARED || replicas > MAX_REPLICAS || number < 0 || number >= 2 * COUNT) {
-            throw new MalformedException("there is no shard " + number + " of " + replicas + " replicas");
+            throw new MalformedException("invalid shard " + number + " with " + replicas + " replicas");
         }
     }
 
-    /** The shard of a key. The same in every JVM. */
+    /** Returns the shard of a key, which is the same in every JVM. */
     static Shard of(Consistency consistency, int replicas, String key) {
         int count = replicas == SHARED ? SHARED_COUNT : COUNT;
         return new Shard(consistency, replicas, (int) Long.remainderUnsigned(StableHash.of(key), count));
     }
 
-    /** The shard of a singleton's key: none but singletons are in it. */
+    /** Returns the shard of a singleton's key. Such shards contain only singletons. */
     static Shard ofSingleton(Consistency consistency, int replicas, String key) {
         return new Shard(
                 consistency, replicas, COUNT + of(consistency, replicas, key).number());
     }
 
-    /** Whether singletons are in it: somebody has to own it all the time. */
+    /** Returns whether the shard contains singletons, and must therefore always have an owner. */
     public boolean isOfSingletons() {
         return number >= COUNT;
     }
 
-    /** All of a shared journal, but for those of singletons. */
+    /** Returns all shards of a shared journal, except those for singletons. */
     public static List<Shard> allShared() {
         return shared(0);
     }
 
-    /** Those of singletons in a shared journal. */
+    /** Returns the singleton shards of a shared journal. */
     public static List<Shard> allOfSharedSingletons() {
         return shared(COUNT);
     }
@@ -82,17 +80,17 @@ public record Shard(Consistency consistency, int replicas, int number) implement
                 .toList();
     }
 
-    /** Whether the states of its actors are in a journal that all nodes share. */
+    /** Returns whether the shard's states are in a shared journal. */
     public boolean isShared() {
         return replicas == SHARED;
     }
 
-    /** By which number a shared journal knows it. */
+    /** Returns the shard's range in a shared journal. */
     public int range() {
         return number;
     }
 
-    /** Reads what {@link #toString} gives. */
+    /** Parses the output of {@link #toString}. */
     public static Shard parse(String text) {
         if (text.startsWith(SHARED_NAME)) {
             return new Shard(Consistency.QUORUM, SHARED, Integer.parseInt(text.substring(SHARED_NAME.length())));
@@ -104,12 +102,12 @@ public record Shard(Consistency consistency, int replicas, int number) implement
                 Integer.parseInt(parts[2]));
     }
 
-    /** More than half of the replicas: any two such sets have one in common. */
+    /** Returns the size of a majority of the replicas. */
     public int quorum() {
         return replicas / 2 + 1;
     }
 
-    /** How many copies must have a change before anybody hears of it. */
+    /** Returns the number of replicas that must have a write before it is acknowledged. */
     public int needed() {
         return switch (consistency) {
             case ONE -> 1;
@@ -118,24 +116,22 @@ public record Shard(Consistency consistency, int replicas, int number) implement
         };
     }
 
-    /** How many of these stores have to be asked, so that one of them has what a quorum acknowledged. */
+    /** Returns how many of the given number of replicas must be read in order to intersect every write quorum. */
     public int readQuorum(int stores) {
         return stores == 0 ? 0 : Math.max(1, stores - quorum() + 1);
     }
 
-    /** Writes it. */
     public void write(ByteBuf out) {
         out.writeByte(LEVELS.indexOf(consistency)).writeByte(replicas).writeShort(number);
     }
 
-    /** Reads one. */
     public static Shard read(ByteBuf in) {
         if (in.readableBytes() < 2 + Short.BYTES) {
             throw new MalformedException("expected a shard");
         }
         int level = Primitives.readByte(in);
         if (level >= LEVELS.size()) {
-            throw new MalformedException("there is no consistency " + level);
+            throw new MalformedException("unknown consistency level " + level);
         }
         return new Shard(LEVELS.get(level), Primitives.readByte(in), in.readUnsignedShort());
     }
@@ -145,7 +141,7 @@ public record Shard(Consistency consistency, int replicas, int number) implement
         return ORDER.compare(this, other);
     }
 
-    /** As in {@code quorum-3/417}, or {@code shared/17}. */
+    /** Returns a name such as {@code quorum-3/417} or {@code shared/17}. */
     @Override
     public String toString() {
         return isShared()

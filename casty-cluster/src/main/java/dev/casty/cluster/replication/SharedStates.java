@@ -21,24 +21,27 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The states in a journal that all nodes share, as one node reads and writes them. The journal has to know when an actor wants to be woken, so each entry begins with that
- * time if there is one. Any thread; answers come on the loop, where it is said.
+ * Reads and writes actor states in a shared journal. If an actor has a pending wake-up, its entries are prefixed with
+ * that time, so that the journal can index it. Thread-safe; callbacks run on the loop where noted.
  */
 public final class SharedStates {
     private final OpenSharedJournal journal;
     private final Loop loop;
     private final ToLongFunction<Entry> wakeTimes;
     private final LongConsumer wakeAt;
-    /** What is told at this moment, so that an actor that begins with it need not read it again. On the loop. */
+    /**
+     * The state that is being passed to a reader, so that an actor which starts from it need not read it again.
+     * Confined to the loop.
+     */
     private @Nullable Told told;
 
     private record Told(String key, Stored stored) {}
 
     /**
-     * Those of one node.
+     * Creates the store for one node.
      *
-     * @param wakeTimes when the actor wants to be woken whose last entry this is
-     * @param wakeAt is told what the journal is about to know of that
+     * @param wakeTimes extracts the wake-up time from an actor's last entry
+     * @param wakeAt notified of each wake-up time before it is written
      */
     public SharedStates(OpenSharedJournal journal, Loop loop, ToLongFunction<Entry> wakeTimes, LongConsumer wakeAt) {
         this.journal = journal;
@@ -47,7 +50,6 @@ public final class SharedStates {
         this.wakeAt = wakeAt;
     }
 
-    /** The journal. */
     public OpenSharedJournal journal() {
         return journal;
     }
@@ -57,12 +59,14 @@ public final class SharedStates {
         return journal.generation();
     }
 
-    /** Has the journal refuse older tokens. Tells on the loop which is the greatest; null if that is not certain. */
+    /**
+     * Makes the journal reject older tokens. Reports the highest token on the loop, or null if the outcome is unknown.
+     */
     void fence(Claim claim, Consumer<@Nullable Long> fenced) {
         tell(journal.fence(claim.range(), claim.token()), fenced);
     }
 
-    /** Another shard is this node's: some of its actors may want to be woken. */
+    /** Triggers a check for due wake-ups, because this node has opened another shard. */
     void opened() {
         wakeAt.accept(Long.MIN_VALUE);
     }
@@ -79,7 +83,7 @@ public final class SharedStates {
         }
     }
 
-    /** Reads a state, and tells it on the loop; null if the journal does not answer. */
+    /** Reads a state and reports it on the loop, or null if the journal doesn't respond. */
     void read(String key, Consumer<@Nullable Stored> reader) {
         tell(readNow(key), stored -> {
             told = stored == null ? null : new Told(key, stored);
@@ -88,7 +92,7 @@ public final class SharedStates {
         });
     }
 
-    /** Reads the state of an actor that begins, or looks at it. */
+    /** Reads the state of an actor that is starting or being inspected. */
     public CompletableFuture<Stored> find(String key) {
         var known = loop.isCurrent() ? told : null;
         return known != null && known.key().equals(key)
@@ -103,7 +107,7 @@ public final class SharedStates {
                         stored.entries().stream().map(SharedStates::withoutTime).toList()));
     }
 
-    /** An entry as it was before the journal got it. */
+    /** Strips the wake-up time from an entry. */
     public static Entry withoutTime(Entry entry) {
         var payload = entry.payload();
         return WakeTime.isIn(payload)
@@ -113,7 +117,7 @@ public final class SharedStates {
 
     void append(Claim claim, String key, long sequence, Entry entry, Receipt receipt) {
         if (loop.isCurrent()) {
-            // A journal may acknowledge at once, and the actor that then starts must not get the state from before.
+            // A journal may acknowledge synchronously, and an actor that starts then must not get the earlier state.
             told = null;
         }
         journal.append(claim, key, sequence, entry.kind(), withTime(entry), receipt);
@@ -157,7 +161,10 @@ public final class SharedStates {
         });
     }
 
-    /** Finds the keys of these shards that have a state, and tells them on the loop; not at all if the journal does not answer. */
+    /**
+     * Reports the keys that have a state in the given shards, on the loop. Reports nothing if the journal doesn't
+     * respond.
+     */
     public void findKeys(Collection<Shard> shards, Consumer<List<String>> found) {
         var ranges = shards.stream().map(Shard::range).collect(Collectors.toUnmodifiableSet());
         tell(journal.keys(ranges), keys -> {

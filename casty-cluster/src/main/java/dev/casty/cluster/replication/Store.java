@@ -20,8 +20,8 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
- * The copies that a node has, in its journal, and of each shard the epoch below which it obeys nobody. What is in memory is how far each
- * copy goes. On the loop.
+ * Stores this node's replicas in its journal, along with the highest epoch that it has promised for each shard. Only
+ * the head of each state is kept in memory. Runs on the loop.
  */
 public final class Store {
     private static final String COPY = JournaledCopy.PREFIX;
@@ -37,7 +37,7 @@ public final class Store {
         private long epoch;
         private long epochRecords;
         private final Map<String, Kept> copies = new TreeMap<>();
-        /** How many copies have to be read again, because the journal has refused an entry. */
+        /** The number of keys that are being reread after a failed write. */
         private int uncertain;
 
         private final List<Runnable> whenCertain = new ArrayList<>();
@@ -47,7 +47,7 @@ public final class Store {
         private Head head = Head.NONE;
         private long records;
         private boolean uncertain;
-        /** Whether it is that of a deleted actor. */
+        /** Whether the state is a tombstone. */
         private boolean deleted;
 
         void set(Copy copy) {
@@ -63,17 +63,12 @@ public final class Store {
         this.wakeAt = wakeAt;
     }
 
-    /** What a journal has, of actors that nobody has to wake. Blocks while it reads that. */
-    public static Store open(OpenJournal journal, Loop loop) {
-        return open(journal, loop, any -> WakeTime.NEVER, (key, millis) -> {});
-    }
-
     /**
-     * What a journal has. Blocks while it reads that.
+     * Recovers the store from the journal. Blocks.
      *
-     * @param loop on which everything else happens
-     * @param wakeTimes when the actor wants to be woken whose last entry this is
-     * @param wakeAt is told with each record of an actor what the journal is about to know of that
+     * @param loop the loop on which all other methods run
+     * @param wakeTimes extracts the wake-up time from an actor's last entry
+     * @param wakeAt notified of an actor's wake-up time before each of its records is written
      */
     public static Store open(
             OpenJournal journal, Loop loop, ToLongFunction<Entry> wakeTimes, ObjLongConsumer<String> wakeAt) {
@@ -94,7 +89,7 @@ public final class Store {
         kept.records = stored.sequence();
         kept.set(CopyRecord.copyOf(stored));
         if (kept.head.equals(Head.NONE)) {
-            // Earlier versions leave that behind.
+            // Earlier versions leave such empty records behind.
             journal.append(COPY + key, stored.sequence() + 1, Entry.Kind.DELETION, new byte[0], new Told(safe -> {}));
             return;
         }
@@ -113,24 +108,24 @@ public final class Store {
         return holdings.computeIfAbsent(shard, any -> new Holding());
     }
 
-    /** The shards of which it has something. */
+    /** Returns the shards for which this store has a state or a promise. */
     public Set<Shard> shards() {
         return Set.copyOf(holdings.keySet());
     }
 
-    /** How many actors it has, or had, a copy of in a shard. */
+    /** Returns the number of keys in a shard, including tombstones. */
     public int size(Shard shard) {
         var known = holdings.get(shard);
         return known == null ? 0 : known.copies.size();
     }
 
-    /** The keys of the same actors. */
+    /** Returns the keys in a shard, including tombstones. */
     public Stream<String> keys(Shard shard) {
         var known = holdings.get(shard);
         return known == null ? Stream.of() : known.copies.keySet().stream();
     }
 
-    /** The keys of those that were deleted. */
+    /** Returns the keys that have only a tombstone. */
     List<String> deleted(Shard shard) {
         var known = holdings.get(shard);
         return known == null
@@ -141,15 +136,15 @@ public final class Store {
                         .toList();
     }
 
-    /** The epoch below which nobody is obeyed. */
+    /** Returns the promised epoch. Requests from lower epochs must be rejected. */
     public long epoch(Shard shard) {
         var known = holdings.get(shard);
         return known == null ? 0 : known.epoch;
     }
 
     /**
-     * Obeys nobody below this epoch any more, at once; and says when that, and all that was written before, will survive a crash. Not
-     * before what is here is known for certain.
+     * Promises to reject lower epochs, effective immediately. The callback runs once the promise and all earlier writes
+     * are durable, and any rereads after failed writes have finished.
      */
     void promise(Shard shard, long epoch, WriteCallback written) {
         var holding = holding(shard);
@@ -190,7 +185,7 @@ public final class Store {
         }
     }
 
-    /** How far the copies of a shard go, by key. */
+    /** Returns the head of each key in a shard. */
     Map<String, Head> heads(Shard shard) {
         var heads = new TreeMap<String, Head>();
         var known = holdings.get(shard);
@@ -204,14 +199,13 @@ public final class Store {
         return heads;
     }
 
-    /** How far the copy of a key goes. */
     Head head(Shard shard, String key) {
         var known = holdings.get(shard);
         var kept = known == null ? null : known.copies.get(key);
         return kept == null ? Head.NONE : kept.head;
     }
 
-    /** Reads the copy of a key, and hands it over on the loop; not at all if the journal can't be read. */
+    /** Reads a key's state and reports it on the loop. Reports nothing if the journal can't be read. */
     void read(String key, Consumer<Copy> reader) {
         var unused = journal.readAsync(COPY + key).whenComplete((stored, failure) -> {
             if (stored != null) {
@@ -220,19 +214,21 @@ public final class Store {
         });
     }
 
-    /** The copy of a key, for whoever does not own its shard; it has no entries if there is none. Fails if the journal can't be read. */
+    /**
+     * Reads a key's state without owning its shard. The result has no entries if there is no state, and fails if the
+     * journal can't be read.
+     */
     public CompletableFuture<Copy> find(String key) {
         return head(ReplicaName.parse(key).shard(), key).equals(Head.NONE)
                 ? CompletableFuture.completedFuture(Copy.NOTHING)
                 : journal.readAsync(COPY + key).thenApply(CopyRecord::copyOf);
     }
 
-    /** Adds an entry to a copy. */
     void append(Shard shard, String key, Head head, Entry entry, WriteCallback written) {
         write(shard, key, CopyRecord.next(head, entry), written);
     }
 
-    /** Replaces a copy, by pieces; what was there before counts until the last has come. */
+    /** Stores a chunk of a replacement state. The old state stays valid until the last chunk is stored. */
     void install(
             Shard shard,
             String key,
@@ -244,7 +240,7 @@ public final class Store {
         write(shard, key, CopyRecord.piece(head, first, last, entries), written);
     }
 
-    /** Forgets a copy: nothing of it is left, here or in the journal. */
+    /** Removes a key from memory and from the journal, without leaving a tombstone. */
     void drop(Shard shard, String key, WriteCallback written) {
         write(shard, key, CopyRecord.piece(Head.NONE, true, true, List.of()), written);
         holding(shard).copies.computeIfPresent(key, (any, kept) -> kept.head.equals(Head.NONE) ? null : kept);
@@ -269,7 +265,7 @@ public final class Store {
         }));
     }
 
-    /** The record has to say for the journal when the actor wants to be woken: its entries lie inside. */
+    /** Prefixes the record with the actor's wake-up time, which the journal can't see in the nested entries. */
     private byte[] bytesOf(String key, CopyRecord record) {
         long wakeMillis = record.counts() && !record.entries().isEmpty()
                 ? wakeTimes.applyAsLong(record.entries().getLast())
@@ -278,7 +274,7 @@ public final class Store {
         return wakeMillis == WakeTime.NEVER ? record.toBytes() : WakeTime.put(wakeMillis, record.toBytes());
     }
 
-    /** After a refused entry only the journal knows what it has. */
+    /** Rereads a key after a failed write, when only the journal knows its state. */
     private void reread(Holding holding, String key, Kept kept) {
         if (kept.uncertain) {
             return;
@@ -287,7 +283,7 @@ public final class Store {
         holding.uncertain++;
         var unused = journal.readAsync(COPY + key)
                 .whenComplete((stored, failure) -> onLoop(() -> {
-                    // A journal that can't be read has nothing to say, and acknowledges nothing either.
+                    // If the journal can't be read, the key keeps rejecting writes.
                     if (stored != null) {
                         kept.records = stored.sequence();
                         kept.set(CopyRecord.copyOf(stored));
@@ -305,7 +301,7 @@ public final class Store {
         }
     }
 
-    /** Brings a receipt to the loop. */
+    /** Reports the outcome of a journal write on the loop. */
     private final class Told implements Receipt {
         private final WriteCallback written;
 

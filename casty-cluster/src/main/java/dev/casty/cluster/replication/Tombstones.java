@@ -5,21 +5,21 @@ import java.util.Deque;
 import java.util.function.BiConsumer;
 
 /**
- * The deleted actors of a shard whose replicas still remember them. As long as one replica may lack the deletion, the others have to know of it, or what it has
- * would come back. When all have it, nobody needs it any more.
+ * Tracks a shard's deleted actors until every replica has the deletion, after which their tombstones can be purged.
+ * Purging earlier would let a replica that missed the deletion resurrect the actor.
  *
- * <p>A later actor of that name must be newer for everybody than what there was in the same epoch. So the entries of new actors are numbered from above those that were
- * forgotten.
+ * <p>An actor that is recreated in the same epoch must appear newer than its predecessor on every replica. The sequence
+ * numbers of new actors therefore start above those of all purged tombstones.
  */
 final class Tombstones {
     private final Deque<Tombstone> waiting = new ArrayDeque<>(1);
     private long forgotten;
 
     /**
-     * An actor without a state.
+     * A deleted actor.
      *
-     * @param position the number of the deletion among the shard's changes
-     * @param head how far its copy goes
+     * @param position the deletion's number among the shard's writes
+     * @param head the head of the deletion
      */
     private record Tombstone(long position, String key, Head head) {}
 
@@ -27,7 +27,7 @@ final class Tombstones {
         waiting.add(new Tombstone(position, key, head));
     }
 
-    /** All replicas have the changes up to this one. Those that can be forgotten go to {@code forget}. */
+    /** Passes the tombstones up to a position, which all replicas have reached, to {@code forget}. */
     void settle(long position, BiConsumer<String, Head> forget) {
         for (var first = waiting.peek(); first != null && first.position() <= position; first = waiting.peek()) {
             waiting.remove();
@@ -40,7 +40,7 @@ final class Tombstones {
         return waiting.isEmpty();
     }
 
-    /** Of an actor of which nothing is known: it may be one that was forgotten. */
+    /** Returns the head to assume for an unknown key, which may have been purged. */
     Head head() {
         return new Head(0, forgotten);
     }

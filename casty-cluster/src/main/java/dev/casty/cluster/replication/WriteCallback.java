@@ -1,12 +1,12 @@
 package dev.casty.cluster.replication;
 
-/** Told on the loop what became of something that was to be written. */
+/** Receives the outcome of a local write, on the loop. */
 @FunctionalInterface
 interface WriteCallback {
     /**
-     * It is decided.
+     * Reports the outcome.
      *
-     * @param safe whether it will survive a crash; if not, it was not written, or nobody knows
+     * @param safe true if the write is durable; false if it failed or its outcome is unknown
      */
     void done(boolean safe);
 }

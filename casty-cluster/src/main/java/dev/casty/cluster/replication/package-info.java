@@ -1,7 +1,7 @@
 /**
- * Copies of actors' states on several nodes, as a pure core: the owner of a shard brings the copies of all its replicas to one state, and
- * then sends them each change. Who is the owner is decided elsewhere; here the older of two is refused. On a node's loop, or that of a
- * simulation.
+ * The primary-backup protocol that replicates a shard's actor states to a quorum: the primary brings its replicas up to
+ * date, and then streams each write to them. Primaries are chosen in {@code ownership}; this package only fences off
+ * older epochs, and has no threads of its own.
  */
 @NullMarked
 package dev.casty.cluster.replication;

@@ -7,18 +7,18 @@ import dev.casty.runtime.host.HostedActor;
 import dev.casty.runtime.host.Watchable;
 import dev.casty.runtime.host.Watcher;
 
-/** Something to be done where a clustered actor is, in its order among the messages to it. */
+/** A control operation, such as stop or watch, that is routed to a clustered actor in order with its messages. */
 sealed interface ActorCommand {
-    /** It is on this node. */
+    /** Executes the command on an actor of this node. */
     void here(HostedActor cell);
 
-    /** It is there. False if that node is taken for gone. */
+    /** Sends the command to the actor's node. Returns false if that node has been declared dead. */
     boolean there(PeerLink link, ActorAddress address);
 
-    /** It is nowhere. */
+    /** Completes the command when the actor can't be found. */
     void nowhere();
 
-    /** Stop it. */
+    /** Stops the actor. */
     record Stop() implements ActorCommand {
         @Override
         public void here(HostedActor cell) {
@@ -32,11 +32,11 @@ sealed interface ActorCommand {
 
         @Override
         public void nowhere() {
-            // So it has stopped.
+            // There is nothing to stop.
         }
     }
 
-    /** Watch it. */
+    /** Starts watching the actor. */
     record Watch(RemoteWatches watches, NamedTarget target, Watcher watcher) implements ActorCommand {
         @Override
         public void here(HostedActor cell) {
@@ -55,7 +55,7 @@ sealed interface ActorCommand {
         }
     }
 
-    /** Watch it for somebody elsewhere, who takes it to be here. */
+    /** Starts watching the actor for a remote watcher, which expects it to be on this node. */
     record WatchHere(NamedTarget target, Watcher watcher) implements ActorCommand {
         @Override
         public void here(HostedActor cell) {
@@ -74,7 +74,7 @@ sealed interface ActorCommand {
         }
     }
 
-    /** Don't watch it any more. */
+    /** Stops watching the actor. */
     record Unwatch(RemoteWatches watches, NamedTarget target, Watcher watcher) implements ActorCommand {
         @Override
         public void here(HostedActor cell) {
@@ -89,11 +89,11 @@ sealed interface ActorCommand {
 
         @Override
         public void nowhere() {
-            // So nobody is watched.
+            // There is no watch to remove.
         }
     }
 
-    /** Who watches a name, and is told of the name: the cell behind it is not what it knows. */
+    /** Reports a cell's termination as that of the named target, which is what the watcher knows. */
     record Through(NamedTarget target, Watcher watcher) implements Watcher {
         @Override
         public void watchedStopped(Watchable cell) {

@@ -10,7 +10,7 @@ import dev.casty.spi.Addresses;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Makes clustered actors on this node, as their specs say that have travelled. On the loop. */
+/** Creates clustered actors on this node from their serialized specs. Runs on the loop. */
 public final class ActorFactory {
     private final HostedSystem local;
     private final TypeIndex types;
@@ -18,11 +18,11 @@ public final class ActorFactory {
     private final ProgramMatch match;
 
     /**
-     * Of one node.
+     * Creates the factory of one node.
      *
-     * @param types the actor classes that are known here
-     * @param addresses how refs in specs are read
-     * @param match is told what is made
+     * @param types the actor classes known to this node
+     * @param addresses decodes the refs in specs
+     * @param match records the constructors that are used
      */
     public ActorFactory(HostedSystem local, TypeIndex types, Addresses addresses, ProgramMatch match) {
         this.local = local;
@@ -31,15 +31,14 @@ public final class ActorFactory {
         this.match = match;
     }
 
-    /** The class of an actor. */
     public ActorType<?, ?> typeOf(EncodedSpec encoded) {
         return types.require(encoded.type());
     }
 
     /**
-     * The actor at a path of this machine: the one that exists, or a new one.
+     * Returns the local actor at a path, creating it if necessary.
      *
-     * @param given the spec itself, if it is known here
+     * @param given the original spec, if this node has it
      */
     public HostedActor make(String path, EncodedSpec encoded, @Nullable ActorSpec<?> given) {
         var spec = given == null ? encoded.spec(typeOf(encoded), addresses) : given;
@@ -48,7 +47,7 @@ public final class ActorFactory {
         return made;
     }
 
-    /** As {@link #make}, for a message or a wake-up rather than a spawn. A deleted actor is not started by it. */
+    /** Like {@link #make}, but for a message or a wake-up rather than a spawn. It doesn't start a deleted actor. */
     public HostedActor reactivate(String path, EncodedSpec encoded) {
         var spec = encoded.spec(typeOf(encoded), addresses);
         var made = spec.durable() ? local.reactivate(path, spec) : local.spawn(path, spec);
@@ -56,21 +55,23 @@ public final class ActorFactory {
         return made;
     }
 
-    /** Whether a running actor can serve a spawn. If not, it was reactivated, and has to be replaced. */
+    /** Returns whether a running actor can serve a spawn. If not, it was reactivated and has to be replaced. */
     public boolean adopt(HostedActor cell, EncodedSpec wanted) {
         try {
             return cell.adopt(wanted.spec(typeOf(wanted), addresses));
         } catch (CodecException e) {
-            return true; // this node could not create the replacement
+            return true; // This node could not create the replacement.
         }
     }
 
-    /** What other nodes want to know of the actors that it makes. */
     public ProgramMatch match() {
         return match;
     }
 
-    /** Whether the actor's class has a constructor for the arguments here: those may be of another version of the program. */
+    /**
+     * Returns whether this node has a constructor for the spec's arguments, which may come from another version of the
+     * program.
+     */
     public boolean canMake(EncodedSpec encoded) {
         try {
             var unused = encoded.spec(typeOf(encoded), addresses);
@@ -80,7 +81,7 @@ public final class ActorFactory {
         }
     }
 
-    /** After how long without a message such an actor leaves memory; zero if it stays. */
+    /** Returns the idle time after which the actor is passivated, or zero for never. */
     public Duration passivateAfter(EncodedSpec encoded) {
         return encoded.passivateAfter(addresses);
     }

@@ -6,19 +6,18 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** How the paths of clustered actors follow from their names. */
+/** Converts between the names and the paths of clustered actors. */
 public final class ActorPaths {
-    /** What paths of clustered actors without replicas begin with; no path of another one does. */
+    /** The path prefix that is reserved for clustered actors without replicas. */
     private static final String PREFIX = "cluster:/";
 
     private ActorPaths() {}
 
-    /** The path of the actor of this name. */
     public static String pathOf(String name) {
         return ReplicaName.isKey(name) ? name : PREFIX + name;
     }
 
-    /** The name of an actor of this path that is known to the whole cluster; null if it is not. */
+    /** Returns the cluster-wide name for a path, or null if the path is not that of a top-level clustered actor. */
     public static @Nullable String nameOfPath(String path) {
         if (ReplicaName.isKey(path)) {
             return path.indexOf('/', path.indexOf('/') + 1) < 0 ? path : null;
@@ -28,12 +27,15 @@ public final class ActorPaths {
                 : null;
     }
 
-    /** The name of a clustered actor without replicas, and of those below it down to the one of this path; none if that is another one. */
+    /**
+     * Splits a path under an unreplicated clustered actor into its names, from the top down. Returns an empty list for
+     * other paths.
+     */
     public static List<String> namesOfPath(String path) {
         return path.startsWith(PREFIX) ? List.of(path.substring(PREFIX.length()).split("/", -1)) : List.of();
     }
 
-    /** The name that the user has given the actor of this path, which may have others in other scopes. */
+    /** Returns the name that the user gave the actor, without the scope prefix. */
     public static String withoutScope(String path) {
         if (ReplicaName.isKey(path)) {
             return ReplicaName.parse(path).userName();
@@ -42,17 +44,17 @@ public final class ActorPaths {
         return name != null ? name : path.startsWith("/") ? path.substring(1) : path;
     }
 
-    /** Whether a path begins with a name that no other actor of the cluster has. */
+    /** Returns whether the path belongs to a clustered actor or one of its descendants. */
     public static boolean isOfCluster(String path) {
         return ReplicaName.isKey(path) || path.startsWith(PREFIX);
     }
 
-    /** Whether an actor is known to the whole cluster. */
+    /** Returns whether an actor has a cluster-wide name. */
     public static boolean isClustered(HostedActor cell) {
         return nameOfPath(cell.path()) != null;
     }
 
-    /** The name of such an actor. */
+    /** Returns the cluster-wide name of an actor, which must have one. */
     public static String nameOf(HostedActor cell) {
         return Objects.requireNonNull(nameOfPath(cell.path()), cell.path());
     }

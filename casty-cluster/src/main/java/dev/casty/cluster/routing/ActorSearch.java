@@ -1,8 +1,8 @@
 package dev.casty.cluster.routing;
 
-/** Finds out where clustered actors are. */
+/** Finds the node that hosts a clustered actor. */
 @FunctionalInterface
 public interface ActorSearch {
-    /** Finds where an actor is, and tells the target. On the loop. */
+    /** Looks up the actor, and reports the result to the target. Called on the loop. */
     void locate(NamedTarget target);
 }

@@ -9,13 +9,14 @@ import dev.casty.spi.Arguments;
 import io.netty.buffer.ByteBuf;
 
 /**
- * Tells of what types the constructor arguments of a spec are, for a node with another version of the program. That stands behind the arguments, where versions
- * that know nothing of it do not look. Only arguments that are made of other types need it: the constructor's name has the types of the rest.
+ * Writes and checks the type signature of a spec's constructor arguments, for nodes that run another version of the
+ * program. The signature follows the arguments, where older versions ignore it. Only composite arguments need one,
+ * because the constructor's name contains the types of the others.
  */
 final class ArgumentTypes {
     private ArgumentTypes() {}
 
-    /** Writes them behind the arguments that begin there. */
+    /** Appends the signature of the arguments that start at the given offset. */
     static void write(ActorType<?, ?> type, ByteBuf out, int arguments) {
         var written = out.slice(arguments, out.writerIndex() - arguments);
         var signature = type.argumentSignature(Arguments.begin(new Unpacker(written)));
@@ -25,9 +26,9 @@ final class ArgumentTypes {
     }
 
     /**
-     * Makes sure that these arguments can be read here.
+     * Checks that this node can decode the arguments.
      *
-     * @throws CodecException naming what can't
+     * @throws CodecException if it can't; the message names the incompatible part
      */
     static void requireReadable(ActorType<?, ?> type, ByteBuf arguments) {
         var in = new Unpacker(arguments);

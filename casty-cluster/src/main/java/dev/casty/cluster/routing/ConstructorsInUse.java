@@ -6,21 +6,19 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** With which constructors the clustered actors of a node were made: another version of the program has to have them, too, or others that make do with less. Any thread. */
+/**
+ * The constructor signatures with which a node has created clustered actors. Another version of the program must have
+ * the same constructors, or ones that need fewer of the arguments. Thread-safe.
+ */
 public final class ConstructorsInUse {
-    /** More than a program has, or a class. */
+    /** These limits are far above what a real program needs. */
     private static final int MAX_TYPES = 10_000;
 
     private static final int MAX_CONSTRUCTORS = 100;
     private static final int MAX_SIGNATURE_BYTES = 64 * 1024;
 
-    /** By the stable names of classes. */
+    /** Keyed by the stable name of the actor class. */
     private final Map<String, Set<String>> signatures = new ConcurrentHashMap<>();
-
-    /** An actor was made. */
-    void add(EncodedSpec spec) {
-        add(spec.type(), spec.arguments().signature());
-    }
 
     void add(String type, String signature) {
         if (signatures.size() < MAX_TYPES || signatures.containsKey(type)) {
@@ -31,12 +29,11 @@ public final class ConstructorsInUse {
         }
     }
 
-    /** The stable names of classes, and the signatures of each. */
+    /** Returns the signatures by the stable name of their class. */
     public Map<String, Set<String>> all() {
         return signatures;
     }
 
-    /** Writes them. */
     public void write(ByteBuf out) {
         var all = Map.copyOf(signatures);
         Primitives.writeNumber(out, all.size());
@@ -48,7 +45,7 @@ public final class ConstructorsInUse {
         });
     }
 
-    /** Reads what another node has written; nothing, if its version does not tell. */
+    /** Reads another node's signatures. The result is empty if its version doesn't send them. */
     public static ConstructorsInUse read(ByteBuf in) {
         var read = new ConstructorsInUse();
         if (in.isReadable()) {

@@ -24,16 +24,16 @@ import dev.casty.runtime.host.Wording;
 import io.netty.buffer.ByteBuf;
 
 /**
- * The search for circles of actors that wait for each other over several nodes (edge chasing: Chandy, Misra and Haas, "Distributed
- * Deadlock Detection", TOCS 1983). For an ask that has waited a while, a probe follows whom the asked one waits for, from node to node;
- * if it comes to who waits in that ask, there is a circle.
+ * Detects cycles of blocking asks that span several nodes, by edge chasing (Chandy, Misra and Haas, "Distributed
+ * Deadlock Detection", TOCS 1983). When an ask has waited for a while, a probe follows the wait-for edges from node to
+ * node. If it returns to that ask, it has found a cycle.
  *
- * <p>What the probe has passed may have changed behind it. So a second one follows, and only if it passes the same asks the circle is
- * believed: each of them was there both times, and so all were there in between. On the loop.
+ * <p>The edges may change behind the probe, so a second probe must confirm the cycle by passing the same asks. Each of
+ * them was then pending both times, so all were pending at once in between. Runs on the loop.
  */
 public final class DeadlockDetector {
     private static final long EVERY_NANOS = 50_000_000;
-    /** A chain longer than this is taken for no circle; its asks end by their time-outs. */
+    /** A longer chain is not followed, and its asks are left to time out. */
     private static final int MAX_STEPS = 1000;
 
     private static final int MAX_TEXT_BYTES = 8192;
@@ -45,10 +45,10 @@ public final class DeadlockDetector {
     private final LocalActors actors;
 
     /**
-     * Of one node.
+     * Creates the detector of one node.
      *
-     * @param pending the asks of this node that others answer
-     * @param actors who is asked here
+     * @param pending this node's asks to other nodes
+     * @param actors resolves the addresses of local actors
      */
     public DeadlockDetector(Peer self, Loop loop, PeerLinks links, PendingAsks pending, LocalActors actors) {
         this.self = self;
@@ -59,14 +59,14 @@ public final class DeadlockDetector {
     }
 
     /**
-     * A search under way.
+     * A probe that follows wait-for edges.
      *
-     * @param origin on which node the ask waits that it is for
-     * @param number which one that is there
-     * @param seen stands for the asks that it has passed
-     * @param before what the first search came to; 0 while it is the first
-     * @param steps how many asks it has passed
-     * @param text what it has passed, for the exception
+     * @param origin the node of the ask that started it
+     * @param number the ID of that ask on its node
+     * @param seen a hash of the asks that it has passed
+     * @param before the final hash of the first probe, or 0 if this is the first
+     * @param steps the number of asks that it has passed
+     * @param text a description of those asks, for the exception
      */
     private record Probe(Peer origin, long number, long seen, long before, int steps, String text) {
         Probe pass(Participant asker, PendingAsk ask) {
@@ -76,11 +76,11 @@ public final class DeadlockDetector {
                     StableHash.numbered(seen, System.identityHashCode(ask)),
                     before,
                     steps + 1,
-                    text + describe(asker.path(), ask));
+                    text + " " + asker.path() + describe(ask));
         }
 
-        private static String describe(String asker, PendingAsk ask) {
-            return " " + asker + " asks " + ask.asked().path() + " (" + Wording.name(ask.message()) + ").";
+        private static String describe(PendingAsk ask) {
+            return " asks " + ask.asked().path() + " (" + Wording.name(ask.message()) + ").";
         }
 
         void write(ByteBuf out) {
@@ -102,7 +102,7 @@ public final class DeadlockDetector {
         }
     }
 
-    /** Looks as long as there is somebody who might be in a circle. */
+    /** Schedules periodic checks for as long as any remote ask is blocking. */
     public void start() {
         pending.whenAnyBlocks(() -> loop.schedule(EVERY_NANOS, this::look));
     }
@@ -117,8 +117,7 @@ public final class DeadlockDetector {
     }
 
     private void begin(long number, PendingAsk ask, Peer peer, ActorAddress to, long before) {
-        var text = " asks " + ask.asked().path() + " (" + Wording.name(ask.message()) + ").";
-        send(peer, to, new Probe(self, number, 1, before, 0, text));
+        send(peer, to, new Probe(self, number, 1, before, 0, Probe.describe(ask)));
     }
 
     private void send(Peer peer, ActorAddress to, Probe probe) {
@@ -130,7 +129,7 @@ public final class DeadlockDetector {
         }
     }
 
-    /** A probe has come for an actor of this node. */
+    /** Handles a probe that is addressed to a local actor. */
     public void probed(ByteBuf item) {
         var probe = Probe.read(item);
         var asked = actors.find(ActorAddress.read(item));
@@ -176,9 +175,8 @@ public final class DeadlockDetector {
                 begin(probe.number(), ask, entry.peer(), entry.to(), probe.seen());
             }
         } else if (probe.before() == probe.seen()) {
-            var text = "a circle of actors that wait for each other: " + asker.path() + probe.text()
-                    + " None could ever answer. Break the circle: send instead of ask at one of them, or askAsync with"
-                    + " ctx.pipeToSelf";
+            var text = "deadlock, because these actors wait for each other: " + asker.path() + probe.text()
+                    + " Break the cycle: have one of them use send instead of ask, or askAsync with ctx.pipeToSelf";
             ask.fail(() -> new AskCycleException(text));
         }
     }

@@ -25,23 +25,26 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A spec on its way to the node on which its actor will live.
+ * A serialized actor spec, as sent to the node that will host the actor.
  *
  * @param type the stable name of the actor's class
- * @param bytes what the spec says, and the arguments
- * @param bound whether it stays on its node whatever happens: its state is in that node's journal, or it was spawned so
+ * @param bytes the settings and constructor arguments
+ * @param bound whether the actor never leaves its node, because it is pinned or its state is in that node's journal
  */
-@SuppressWarnings("ArrayRecordComponent") // compared by contents, below
+@SuppressWarnings("ArrayRecordComponent") // equals compares the contents
 public record EncodedSpec(String type, byte[] bytes, boolean bound) {
-    /** How long the name of a class may be. */
     public static final int MAX_TYPE_BYTES = 4096;
 
-    /** The settings, and the arguments. */
+    /** The number of array elements: the settings, followed by the arguments. */
     static final int PARTS = PlanCodec.PARTS + 1;
-    /** In front of the others: after what time the actor leaves memory. Where it stays, nothing is written that older nodes can't read. */
+    /** The passivation timeout comes first. It is omitted if unset, so that older nodes can read the spec. */
     static final int PARTS_WITH_PASSIVATION = PARTS + 1;
 
-    /** Writes a spec. Throws {@link CodecException} if its arguments can't be written, or are too large for a message. */
+    /**
+     * Serializes a spec.
+     *
+     * @throws CodecException if its arguments are not serializable, or are too large for a message
+     */
     public static EncodedSpec of(ActorSpec<?> spec, Addresses addresses, int maxBytes) {
         var out = Unpooled.buffer();
         var packer = new Packer(out, addresses);
@@ -59,24 +62,22 @@ public record EncodedSpec(String type, byte[] bytes, boolean bound) {
         spec.arguments().write(packer);
         ArgumentTypes.write(spec.type(), out, arguments);
         if (out.readableBytes() > maxBytes) {
-            throw new CodecException("its arguments take " + out.readableBytes()
-                    + " bytes; a message between nodes has at most " + maxBytes
-                    + ": send the actor what is large, or raise maxMessageBytes on all nodes");
+            throw new CodecException("its arguments take " + out.readableBytes() + " bytes, but the limit is " + maxBytes + ". Pass less data to the constructor, or raise maxMessageBytes on all nodes");
         }
         return new EncodedSpec(spec.type().stableName(), ByteBufUtil.getBytes(out), spec.durable() || isPinned(spec));
     }
 
-    /** Whether the actor is to be where it is spawned. */
+    /** Returns whether the actor must run on the node that spawns it. */
     public static boolean isPinned(@Nullable ActorSpec<?> spec) {
         return spec != null && spec.scope() instanceof ClusterScope scope && scope.isPinned();
     }
 
-    /** The other one; what was bound to its node stays bound. */
+    /** Returns the other spec, which inherits this spec's binding to its node. */
     public EncodedSpec replacedBy(EncodedSpec other) {
         return new EncodedSpec(other.type, other.bytes, bound || other.bound);
     }
 
-    /** Of what has stopped for good: only of which class it was matters. */
+    /** Returns the spec to keep for an actor that has stopped permanently, when only its class matters. */
     public EncodedSpec withoutArguments() {
         return new EncodedSpec(type, new byte[0], bound);
     }
@@ -93,14 +94,14 @@ public record EncodedSpec(String type, byte[] bytes, boolean bound) {
         boolean bound = readByte(in) != 0;
         int length = readNumber(in, in.readableBytes());
         if (length > in.readableBytes()) {
-            throw new MalformedException("expected " + length + " bytes, and there are " + in.readableBytes());
+            throw new MalformedException("expected " + length + " bytes, but found " + in.readableBytes());
         }
         var bytes = ByteBufUtil.getBytes(in, in.readerIndex(), length);
         in.skipBytes(length);
         return new EncodedSpec(type, bytes, bound);
     }
 
-    /** After how long without a message the actor leaves memory; zero if it stays. */
+    /** Returns the idle time after which the actor is passivated, or zero for never. */
     public Duration passivateAfter(Addresses addresses) {
         return readPassivation(new Unpacker(Unpooled.wrappedBuffer(bytes), addresses));
     }
@@ -114,12 +115,12 @@ public record EncodedSpec(String type, byte[] bytes, boolean bound) {
         return Duration.ZERO;
     }
 
-    /** The spec again. */
+    /** Deserializes the spec. */
     public ActorSpec<?> spec(ActorType<?, ?> known, Addresses addresses) {
         return read(known, new Unpacker(Unpooled.wrappedBuffer(bytes), addresses), addresses);
     }
 
-    /** What its actor's constructor is given. */
+    /** Returns the serialized constructor arguments. */
     SentArguments arguments() {
         var in = new Unpacker(Unpooled.wrappedBuffer(bytes));
         // The arguments are the last part.

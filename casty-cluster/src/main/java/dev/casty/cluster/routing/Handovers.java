@@ -6,15 +6,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Actors that have begun here while somebody still brings what was sent to them before: the one that left memory had mail, say, and hands it on just now. What
- * comes for them from other nodes meanwhile goes behind that.
- *
- * <p>On the loop.
+ * Preserves message order for actors that have started on this node while older messages are still being forwarded to
+ * them, for example from the mailbox of a passivated cell. Messages from other nodes queue behind those. Runs on the
+ * loop.
  */
 public final class Handovers {
     private final Map<HostedActor, NamedTarget> behindOthers = new HashMap<>();
 
-    /** An actor has begun. */
+    /** Called when an actor has started. */
     public void began(HostedActor cell, NamedTarget target) {
         target.began(cell);
         if (target.hasOlderMail(cell)) {
@@ -22,7 +21,7 @@ public final class Handovers {
         }
     }
 
-    /** Who has older mail for an actor, and takes what comes now; null if the actor may have it at once. */
+    /** Returns the target through which new messages must queue, or null if the actor can receive them directly. */
     @Nullable
     public NamedTarget olderMail(HostedActor cell) {
         var target = behindOthers.isEmpty() ? null : behindOthers.get(cell);
@@ -33,7 +32,6 @@ public final class Handovers {
         return target;
     }
 
-    /** An actor has stopped. */
     public void stopped(HostedActor cell) {
         behindOthers.remove(cell);
     }

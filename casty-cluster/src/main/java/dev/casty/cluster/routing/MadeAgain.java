@@ -11,13 +11,12 @@ import java.time.Duration;
 import java.util.Arrays;
 
 /**
- * How an actor is made, in the form that a system without a cluster keeps beside its state ({@link WrittenSpec}), and in that of a cluster ({@link EncodedSpec}). Both say the same in
- * another order, so the one becomes the other without the actor's class.
+ * Converts a serialized spec between the standalone format ({@link WrittenSpec}) and the cluster format
+ * ({@link EncodedSpec}). Both hold the same data in a different order, so the actor's class is not needed.
  */
 public final class MadeAgain {
     private MadeAgain() {}
 
-    /** The one of a cluster. */
     public static EncodedSpec inCluster(byte[] written) {
         var in = new Unpacker(Unpooled.wrappedBuffer(written));
         PlanCodec.requireParts(in.unpackArrayHeader(), WrittenSpec.PARTS, "a spec");
@@ -41,7 +40,6 @@ public final class MadeAgain {
         return new EncodedSpec(type, ByteBufUtil.getBytes(out.buffer()), true);
     }
 
-    /** The one without a cluster. */
     public static byte[] alone(EncodedSpec encoded) {
         var bytes = encoded.bytes();
         var in = new Unpacker(Unpooled.wrappedBuffer(bytes));
@@ -61,7 +59,7 @@ public final class MadeAgain {
         return ByteBufUtil.getBytes(out.buffer());
     }
 
-    /** The bytes of the next values. */
+    /** Consumes the given number of values, and returns their bytes. */
     private static byte[] skipped(Unpacker in, byte[] bytes, int values) {
         int start = in.offset();
         for (int left = values; left > 0; left--) {

@@ -33,11 +33,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A clustered actor, as this node sees it. Where it is is found out when something is sent to it first, and again when it is not
- * there any more; what is sent meanwhile waits in its {@link Route}.
+ * The local proxy behind the refs to a clustered actor. It looks up the actor's location on first use and again after a
+ * move; in the meantime, messages wait in its {@link Route}.
  */
 public final class NamedTarget implements Target, Participant, Watchable, ForwardingAddress, Forwarder, PinnedActor {
-    /** Who finds no room looks again after this. */
+    /** The interval at which a sender polls while the route's buffer is full. */
     private static final long ROOM_CHECK_NANOS = 1_000_000;
 
     private final TargetContext context;
@@ -48,10 +48,12 @@ public final class NamedTarget implements Target, Participant, Watchable, Forwar
     private final boolean replicated;
     private final Route route;
     private volatile @Nullable ActorSpec<?> spec;
-    /** The one with which it could not be made, as long as nobody was told why: the first message tries again, and is. */
+    /**
+     * A spec that failed to spawn without any caller being notified. The first message retries it and gets the error.
+     */
     private volatile @Nullable ActorSpec<?> unheard;
 
-    /** Whether the search in progress carries a spec. On the loop. */
+    /** Whether the search in progress carries a spec. Confined to the loop. */
     private boolean isSearchForSpawn;
     /** Whether the actor's owner has seen a spawn from this node since the route was opened. */
     private volatile boolean hasPassedSpawn;
@@ -73,12 +75,11 @@ public final class NamedTarget implements Target, Participant, Watchable, Forwar
         return address;
     }
 
-    /** The name by which the cluster knows it. */
+    /** Returns the actor's cluster-wide name. */
     public String name() {
         return name;
     }
 
-    /** Whether its state has replicas. */
     public boolean isReplicated() {
         return replicated;
     }
@@ -128,10 +129,10 @@ public final class NamedTarget implements Target, Participant, Watchable, Forwar
         route.sent(way);
     }
 
-    /** False if nothing goes that way any more. */
+    /** Returns false if the destination is no longer usable. */
     private boolean deliver(Object way, Object element) {
         if (way instanceof PeerLink link) {
-            // An ask whose time is over need not be sent any more.
+            // An ask that times out during backpressure need not be sent.
             return !(element instanceof ActorCommand) && !link.backpressure().await(address, this, element)
                     || send(link, element);
         }
@@ -148,13 +149,12 @@ public final class NamedTarget implements Target, Participant, Watchable, Forwar
 
     private void awaitRoom() {
         if (context.loop().isCurrent() || Thread.currentThread().isInterrupted()) {
-            throw new MailboxFullException(path() + " has no room: " + Route.MAX_WAITING
-                    + " messages wait until it is known on which node it is");
+            throw new MailboxFullException(path() + " can't accept more messages: " + Route.MAX_WAITING + " are already waiting for its node to be located");
         }
         context.local().park(ROOM_CHECK_NANOS);
     }
 
-    /** Sends an element to the actor's node. False if that is taken for gone. */
+    /** Sends an element to the actor's node. Returns false if that node has been declared dead. */
     boolean send(PeerLink link, Object element) {
         return switch (element) {
             case ActorCommand command -> command.there(link, address);
@@ -167,25 +167,25 @@ public final class NamedTarget implements Target, Participant, Watchable, Forwar
     @Override
     public void passOn(Object element) {
         if (!route.passOn(element)) {
-            refuse(element, () -> new MailboxFullException(path() + " moves, and too many messages wait for it"));
+            refuse(element, () -> new MailboxFullException(path() + " is moving to another node, and too many messages are waiting"));
         }
     }
 
-    /** What the actor did not handle where it was: it goes on where it is. */
+    /** Forwards a message that the actor left unprocessed in its previous cell. */
     @Override
     public void forward(Object element) {
         route.leftBehind(element);
     }
 
-    /** Why nothing is sent any more. */
+    /** Returns the exception for a message that can't be sent because this node is closed. */
     ActorStoppedException closed() {
         return new ActorStoppedException(
                 path() + " was not reached: " + context.self().address() + " is closed", null);
     }
 
-    // ---- being found: on the loop, but for the first
+    // ---- location lookup: on the loop unless noted otherwise
 
-    /** Lets the actor be made, if there is none; who wants that first says how. Any thread. */
+    /** Requests that the actor be created if it doesn't exist. The first spec wins. Thread-safe. */
     public void make(ActorSpec<?> given) {
         spawnedHere = true;
         pinned = EncodedSpec.isPinned(given);
@@ -201,7 +201,7 @@ public final class NamedTarget implements Target, Participant, Watchable, Forwar
         }
     }
 
-    /** Whether anybody has spawned it through this node. */
+    /** Returns whether the actor has been spawned through this node. */
     boolean isSpawnedHere() {
         return spawnedHere;
     }
@@ -211,19 +211,18 @@ public final class NamedTarget implements Target, Participant, Watchable, Forwar
         return pinned;
     }
 
-    /** Finds where it is. */
     void locate() {
         context.search().locate(this);
     }
 
-    /** How to make it, if somebody here wants that. */
+    /** Returns the spec of a pending spawn, or null. */
     @Nullable
     public ActorSpec<?> wanted() {
         var given = spec;
         return given == null ? unheard : given;
     }
 
-    /** Returns the spec for a search that begins now, or null if only an existing actor is wanted. */
+    /** Returns the spec for a search that starts now, or null if only an existing actor is wanted. */
     @Nullable
     ActorSpec<?> beginSearch() {
         var given = wanted();
@@ -231,10 +230,10 @@ public final class NamedTarget implements Target, Participant, Watchable, Forwar
         return given;
     }
 
-    /** A search has found the actor: a {@link HostedActor} of this node, or a {@link PeerLink} to another. */
+    /** Reports the actor's location: a local {@link HostedActor}, or a {@link PeerLink} to another node. */
     public void found(Object place) {
         if (!isSearchForSpawn && spec != null && type.durable()) {
-            locate(); // it was spawned while the search was in progress
+            locate(); // The actor was spawned while the search was in progress.
             return;
         }
         hasPassedSpawn = isSearchForSpawn;
@@ -243,7 +242,7 @@ public final class NamedTarget implements Target, Participant, Watchable, Forwar
         route.found(place, true);
     }
 
-    /** The actor has begun on this node. A spawn that is in progress here still has to reach it. */
+    /** Reports that the actor has started on this node. A spawn that is in progress here still has to reach it. */
     void began(HostedActor cell) {
         hasPassedSpawn = false;
         if (!route.isLocating()) {
@@ -253,19 +252,22 @@ public final class NamedTarget implements Target, Participant, Watchable, Forwar
         route.found(cell, false);
     }
 
-    /** It can't be found, or made. What waits is told. */
+    /** Reports that the actor can't be found or created, and fails the waiting messages. */
     public void lost(Supplier<AskException> why) {
         unheard = route.hasMail() ? null : wanted();
         spec = null;
         notFound(why);
     }
 
-    /** It could not be found in time. What waits is told; whether it is to be made stays as it is, for the next message. */
+    /**
+     * Reports that the lookup has timed out, and fails the waiting messages. A pending spawn is kept for the next
+     * message.
+     */
     public void notFound(Supplier<AskException> why) {
         route.notFound(why);
     }
 
-    /** Tells about an element that will not get there. */
+    /** Fails an element that can't be delivered. */
     void refuse(Object element, Supplier<? extends AskException> why) {
         switch (element) {
             case ActorCommand command -> command.nowhere();
@@ -275,7 +277,7 @@ public final class NamedTarget implements Target, Participant, Watchable, Forwar
         }
     }
 
-    /** Says where it is, if that is known. */
+    /** Passes the actor's location, if known, to the matching callback. */
     void probe(Consumer<HostedActor> here, BiConsumer<PeerLink, ActorAddress> there) {
         switch (route.place()) {
             case HostedActor cell -> here.accept(cell);
@@ -284,7 +286,7 @@ public final class NamedTarget implements Target, Participant, Watchable, Forwar
         }
     }
 
-    /** It is said to be on that process now, or, with null, nowhere. */
+    /** Reports that the actor is now on the given process, or on none if it is null. */
     public void moved(@Nullable Peer host) {
         var known = route.place();
         if (known instanceof PeerLink link && !link.peer().equals(host)
@@ -293,22 +295,22 @@ public final class NamedTarget implements Target, Participant, Watchable, Forwar
         }
     }
 
-    /** It is not there any more. */
+    /** Discards the cached location if it is the given one. */
     public void forget(Object where) {
         route.forget(where);
     }
 
-    /** Whether older mail than what comes now is still on its way to a cell of the actor. */
+    /** Returns whether older messages are still being forwarded to the cell. */
     boolean hasOlderMail(HostedActor cell) {
         return route.isBehindOlder(cell);
     }
 
-    /** Whether anybody still waits for an answer, or for something to be delivered. */
+    /** Returns whether a spawn or a message is still waiting for the lookup. */
     public boolean isAwaited() {
         return spec != null || route.hasMail();
     }
 
-    // ---- as those see it who ask and are asked
+    // ---- Participant and Watchable
 
     @Override
     public void deadLetter(Object message, String reason) {
@@ -347,7 +349,7 @@ public final class NamedTarget implements Target, Participant, Watchable, Forwar
         deliver(new ActorCommand.Unwatch(context.watches(), this, watcher));
     }
 
-    /** Stops it, wherever it is. Any thread. */
+    /** Stops the actor on whichever node hosts it. Thread-safe. */
     public void stop() {
         deliver(new ActorCommand.Stop());
     }

@@ -19,29 +19,29 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The names of clustered actors, and what stands for them on this node: one {@link NamedTarget} for each, wherever the actor is, as long as somebody here
- * has a ref to it.
+ * This node's cache of proxies for clustered actors. It holds one {@link NamedTarget} per name for as long as a ref to
+ * it is reachable.
  */
 public final class NamedTargets {
     private final TargetContext context;
     private final boolean sharesJournal;
     private final Map<String, Named> targets = new ConcurrentHashMap<>();
-    /** Those to which nobody has a ref any more. */
+    /** The entries whose targets have been garbage-collected. */
     private final ReferenceQueue<NamedTarget> unused = new ReferenceQueue<>();
 
     private volatile @Nullable Queue<NamedTarget> kept;
 
     /**
-     * Of one node.
+     * Creates the cache of one node.
      *
-     * @param sharesJournal whether all nodes have one journal: then durable actors are known by other names
+     * @param sharesJournal whether the cluster uses a shared journal, in which durable actors have different names
      */
     public NamedTargets(TargetContext context, boolean sharesJournal) {
         this.context = context;
         this.sharesJournal = sharesJournal;
     }
 
-    /** The place of a target, which knows where it is when that is gone. */
+    /** A weak reference that keeps its key, so that the entry can be removed after collection. */
     private static final class Named extends WeakReference<NamedTarget> {
         private final String name;
 
@@ -55,9 +55,9 @@ public final class NamedTargets {
         return context;
     }
 
-    // ---- what stands for them: any thread
+    // ---- lookup: any thread
 
-    /** Gets or makes a clustered actor. It returns at once. */
+    /** Returns a ref to a clustered actor, which is created asynchronously if it doesn't exist. */
     public <R extends ActorRef> R actor(String name, ActorSpec<R> spec) {
         var type = spec.type();
         var target = target(wireName(name, spec), type);
@@ -85,8 +85,8 @@ public final class NamedTargets {
     }
 
     /**
-     * The name that an actor has here, which somebody has written down who knew it by another one: a state that was copied from another kind of journal, together with the actor's own. Of a
-     * system without a cluster that is a path.
+     * Translates a stored actor name for this cluster. The name may be in a state that was copied from another kind of
+     * journal, together with the actor's own state. A standalone system stores a path instead of a name.
      */
     String nameHere(String written, ActorType<?, ?> type) {
         if (ReplicaName.isKey(written)) {
@@ -102,7 +102,7 @@ public final class NamedTargets {
                 : written;
     }
 
-    /** The actor of this name, as this node sees it. */
+    /** Returns the target for a name, creating it if necessary. */
     public NamedTarget target(String name, ActorType<?, ?> type) {
         while (true) {
             var known = targets.get(name);
@@ -123,29 +123,27 @@ public final class NamedTargets {
             } else if (target.type() == type) {
                 return target;
             } else if (!target.isSpawnedHere()) {
-                // Only its actor's node knows the class yet, and says so to whoever asks, on this node as on any other.
+                // Only the hosting node knows the actor's class, so leave it to that node to report the mismatch.
                 return new NamedTarget(context, name, type);
             } else {
-                throw new IllegalArgumentException("the name '" + name + "' belongs to a "
-                        + target.type().name() + ", not a " + type.name()
-                        + ": two actors of a cluster can't have one name; choose another");
+                throw new IllegalArgumentException("the name '" + name + "' belongs to a " + target.type().name() + ", not a " + type.name() + ". Actor names must be unique in a cluster; choose another");
             }
         }
     }
 
-    /** The same, if somebody here has asked for it. */
+    /** Returns the cached target for a name, or null. */
     @Nullable
     public NamedTarget existingTarget(String name) {
         var reference = targets.get(name);
         return reference == null ? null : reference.get();
     }
 
-    /** See {@code Node#keepTargets}. */
+    /** Keeps the targets created from now on from being garbage-collected, so that simulations are deterministic. */
     public void keepTargets() {
         kept = new ConcurrentLinkedQueue<>();
     }
 
-    /** Forgets the names to which nobody here has a ref any more. */
+    /** Removes the entries whose targets have been garbage-collected. */
     public void dropUnused() {
         for (var each = unused.poll(); each != null; each = unused.poll()) {
             if (each instanceof Named named) {
@@ -154,9 +152,12 @@ public final class NamedTargets {
         }
     }
 
-    // ---- what they are told: on the loop
+    // ---- location updates: on the loop
 
-    /** Tells a node that an actor is not on this one, nor anywhere else. Nodes of earlier versions read no further than the name. */
+    /**
+     * Notifies a node that an actor exists neither here nor anywhere else. Earlier versions ignore the flag after the
+     * name.
+     */
     public static void sayNowhere(PeerLink to, String name) {
         to.say(out -> {
             Primitives.writeText(out.writeByte(ItemKind.NOT_HERE), name);
@@ -164,7 +165,7 @@ public final class NamedTargets {
         });
     }
 
-    /** A node says that the actor is not there, or {@linkplain #sayNowhere nowhere}. */
+    /** Handles a node's notice that it doesn't host an actor, or that {@linkplain #sayNowhere no node does}. */
     public void notHere(PeerLink from, ByteBuf item) {
         var target = existingTarget(Primitives.readText(item, ActorAddress.MAX_NAME_BYTES));
         if (target != null && item.isReadable() && item.readBoolean()) {
@@ -174,7 +175,7 @@ public final class NamedTargets {
         }
     }
 
-    /** Nothing is to be sent to that node before it is known anew where its actors are. */
+    /** Discards all cached locations on the given node. */
     public void forget(PeerLink link) {
         dropUnused();
         targets.values().forEach(each -> {
@@ -185,7 +186,7 @@ public final class NamedTargets {
         });
     }
 
-    /** This node has ended: what waits for being sent is told. */
+    /** Fails all waiting messages, because this node has shut down. */
     public void end() {
         for (var each : targets.values()) {
             var target = each.get();

@@ -14,8 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether this program can run the clustered actors of nodes with another version of it, and they those of this one. Each node tells the others with which
- * constructors its actors were made; older nodes don't. Any thread.
+ * Checks whether this node and nodes with other versions of the program can create each other's clustered actors. Each
+ * node announces the constructors that it has used, except for nodes on older Casty versions. Thread-safe.
  */
 public final class ProgramMatch {
     private final TypeIndex types;
@@ -23,22 +23,21 @@ public final class ProgramMatch {
     private final Set<Peer> heard = ConcurrentHashMap.newKeySet();
     private volatile @Nullable String misfit;
 
-    /** Of a program with these actor classes. */
     public ProgramMatch(TypeIndex types) {
         this.types = types;
     }
 
-    /** An actor was made here. */
+    /** Records the constructor of an actor that was created here. */
     void made(EncodedSpec encoded) {
-        own.add(encoded);
+        own.add(encoded.type(), encoded.arguments().signature());
     }
 
-    /** Writes what other nodes want to know of this one. */
+    /** Writes this node's announcement. */
     public void write(ByteBuf out) {
         own.write(out);
     }
 
-    /** Another node has told of itself. */
+    /** Checks another node's announcement. */
     public void heard(Peer from, ByteBuf told) {
         ConstructorsInUse.read(told).all().forEach((name, signatures) -> {
             var type = known(name);
@@ -49,14 +48,14 @@ public final class ProgramMatch {
         heard.add(from);
     }
 
-    /** Another node differs from this one in something that has to be the same. */
+    /** Records that another node differs in a setting that must be the same on all nodes. */
     public void differs(String why) {
         if (misfit == null) {
             misfit = why;
         }
     }
 
-    /** Not every program has each class. */
+    /** Returns null if this program doesn't have the class. */
     private @Nullable ActorType<?, ?> known(String name) {
         try {
             return types.require(name);
@@ -76,21 +75,20 @@ public final class ProgramMatch {
                         Constructor.best(signatures, Constructor.parse(each)).isPresent());
         return fitsThere
                 ? null
-                : "nodes of another version need " + signatures + " to make a " + type.name()
-                        + ", and no constructor here gives them that: keep these parameters until they are gone";
+                : "nodes of another version need " + signatures + " to create a " + type.name() + ", but no constructor" + " on this node provides that. Keep these parameters until those nodes are gone";
     }
 
-    /** Whether all these nodes have told of themselves. */
+    /** Returns whether all the given nodes have sent their announcements. */
     public boolean hasHeardFrom(Collection<Peer> others) {
         return heard.containsAll(others);
     }
 
-    /** A process will not come back. */
+    /** Forgets a process that is permanently gone. */
     public void forget(Peer peer) {
         heard.remove(peer);
     }
 
-    /** What keeps actors from running on some of the nodes, and what to do. */
+    /** Returns a description of the first incompatibility found, and how to fix it. */
     public Optional<String> misfit() {
         return Optional.ofNullable(misfit);
     }

@@ -25,13 +25,14 @@ import dev.casty.spi.Target;
 import java.util.function.Supplier;
 
 /**
- * How the refs of a cluster are written: a clustered actor as its name; another one as its node, its number there, and its path, which
- * is all that is left of it when that process has ended; an asker as its node and number.
+ * Serializes actor refs and reply handles in a cluster. A clustered actor is written as its name. Any other actor is
+ * written as its node, its export number and its path, which is the only part that outlives the process. A pending ask
+ * is written as its node and export number.
  */
 public final class RefCodec implements Addresses {
     private static final int ACTOR_PARTS = 5;
     private static final int ASKER_PARTS = 4;
-    /** Of an actor without a name, as a system writes it that is alone. */
+    /** The size of a ref to an unnamed actor, as written by a standalone system. */
     private static final int LOCAL_PARTS = 2;
 
     private final Peer self;
@@ -40,21 +41,21 @@ public final class RefCodec implements Addresses {
     private final Supplier<NamedTargets> targets;
     private final Use use;
 
-    /** Where the refs stand. */
+    /** The context in which refs are serialized. */
     public enum Use {
         MESSAGES,
-        /** How an actor is made. It may have been written long ago, or come from another node just now. */
+        /** Actor specs, which may have been stored long ago or just received from another node. */
         SPECS,
-        /** What is read may be older than the actors that run now: then it means whoever has their paths. */
+        /** Replicated states. A ref may be older than the running actors, and then resolves by its path. */
         REPLICATED_STATES,
-        /** The same; and only this node reads it, whatever its address is then. */
+        /** Like replicated states, but read only by this node, whose address may have changed by then. */
         OWN_STATES
     }
 
     /**
-     * Of a node.
+     * Creates the codec for one node and context.
      *
-     * @param targets those of the node, which in turn need this
+     * @param targets a supplier, because the targets in turn depend on this codec
      */
     public RefCodec(Peer self, ExportTable exports, TypeIndex types, Supplier<NamedTargets> targets, Use use) {
         this.self = self;
@@ -106,7 +107,7 @@ public final class RefCodec implements Addresses {
         if (parts == LOCAL_PARTS && isInState()) {
             var path = in.unpackString();
             in.unpackLong();
-            return byPath(path, type); // of an actor that had no name in an earlier run
+            return byPath(path, type); // An unnamed actor from an earlier run.
         }
         check(parts, ACTOR_PARTS, "an actor's address");
         var peer = unpackPeer(in);
@@ -119,13 +120,14 @@ public final class RefCodec implements Addresses {
         }
         var context = targets.get().context();
         var known = context.local().byPath(path, type);
-        // Of an earlier run of this node, or a child of a clustered actor that runs here now, wherever it did before.
+        // Resolve by path if the ref is from an earlier run of this node, or to a child of a clustered actor that now
+        // runs here.
         return peer.address().equals(self.address()) || isInState() && ActorPaths.isOfCluster(path) && known.hasTop()
                 ? known
                 : new RemoteTarget(context, context.links().to(peer), number, path, MessageTable.of(type));
     }
 
-    /** Whether an actor is to be written by its path alone: who reads it is here, too, whatever the address of this node is then. */
+    /** Returns whether the path alone identifies the actor, because only this node will read it. */
     private boolean isOfThisNode(String path) {
         return use == Use.OWN_STATES && !ActorPaths.isOfCluster(path);
     }
@@ -134,7 +136,7 @@ public final class RefCodec implements Addresses {
         return use == Use.REPLICATED_STATES || use == Use.OWN_STATES;
     }
 
-    /** By a name that the whole cluster knows, or, in a state, by the path of an actor of this node. */
+    /** Resolves a cluster-wide name or, in a state, the path of a local actor. */
     private Target named(String written, ActorType<?, ?> type) {
         var name = use == Use.MESSAGES ? written : targets.get().nameHere(written, type);
         boolean isPath = name.startsWith("/")
@@ -146,13 +148,9 @@ public final class RefCodec implements Addresses {
         return targets.get().context().local().byPath(path, type);
     }
 
-    private static void expect(Unpacker in, int parts, String what) {
-        check(in.unpackArrayHeader(), parts, what);
-    }
-
     private static void check(int found, int parts, String what) {
         if (found != parts) {
-            throw new CodecException("expected " + what + " of " + parts + " parts");
+            throw new CodecException("expected " + what + " with " + parts + " parts");
         }
     }
 
@@ -166,7 +164,7 @@ public final class RefCodec implements Addresses {
 
     @Override
     public ActorRef unpackAnyActor(Unpacker in) {
-        expect(in, 2, "an actor's class and address");
+        check(in.unpackArrayHeader(), 2, "an actor's class and address");
         var type = types.require(in.unpackString());
         return type.ref(unpackActor(in, type));
     }
@@ -181,12 +179,10 @@ public final class RefCodec implements Addresses {
         switch (recipient) {
             case PendingAsk ask -> packAsker(out, self, exports.export(new ExportTable.Asker(ask, protocol)));
             case RemoteAsker asker -> packAsker(out, asker.link().peer(), asker.number());
-            // Nobody asked: so it is written, and so it is read.
+            // The message was sent without an ask, so there is no reply address.
             case ReplyTo<?> nobody -> out.packBoolean(false);
             default ->
-                throw new CodecException("a recipient of the class "
-                        + recipient.getClass().getName()
-                        + " can't be written: only refs, and the ReplyTo of a handler, are known on other nodes");
+                throw new CodecException("a recipient of class " + recipient.getClass().getName() + " is not serializable: only actor refs and a handler's ReplyTo can be sent to other nodes");
         }
     }
 
@@ -204,7 +200,7 @@ public final class RefCodec implements Addresses {
             return context.local().nobody();
         }
         if (in.nextType() == ValueType.INTEGER && isInState()) {
-            in.unpackLong(); // an asker of an earlier run, which was alone
+            in.unpackLong(); // An ask from an earlier run as a standalone system.
             return context.local().nobody();
         }
         int parts = in.unpackArrayHeader();

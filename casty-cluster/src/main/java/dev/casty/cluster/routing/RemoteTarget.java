@@ -18,7 +18,9 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** One incarnation of an actor that lives on another node, and is not clustered: found by the number that its node gave it. */
+/**
+ * The local proxy for one incarnation of a non-clustered actor on another node, addressed by its export number there.
+ */
 public final class RemoteTarget implements Target, Participant, Watchable {
     private final TargetContext context;
     private final PeerLink link;
@@ -34,7 +36,7 @@ public final class RemoteTarget implements Target, Participant, Watchable {
         this.table = table;
     }
 
-    /** Stops it. Any thread. */
+    /** Stops the actor. Thread-safe. */
     public void stop() {
         link.say(out -> address.write(out.writeByte(ItemKind.STOP)));
     }
@@ -69,7 +71,7 @@ public final class RemoteTarget implements Target, Participant, Watchable {
         }
         if (element instanceof PendingAsk ask) {
             if (!context.outbound().ask(link, address, table, ask)) {
-                var text = path + " was not sent " + Wording.name(ask.message()) + ": " + gone();
+                var text = path + " did not receive " + Wording.name(ask.message()) + ": " + gone();
                 ask.fail(() -> new NodeUnreachableException(text));
             }
         } else if (!context.outbound().tell(link, address, table, element)) {
@@ -78,7 +80,7 @@ public final class RemoteTarget implements Target, Participant, Watchable {
     }
 
     private String gone() {
-        return link + " is taken for gone";
+        return link + " has been declared dead";
     }
 
     @Override

@@ -13,16 +13,19 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** The watches from node to node. A process that is taken for gone takes its actors with it. Any thread. */
+/**
+ * Implements death watch across nodes. When a process is declared dead, all of its actors count as stopped.
+ * Thread-safe.
+ */
 public final class RemoteWatches {
     private final AtomicLong lastNumber = new AtomicLong();
     private final Map<Watch, Long> numbers = new ConcurrentHashMap<>();
     private final Map<Long, Watch> byNumber = new ConcurrentHashMap<>();
 
-    /** That an actor here watches one there. */
+    /** A local watcher of a remote actor. */
     private record Watch(Peer peer, Watchable watched, Watcher watcher) {}
 
-    // ---- of this node's watchers
+    // ---- local watchers
 
     void watch(PeerLink link, ActorAddress address, Watchable watched, Watcher watcher) {
         var watch = new Watch(link.peer(), watched, watcher);
@@ -56,7 +59,7 @@ public final class RemoteWatches {
         }
     }
 
-    /** The other side says that the actor has stopped. */
+    /** Handles a node's notice that a watched actor has stopped. */
     public void stopped(PeerLink from, long number) {
         var watch = byNumber.get(number);
         if (watch != null && watch.peer().equals(from.peer())) {
@@ -64,7 +67,7 @@ public final class RemoteWatches {
         }
     }
 
-    /** A process is taken for gone. */
+    /** Notifies the watchers of all actors on a process that has been declared dead. */
     public void failed(Peer peer) {
         new ArrayList<>(byNumber.entrySet())
                 .stream()
@@ -72,13 +75,13 @@ public final class RemoteWatches {
                         .forEach(each -> end(each.getKey(), each.getValue()));
     }
 
-    // ---- of watchers elsewhere
+    // ---- remote watchers
 
     /**
-     * An actor of this node is watched.
+     * Registers a remote watcher of a local actor.
      *
-     * @param actor it; null if it does not run
-     * @param asleep where to find it if it has only left memory; else null
+     * @param actor the actor, or null if it is not running
+     * @param asleep the actor's target if it is passivated, otherwise null
      */
     public void watched(PeerLink from, long number, @Nullable Watchable actor, @Nullable NamedTarget asleep) {
         var watcher = new Elsewhere(from, number);

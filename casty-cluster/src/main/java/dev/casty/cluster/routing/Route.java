@@ -16,44 +16,48 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way to a clustered actor, as this node sees it. While it is not known where the actor is, what is sent to it waits here.
+ * Caches a clustered actor's location, and buffers its messages while the location is unknown.
  *
- * <p>An actor with replicas moves, and leaves mail behind: in the mailbox that it had, and on the way to the node on which it was. That mail goes after
- * it, and nothing that is sent later may overtake it. So a barrier is sent to the old place behind all that went there, and what is sent from then on
- * waits until the barrier is reached.
+ * <p>When a replicated actor moves, it leaves messages in its old mailbox and in transit to its old node. Those are
+ * forwarded, and later messages must not overtake them. The route therefore sends a barrier to the old location after
+ * the last message, and holds new messages until the barrier is reached.
  *
- * <p>Nodes that were wrong about each other can make a circle of this: each keeps the barrier of the other behind its own. What other nodes have
- * passed on does not wait for ever, therefore.
+ * <p>Nodes with stale views of each other can deadlock, each holding the other's barrier behind its own. Messages
+ * forwarded by other nodes therefore wait only until a deadline.
  *
- * <p>Any thread sends. What has waited is sent on the loop, which never waits for room itself.
+ * <p>Any thread may send. Buffered messages are flushed on the loop, which never blocks on a full mailbox.
  */
 final class Route {
-    /** How much may wait until it is known where the actor is. */
+    /** The maximum number of buffered messages. */
     static final int MAX_WAITING = 10_000;
 
     private final TargetContext context;
     private final NamedTarget target;
-    /** Where messages go at once: a {@link HostedActor} of this node, a {@link PeerLink}, or null, if they have to wait. */
+    /**
+     * The destination for direct sends: a local {@link HostedActor}, a {@link PeerLink}, or null if messages must wait.
+     */
     private volatile @Nullable Object open;
 
-    /** Where the actor is, as far as is known; what it has left behind may go there already. */
+    /** The actor's last known location. Leftover messages may go there before the route opens. */
     private @Nullable Object place;
-    /** The actor's cell, if it was here last. */
+    /** The actor's cell, if it was last found on this node. */
     private volatile @Nullable HostedActor cell;
-    /** What the actor has left behind here: older than what waits. As much as its mailbox had. */
+    /**
+     * Messages left over from the actor's previous cell, which are older than the waiting ones. Bounded by its mailbox.
+     */
     private final Deque<Object> left = new ArrayDeque<>();
-    /** What comes back while the actor is given something, because it leaves memory in that moment; null while it is given nothing. */
+    /** Messages that bounce during a flush because the actor is being passivated; null outside a flush. */
     private @Nullable Deque<Object> returned;
 
-    /** What came since, as it is or as {@link Passed}. */
+    /** Newer messages, either plain or wrapped in {@link Passed}. */
     private final Deque<Object> waiting = new ArrayDeque<>();
-    /** How many barriers are on their way. */
+    /** The number of outstanding barriers. */
     private int barriers;
-    /** How many of them are behind the mail of cells of this node. */
+    /** The number of those barriers that were sent to local cells. */
     private int barriersHere;
 
     private boolean locating;
-    /** Whether messages wait for the search in progress, although the actor's place is known. */
+    /** Whether messages wait for the search in progress, although the actor's location is known. */
     private boolean confirming;
 
     private boolean forwarding;
@@ -64,7 +68,7 @@ final class Route {
         this.target = target;
     }
 
-    /** Behind what the actor's old cell had, until that has been given back. */
+    /** The barrier that follows the last message to the actor's old location. */
     private final class Last extends Barrier {
         Last(Object behind) {
             super(() -> context.loop().execute(() -> reached(behind)));
@@ -76,9 +80,9 @@ final class Route {
     }
 
     /**
-     * What another node has sent here in vain.
+     * A message that another node sent here, although the actor is elsewhere.
      *
-     * @param deadline until when it may wait for a barrier
+     * @param deadline the time until which it may wait for a barrier
      */
     private record Passed(Object element, long deadline) {}
 
@@ -86,13 +90,13 @@ final class Route {
         return mail instanceof Passed passed ? passed.element() : mail;
     }
 
-    /** Where messages go at once, if anywhere. Any thread. */
+    /** Returns the destination for direct sends, or null. Thread-safe. */
     @Nullable
     Object open() {
         return open;
     }
 
-    /** The actor's cell, if it was on this node last. Any thread. */
+    /** Returns the actor's cell if it was last found on this node. Thread-safe. */
     @Nullable
     HostedActor cell() {
         return cell;
@@ -100,18 +104,18 @@ final class Route {
 
     // ---- sending: any thread
 
-    /** Lets an element wait. */
+    /** The result of trying to buffer an element. */
     enum Wait {
         WAITS,
-        /** It need not: there is a way now. */
+        /** The route has opened in the meantime, so the caller should send directly. */
         NEEDLESS,
         FULL
     }
 
     /**
-     * Lets an element wait until there is a way.
+     * Buffers an element until the route opens.
      *
-     * @param tried the way that was open, and has come to nothing
+     * @param tried the destination that the caller found unusable, if any
      */
     synchronized Wait await(@Nullable Object tried, Object element) {
         if (context.links().hasEnded()) {
@@ -132,7 +136,10 @@ final class Route {
         return Wait.WAITS;
     }
 
-    /** As {@link #await}, on the loop, which sends at once what it can. False if too much waits. */
+    /**
+     * Like {@link #await}, but called on the loop, and flushes immediately if possible. Returns false if the buffer is
+     * full.
+     */
     synchronized boolean passOn(Object element) {
         if (waiting.size() >= MAX_WAITING) {
             return false;
@@ -164,10 +171,9 @@ final class Route {
             target.refuse(
                     element,
                     () -> new OwnerUnavailableException(
-                            target.path() + " moves, and what was sent to it earlier has not"
-                                    + " got there yet. Nobody has handled the message: ask again"));
+                            target.path() + " is moving, and earlier messages have not reached it yet." + " The message was not processed, so it is safe to retry"));
         }
-        // Mail that is overdue, but not behind a barrier, is checked again after a full period.
+        // A message that is overdue, but not behind a barrier, is checked again after a full period.
         waiting.stream()
                 .filter(Passed.class::isInstance)
                 .mapToLong(mail -> ((Passed) mail).deadline() - now)
@@ -176,7 +182,9 @@ final class Route {
                 .ifPresent(this::refuseAfter);
     }
 
-    /** Something was sent that way. If it was closed meanwhile, what the same sender sends next must not overtake it. */
+    /**
+     * Called after a direct send. If the route closed in the meantime, the sender's next message must not overtake it.
+     */
     void sent(Object way) {
         if (open != way) {
             sentLate(way);
@@ -190,7 +198,7 @@ final class Route {
         }
     }
 
-    /** What the actor has not handled in its old cell, in the order in which it came. */
+    /** Takes back a message that the actor's old cell did not process. Called in mailbox order. */
     synchronized void leftBehind(Object element) {
         if (element instanceof Last last && last.isOf(this)) {
             last.reach();
@@ -211,13 +219,13 @@ final class Route {
         }
     }
 
-    /** The actor is not there any more, or nobody knows. */
+    /** Closes the route to a location that is no longer valid. */
     private void leave(Object old) {
         if (place == old) {
             place = null;
         }
         open = null;
-        // What goes to a node on which there is no actor of that name is refused, unless the actor has replicas.
+        // A node forwards messages only for replicated actors and rejects the rest, which therefore need no barrier.
         if (old instanceof HostedActor || target.isReplicated()) {
             barriers++;
             barriersHere += old instanceof HostedActor ? 1 : 0;
@@ -239,7 +247,6 @@ final class Route {
         forward();
     }
 
-    /** Lets the loop do what there is to do. */
     private synchronized void goOn() {
         if (!forwarding) {
             forwarding = true;
@@ -252,9 +259,9 @@ final class Route {
         forward();
     }
 
-    // ---- being found: on the loop, but for the first
+    // ---- location lookup: on the loop unless noted otherwise
 
-    /** Looks for the actor, unless it is known where it is. Any thread. */
+    /** Starts a lookup unless the location is known, and returns whether it is unknown. Thread-safe. */
     synchronized boolean locate() {
         if (place instanceof HostedActor old && old.endsSoon()) {
             leave(old);
@@ -266,7 +273,7 @@ final class Route {
         return place == null;
     }
 
-    /** Repeats the search, and holds back new messages until it has ended. Any thread. */
+    /** Repeats the search, and holds back new messages until it has ended. Thread-safe. */
     synchronized void confirm() {
         open = null;
         confirming = true;
@@ -280,13 +287,13 @@ final class Route {
         return locating;
     }
 
-    /** It is there: a {@link HostedActor} of this node, or a {@link PeerLink}. */
+    /** Sets the actor's location: a local {@link HostedActor} or a {@link PeerLink}. */
     synchronized void found(Object there, boolean endsSearch) {
         locating = false;
         confirming &= !endsSearch;
         if (place instanceof HostedActor here && !here.endsSoon() && there != here) {
             forward();
-            return; // who looked for it began before it was here
+            return; // The lookup started before the actor arrived here, so its result is stale.
         }
         if (place != null && place != there) {
             leave(place);
@@ -296,7 +303,7 @@ final class Route {
         forward();
     }
 
-    /** Sends what waits as far as that may be done. */
+    /** Sends as many buffered messages as ordering allows, and opens the route if none remain. */
     private void forward() {
         var there = place;
         if (there instanceof HostedActor old && old.endsSoon()) {
@@ -311,7 +318,7 @@ final class Route {
         }
     }
 
-    /** False if something is left: the actor's node is taken for gone, or its mailbox has no room. */
+    /** Returns false if messages remain, for example because the actor's node is dead or its mailbox is full. */
     private boolean forward(Deque<Object> mail, Object there) {
         for (var first = mail.peek(); first != null; first = mail.peek()) {
             var back = new ArrayDeque<>();
@@ -322,7 +329,7 @@ final class Route {
                 mail.remove();
             }
             if (!back.isEmpty()) {
-                // Older than all that still waits.
+                // These are older than everything that is still buffered.
                 back.descendingIterator().forEachRemaining(left::addFirst);
                 goOn();
             }
@@ -361,7 +368,7 @@ final class Route {
         return true;
     }
 
-    /** It could not be found. What waits is told why. */
+    /** Fails all buffered messages, because the lookup has failed. */
     synchronized void notFound(Supplier<AskException> why) {
         locating = false;
         confirming = false;
@@ -371,33 +378,33 @@ final class Route {
     }
 
     /**
-     * Whether what comes from other nodes for a cell has to go behind what the actor's last one had, and what was passed on meanwhile. For the way to another
-     * node it need not wait: that is between those who send from here and that node.
+     * Returns whether messages from other nodes must queue behind those of the actor's previous cell and those
+     * forwarded since. They need not wait for barriers to other nodes, which only order the messages of local senders.
      */
     synchronized boolean isBehindOlder(HostedActor there) {
         return open != there && (!target.isReplicated() || barriersHere > 0 || !left.isEmpty());
     }
 
-    /** It is not there any more. */
+    /** Discards the cached location if it is the given one. */
     synchronized void forget(Object where) {
         if (where.equals(place)) {
             leave(where);
         }
     }
 
-    /** Where the actor is, as far as is known. */
+    /** Returns the actor's last known location, or null. */
     synchronized @Nullable Object place() {
         return place;
     }
 
-    /** Whether anything waits to be sent that somebody still wants to be handled. */
+    /** Discards completed asks, and returns whether any messages remain buffered. */
     synchronized boolean hasMail() {
         waiting.removeIf(Route::isSettled);
         left.removeIf(Route::isSettled);
         return !(waiting.isEmpty() && left.isEmpty());
     }
 
-    /** Whether nobody wants it to be handled any more. */
+    /** Returns whether the message is an ask that has already completed, for example by timing out. */
     private static boolean isSettled(Object mail) {
         return contentOf(mail) instanceof PendingAsk ask && ask.isDone();
     }

@@ -6,16 +6,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a durable actor from beginning blank while there is a state of its name in another scope: the user has changed the scope, and would not see the
- * state any more. On the loop.
+ * Prevents a durable actor from starting with empty state while a state with the same name exists in another scope.
+ * That happens when the user changes the scope, which would otherwise hide the old state. Called on the loop.
  */
 @FunctionalInterface
 public interface ScopeCheck {
     /**
-     * Looks for such a state on all nodes.
+     * Searches all nodes for such a state.
      *
-     * @param path of the actor that is to begin
-     * @param done is given null if there is none, else why the actor must not begin
+     * @param path the path of the actor that is about to start
+     * @param done receives null if there is none, or otherwise the error to fail with
      */
     void check(String path, EncodedSpec wanted, Consumer<@Nullable Supplier<AskException>> done);
 }

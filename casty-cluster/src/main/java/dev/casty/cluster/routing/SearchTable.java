@@ -22,17 +22,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The clustered actors that this node looks for, and what it has asked other nodes about them. Where an actor may be, and what an answer means, is
- * for the {@link Locator} to know.
+ * Tracks this node's pending lookups of clustered actors, with their remote requests, retries and timeouts. The
+ * {@link Locator} decides which nodes to ask and interprets their responses.
  *
- * <p>On the loop, but for what says otherwise.
+ * <p>Runs on the loop unless noted otherwise.
  *
- * @param <T> by what the nodes are known that are asked
+ * @param <T> the type that identifies a queried node
  */
 public final class SearchTable<T> implements ActorSearch {
-    /** After so long without an answer it is looked anew. */
+    /** The time after which a request counts as unanswered. */
     private static final long ANSWER_NANOS = 1_000_000_000;
-    /** So long after nobody could say. */
+    /** The delay before an inconclusive lookup is retried. */
     private static final long AGAIN_NANOS = 50_000_000;
 
     private final Loop loop;
@@ -41,39 +41,39 @@ public final class SearchTable<T> implements ActorSearch {
     private final long patienceNanos;
     private final Locator locator;
     private final Map<Long, Search<T>> searches = new TreeMap<>();
-    /** Any thread may look whether there are any. */
+    /** The start time of each lookup. Concurrent, because any thread may check whether it is empty. */
     private final Map<NamedTarget, Long> since = new ConcurrentHashMap<>();
 
-    /** Those for which nobody here had said how to make them when the search began. */
+    /** The targets that had no spec when their lookup started. */
     private final Set<NamedTarget> onlyExisting = new HashSet<>();
 
     private long lastSearch;
 
-    /** Knows where to look. */
+    /** The strategy for locating an actor. */
     @FunctionalInterface
     public interface Locator {
         /**
-         * Finds an actor.
+         * Locates an actor.
          *
-         * @param spec how to make it if there is none; null if only one that is there is wanted
-         * @param encoded the same, for other nodes
+         * @param spec the spec to create it from, or null if only an existing actor is wanted
+         * @param encoded the serialized form of that spec
          */
         void locate(NamedTarget target, @Nullable ActorSpec<?> spec, @Nullable EncodedSpec encoded);
     }
 
     /**
-     * A question under way.
+     * A request to another node.
      *
-     * @param target for whom it was asked
-     * @param asked who was asked
+     * @param target the actor that is being located
+     * @param asked the node that was asked
      */
     public record Search<T>(NamedTarget target, T asked) {}
 
     /**
-     * An empty one.
+     * Creates an empty table.
      *
-     * @param addresses how refs in specs are written
-     * @param patienceNanos how long an actor is looked for before those who wait are told
+     * @param addresses encodes the refs in specs
+     * @param patienceNanos the timeout of a lookup
      */
     public SearchTable(Loop loop, Addresses addresses, Limits limits, long patienceNanos, Locator locator) {
         this.loop = loop;
@@ -83,7 +83,7 @@ public final class SearchTable<T> implements ActorSearch {
         this.locator = locator;
     }
 
-    /** Whether nobody is looked for. Any thread. */
+    /** Returns whether no lookup is pending. Thread-safe. */
     public boolean isEmpty() {
         return since.isEmpty();
     }
@@ -101,14 +101,14 @@ public final class SearchTable<T> implements ActorSearch {
         try {
             encoded = spec == null ? null : EncodedSpec.of(spec, addresses, limits.maxMessageBytes());
         } catch (CodecException e) {
-            var text = "the spec of " + target.path() + " can't travel to another node: " + e.getMessage();
+            var text = "the spec of " + target.path() + " can't be sent to another node: " + e.getMessage();
             lose(target, () -> new UnknownTypeException(text));
             return;
         }
         locator.locate(target, spec, encoded);
     }
 
-    /** Looks again in a moment, if somebody still waits and not for too long; else false. */
+    /** Schedules a retry and returns true, unless the lookup has timed out or is no longer needed. */
     public boolean locateAgain(NamedTarget target) {
         Long began = since.get(target);
         if (began != null && loop.nanoTime() - began > patienceNanos || !target.isAwaited()) {
@@ -118,13 +118,13 @@ public final class SearchTable<T> implements ActorSearch {
         return true;
     }
 
-    /** An actor is found, or looked for no more. */
+    /** Ends a lookup that has succeeded or was abandoned. */
     public void end(NamedTarget target) {
         since.remove(target);
         onlyExisting.remove(target);
     }
 
-    /** An actor can't be found, or made. If somebody has spawned it since the search began, it begins anew: now there is a way to make it. */
+    /** Fails a lookup. If the actor has been spawned since the lookup started, retries with its spec instead. */
     public void lose(NamedTarget target, Supplier<AskException> why) {
         if (onlyExisting.contains(target) && target.wanted() != null) {
             locate(target);
@@ -135,11 +135,11 @@ public final class SearchTable<T> implements ActorSearch {
     }
 
     /**
-     * Asks a node about an actor.
+     * Sends a lookup request to a node.
      *
-     * @param kind the kind of the question
-     * @param rest writes what follows the actor's name and class
-     * @param unanswered called if there is no answer in time
+     * @param kind the item kind of the request
+     * @param rest writes the fields that follow the actor's name and class
+     * @param unanswered called if no response arrives in time
      */
     public void ask(NamedTarget target, T asked, PeerLink link, int kind, Consumer<ByteBuf> rest, Runnable unanswered) {
         long number = ++lastSearch;
@@ -157,13 +157,13 @@ public final class SearchTable<T> implements ActorSearch {
         });
     }
 
-    /** The question of this number, if that node was asked; it is answered now. */
+    /** Removes and returns the request with this number, or returns null unless it was sent to the given node. */
     public @Nullable Search<T> answered(long number, T by) {
         var search = searches.get(number);
         return search != null && search.asked().equals(by) ? searches.remove(number) : null;
     }
 
-    /** What was asked of a node that will not answer any more, the oldest first. */
+    /** Removes and returns the requests to a node that has failed, oldest first. */
     public List<Search<T>> failed(T asked) {
         var failed = new ArrayList<Search<T>>();
         searches.values().removeIf(each -> each.asked().equals(asked) && failed.add(each));

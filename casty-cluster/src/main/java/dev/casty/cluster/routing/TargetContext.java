@@ -10,19 +10,19 @@ import dev.casty.cluster.transport.Loop;
 import dev.casty.runtime.host.HostedSystem;
 
 /**
- * What all targets of one node share.
+ * The node's services that all actor proxies share.
  *
- * @param self the process of this node
- * @param system the system as users see it
- * @param local the actors of this machine
- * @param loop the thread of the node
- * @param links the ways to other processes
- * @param outbound what sends messages and asks
- * @param replies what sends replies
- * @param barriers what follows messages when an actor moves
- * @param watches the watches from node to node
- * @param search what finds clustered actors
- * @param handoverNanos long enough for another node to take an actor over
+ * @param self this node's process
+ * @param system the actor system as users see it
+ * @param local the local actor system
+ * @param loop the node's event loop
+ * @param links the links to other processes
+ * @param outbound sends messages and asks
+ * @param replies sends replies
+ * @param barriers sends the barriers that preserve order when an actor moves
+ * @param watches implements death watch across nodes
+ * @param search locates clustered actors
+ * @param handoverNanos a time that is sufficient for another node to take over an actor
  */
 public record TargetContext(
         Peer self,

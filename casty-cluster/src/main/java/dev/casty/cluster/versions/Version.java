@@ -8,29 +8,29 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A version of a state: how many changes of each node it has seen (a vector clock, Fidge 1988 and Mattern 1989), and when and by whom the
- * last was made.
+ * A vector clock (Fidge 1988, Mattern 1989) with a last-writer timestamp, which versions a state that several nodes may
+ * write concurrently.
  *
- * @param seen by the nodes' stores; those not in it count 0
- * @param time of the last change, by a hybrid logical clock (Kulkarni et al., OPODIS 2014): milliseconds of the wall clock, but always more than
- *     any that was seen before
- * @param writer the store of the node that made it
+ * @param seen the number of writes by each storage ID; absent stores count as 0
+ * @param time the time of the last write on a hybrid logical clock (Kulkarni et al., OPODIS 2014): wall-clock
+ *     milliseconds, but always greater than any time seen before
+ * @param writer the storage ID of the last writer
  */
 public record Version(SortedMap<Long, Long> seen, long time, long writer) {
-    /** Of a state that nobody has changed. */
+    /** The version of a state that was never written. */
     public static final Version NONE = new Version(Collections.emptySortedMap(), 0, 0);
 
-    /** More nodes than ever change one actor. */
+    /** Far more nodes than ever write to one actor. */
     private static final int MAX_NODES = 1000;
 
-    /** How two versions are related. */
+    /** The causal order of two versions. */
     public enum Relation {
         SAME,
-        /** This one has seen all that the other one has, and more. */
+        /** This version includes all writes of the other, and more. */
         NEWER,
-        /** The other way round. */
+        /** The other version includes all writes of this one, and more. */
         OLDER,
-        /** Each has something that the other one has not seen. */
+        /** Each version has a write that the other lacks. */
         CONCURRENT
     }
 
@@ -38,14 +38,14 @@ public record Version(SortedMap<Long, Long> seen, long time, long writer) {
         seen = Collections.unmodifiableSortedMap(new TreeMap<>(seen));
     }
 
-    /** With one more change. */
+    /** Returns the version after another write by the given store. */
     public Version changed(long store, long wallMillis) {
         var more = new TreeMap<>(seen);
         more.merge(store, 1L, Long::sum);
         return new Version(more, Math.max(time + 1, wallMillis), store);
     }
 
-    /** Has seen what both have; made by whoever was last. */
+    /** Returns the version that includes the writes of both, with the later one's time and writer. */
     public Version joined(Version other) {
         var both = new TreeMap<>(seen);
         other.seen.forEach((store, count) -> both.merge(store, count, Math::max));
@@ -53,7 +53,6 @@ public record Version(SortedMap<Long, Long> seen, long time, long writer) {
         return new Version(both, last.time, last.writer);
     }
 
-    /** How it is related to another one. */
     public Relation to(Version other) {
         boolean hasMore = seen.entrySet().stream().anyMatch(each -> each.getValue() > other.of(each.getKey()));
         boolean hasLess = other.seen.entrySet().stream().anyMatch(each -> each.getValue() > of(each.getKey()));
@@ -63,7 +62,7 @@ public record Version(SortedMap<Long, Long> seen, long time, long writer) {
         return hasLess ? Relation.OLDER : Relation.SAME;
     }
 
-    /** Whether it has seen all that the other one has. */
+    /** Returns whether this version includes all writes of the other. */
     public boolean includes(Version other) {
         var relation = to(other);
         return relation == Relation.NEWER || relation == Relation.SAME;
@@ -73,12 +72,11 @@ public record Version(SortedMap<Long, Long> seen, long time, long writer) {
         return seen.getOrDefault(store, 0L);
     }
 
-    /** Whether its last change was made later; of two at one time that of the greater store. */
+    /** Compares the times of the last writes. The greater storage ID breaks a tie. */
     public boolean isLaterThan(Version other) {
         return time > other.time || time == other.time && writer > other.writer;
     }
 
-    /** Writes it. */
     public void write(ByteBuf out) {
         Primitives.writeNumber(out, seen.size());
         seen.forEach((store, count) -> Primitives.writeNumber(out.writeLong(store), count));
@@ -86,13 +84,12 @@ public record Version(SortedMap<Long, Long> seen, long time, long writer) {
         out.writeLong(writer);
     }
 
-    /** Reads one. */
     public static Version read(ByteBuf in) {
         int size = Primitives.readNumber(in, MAX_NODES);
         var seen = new TreeMap<Long, Long>();
         for (int at = 0; at < size; at++) {
             if (seen.put(Primitives.readLong(in), Primitives.readNumber(in)) != null) {
-                throw new MalformedException("expected each node once in a version");
+                throw new MalformedException("a version must not list a node twice");
             }
         }
         return new Version(seen, Primitives.readNumber(in), Primitives.readLong(in));

@@ -9,14 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A state and its version.
+ * An actor's state together with its vector-clock version.
  *
- * @param version which one it is
+ * @param version the version of the state
  * @param sequence the number of its last entry
- * @param entries what it is made of, the oldest first
+ * @param entries the journal entries that make up the state, oldest first
  */
 public record Versioned(Version version, long sequence, List<Entry> entries) {
-    /** No state. */
     public static final Versioned NOTHING = new Versioned(Version.NONE, 0, List.of());
 
     private static final List<Entry.Kind> KINDS = List.of(Entry.Kind.CHANGE, Entry.Kind.SNAPSHOT, Entry.Kind.DELETION);
@@ -25,7 +24,7 @@ public record Versioned(Version version, long sequence, List<Entry> entries) {
         entries = List.copyOf(entries);
     }
 
-    /** With one more entry. */
+    /** Returns the state after applying an entry. */
     public Versioned with(Entry entry, Version next) {
         var more = new ArrayList<Entry>();
         if (entry.kind() == Entry.Kind.CHANGE) {
@@ -37,12 +36,10 @@ public record Versioned(Version version, long sequence, List<Entry> entries) {
         return new Versioned(next, sequence + 1, more);
     }
 
-    /** The same state, which has seen more. */
     public Versioned as(Version other) {
         return new Versioned(other, sequence, entries);
     }
 
-    /** Writes it. */
     public void write(ByteBuf out) {
         version.write(out);
         Primitives.writeNumber(out, sequence);
@@ -50,7 +47,6 @@ public record Versioned(Version version, long sequence, List<Entry> entries) {
         entries.forEach(each -> writeEntry(out, each));
     }
 
-    /** Reads one. */
     public static Versioned read(ByteBuf in) {
         var version = Version.read(in);
         long sequence = Primitives.readNumber(in);
@@ -62,19 +58,17 @@ public record Versioned(Version version, long sequence, List<Entry> entries) {
         return new Versioned(version, sequence, entries);
     }
 
-    /** Writes an entry. */
     public static void writeEntry(ByteBuf out, Entry entry) {
         out.writeByte(KINDS.indexOf(entry.kind()));
         Primitives.writeNumber(out, entry.payload().length);
         out.writeBytes(entry.payload());
     }
 
-    /** Reads an entry. */
     public static Entry readEntry(ByteBuf in) {
         int kind = Primitives.readByte(in);
         int length = Primitives.readNumber(in, in.readableBytes());
         if (kind >= KINDS.size() || length > in.readableBytes()) {
-            throw new MalformedException("expected an entry");
+            throw new MalformedException("invalid entry kind or length");
         }
         var payload = ByteBufUtil.getBytes(in, in.readerIndex(), length);
         in.skipBytes(length);

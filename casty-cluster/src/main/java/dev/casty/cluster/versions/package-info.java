@@ -1,5 +1,6 @@
 /**
- * Versions of a state that several nodes may change at once: which one has seen which, and what to do with two that have not seen each other.
+ * Vector clocks for actors with consistency level {@code ONE}, whose state several nodes may write at the same time.
+ * They determine whether one state supersedes another, or the two are concurrent and must be merged.
  */
 @NullMarked
 package dev.casty.cluster.versions;

@@ -3,11 +3,11 @@ package dev.casty.cluster.ownership;
 import dev.casty.cluster.replication.Baseline;
 import java.util.List;
 
-/** Encodes grants for the tests of other packages. */
+/** Encodes shard assignments for the tests of other packages. */
 public final class Grants {
     private Grants() {}
 
-    /** Returns the grant of a shard without an owner, whose last epoch was opened with this baseline. */
+    /** Returns the assignment of a shard without an owner, whose last epoch was opened with this baseline. */
     public static byte[] opened(List<Long> replicas, Baseline baseline) {
         return new Grant(baseline.epoch(), 0, 0, replicas, List.of(), true, baseline).toBytes();
     }

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** How the stores of nodes that begin at the same time get on the list of all. */
+/** Tests how nodes that start at the same time get on the roster. */
 class NewStoresTest {
     private static final int NODES = 50;
     private static final long LEG_NANOS = 5_000_000;
@@ -26,7 +26,7 @@ class NewStoresTest {
     private final List<AgreedStores> nodes =
             all.stream().sorted().map(this::node).toList();
 
-    /** Answers after a while. */
+    /** An authority with a single register and a fixed latency. */
     private final class OneRegister implements Authority {
         private Register register = Register.EMPTY;
         private int changes;
@@ -64,11 +64,11 @@ class NewStoresTest {
                 Duration.ofSeconds(1).toNanos(),
                 Duration.ofMinutes(1).toNanos(),
                 Duration.ofMinutes(1).toNanos());
-        return new AgreedStores(store, new Registers(authority, loop), loop, settings, new StandInNetwork(all, all));
+        return new AgreedStores(store, new Registers(authority, loop), loop, settings, new StandInNetwork(all, all), new StartupHold(false));
     }
 
     @Test
-    void oneAddsAllThatComeTogether() {
+    void oneNodeAddsAllNodesThatJoinTogether() {
         for (int checks = 0; checks < 20; checks++) {
             nodes.forEach(AgreedStores::check);
             agenda.runUntil(agenda.now() + CHECK_NANOS);
@@ -78,7 +78,7 @@ class NewStoresTest {
     }
 
     @Test
-    void aFewLookAfterTheLeaseOfOneThatDoesNotAnswer() {
+    void onlyAFewNodesWatchTheLeaseOfAnUnresponsiveNode() {
         nodes.forEach(each -> each.founded(List.copyOf(all)));
         for (long silent : all) {
             assertThat(nodes.stream().filter(each -> each.watches(silent))).hasSize(8);

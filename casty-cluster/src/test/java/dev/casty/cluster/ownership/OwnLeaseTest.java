@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** A lease holds for its node as long as nobody may end it, and no longer. */
+/** Checks that a node considers its lease valid only while no other node may revoke it. */
 class OwnLeaseTest {
     private static final long LEASE = 1_000_000_000;
     private static final long STORE = 7;
@@ -41,7 +41,7 @@ class OwnLeaseTest {
                 }
             });
 
-    /** Registers that take their time, lose answers, and can be away. */
+    /** An authority that is slow, loses responses and can be unavailable. */
     private final class Slow implements Authority {
         private final Map<String, Register> registers = new HashMap<>();
         private SplittableRandom random = new SplittableRandom(1);
@@ -92,7 +92,7 @@ class OwnLeaseTest {
     }
 
     @Test
-    void itIsRenewedAsLongAsTheAuthorityAnswers() {
+    void theLeaseIsRenewedWhileTheAuthorityResponds() {
         tenure.begin();
         pass(20 * LEASE);
         assertThat(tenure.isHeld()).isTrue();
@@ -102,7 +102,7 @@ class OwnLeaseTest {
     }
 
     @Test
-    void oneThatIsBegunTwiceAtOnceIsTheOneThatOthersSee() {
+    void overlappingAcquisitionsEndInTheTermThatOtherNodesSee() {
         tenure.begin();
         pass(500_000);
         tenure.begin();
@@ -114,7 +114,7 @@ class OwnLeaseTest {
     }
 
     @Test
-    void oneThatCannotBeRenewedIsOverBeforeOthersMayEndIt() {
+    void anUnrenewedLeaseExpiresBeforeOtherNodesMayRevokeIt() {
         tenure.begin();
         pass(LEASE);
         authority.lost = 1;
@@ -124,7 +124,7 @@ class OwnLeaseTest {
     }
 
     @Test
-    void oneOfAMachineThatHasSleptIsOverUntilItWasAskedForAnew() {
+    void theLeaseMustBeReacquiredAfterTheMachineWasSuspended() {
         tenure.begin();
         pass(LEASE);
         loop.sleep(10 * LEASE);
@@ -136,7 +136,7 @@ class OwnLeaseTest {
     }
 
     @Test
-    void oneThatIsRenewedIsNotEndedByOthersAndOneThatIsNotIsEndedAfterAWhile() {
+    void theMonitorRevokesALeaseOnlyAfterRenewalsStop() {
         var verdicts = new ArrayList<Verdict>();
         var monitor = new LeaseMonitor(new Registers(authority, loop), loop, LEASE);
         tenure.begin();
@@ -152,9 +152,9 @@ class OwnLeaseTest {
         assertThat(verdicts).containsExactly(Verdict.HELD, Verdict.OVER);
     }
 
-    /** What was owned in a tenure that others take for over would have two owners. */
+    /** Otherwise a shard could have two owners. */
     @Test
-    void whateverTheAuthorityLosesNobodyEndsWhatIsHeld() {
+    void aValidLeaseIsNeverRevokedDespiteLostResponses() {
         Seeds.forEach(Depth.scaled(300), seed -> {
             var world = new OwnLeaseTest();
             world.authority.random = new SplittableRandom(seed);

@@ -15,6 +15,7 @@ import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.journal.Receipt;
+import dev.casty.journal.WakeTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,7 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What an owner leaves in the register of a shard whose replicas fall silent, while the shard belongs to other stores by now. */
+/** Tests what an owner records for a shard whose replicas stop responding after its placement has changed. */
 class OwnedShardsTest {
     private static final String KEY = "quorum-3:/cart";
     private static final Shard SHARD = ReplicaName.parse(KEY).shard();
@@ -36,7 +37,7 @@ class OwnedShardsTest {
     private final Agenda agenda = new Agenda();
     private final SimulatedLoop loop = new SimulatedLoop(agenda);
     private final Map<String, Register> registers = new HashMap<>();
-    /** The stores that answer. */
+    /** The stores that respond. */
     private final Map<Long, Backup> backups = new HashMap<>();
 
     private final List<String> outcomes = new ArrayList<>();
@@ -57,7 +58,7 @@ class OwnedShardsTest {
         }
     }
 
-    /** Nobody runs, and nobody cares about the lease. */
+    /** Ignores all actor and lease callbacks. */
     private static final class Nobody implements ShardActors, OwnLease.Listener {
         @Override
         public void lost(Shard shard) {}
@@ -84,7 +85,7 @@ class OwnedShardsTest {
         var settings = new OwnershipSettings(SECOND, SECOND, 60 * SECOND, SECOND);
         var network = new StandInNetwork(Set.copyOf(AGREED), Set.of(), this::send);
         var lease = new OwnLease(SELF, authority, loop, SECOND, then -> then.accept(0), new Nobody());
-        var agreed = new AgreedStores(SELF, authority, loop, settings, network);
+        var agreed = new AgreedStores(SELF, authority, loop, settings, network, new StartupHold(false));
         var store = newStore();
         owned = new OwnedShards(
                 SELF,
@@ -106,7 +107,7 @@ class OwnedShardsTest {
     }
 
     private Store newStore() {
-        return Store.open(new MemoryJournal().open(), loop);
+        return Store.open(new MemoryJournal().open(), loop, any -> WakeTime.NEVER, (key, millis) -> {});
     }
 
     private void send(long store, Message message) {
@@ -155,7 +156,7 @@ class OwnedShardsTest {
     }
 
     @Test
-    void theStoresThatHaveAcknowledgedSomethingStillCountWhenTheOwnerGivesUp() {
+    void storesWithAcknowledgedWritesStayAuthoritativeWhenTheOwnerGivesUp() {
         answering(2);
         take();
         pass(1);
@@ -171,7 +172,7 @@ class OwnedShardsTest {
     }
 
     @Test
-    void anOwnerThatHasNeverOpenedTheShardAnswersForNothingWithOtherReplicasEither() {
+    void anOwnerThatNeverOpenedTheShardDoesNotServeItAfterChangingReplicas() {
         take();
         pass(3);
 
@@ -180,7 +181,7 @@ class OwnedShardsTest {
     }
 
     @Test
-    void othersTakeThePlaceOfNewReplicasThatNeverAnswer() {
+    void newReplicasThatNeverRespondAreReplaced() {
         answering(4);
         take();
         pass(3);

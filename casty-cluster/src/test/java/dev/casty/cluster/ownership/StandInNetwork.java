@@ -5,10 +5,10 @@ import dev.casty.cluster.replication.Shard;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
-/** Nodes that are there, and a way to them. */
+/** A network with a fixed set of live stores. */
 record StandInNetwork(Set<Long> liveStores, Set<Long> newStores, BiConsumer<Long, Message> way)
         implements StoreNetwork {
-    /** Nothing is to be sent to them. */
+    /** Creates a network that fails the test if anything is sent. */
     StandInNetwork(Set<Long> liveStores, Set<Long> newStores) {
         this(liveStores, newStores, (store, message) -> {
             throw new AssertionError();

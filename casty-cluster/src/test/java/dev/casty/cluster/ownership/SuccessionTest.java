@@ -16,7 +16,7 @@ class SuccessionTest {
 
     private final Set<Long> live = new HashSet<>(Set.of(1L, 2L, 3L, 4L, 5L));
     private final StoreNetwork network = new StandInNetwork(live, Set.of());
-    private final AgreedStores agreed = new AgreedStores(1, null, null, null, network);
+    private final AgreedStores agreed = new AgreedStores(1, null, null, null, network, new StartupHold(false));
     private final Succession succession = new Succession(1, agreed, network);
 
     @BeforeEach
@@ -24,19 +24,19 @@ class SuccessionTest {
         agreed.founded(List.of(1L, 2L, 3L, 4L, 5L));
     }
 
-    /** What is agreed on when the node of this store has opened the shard with these replicas. */
+    /** Returns the assignment after the owner has opened the shard with these replicas. */
     private static Grant opened(long owner, List<Long> replicas) {
         return Grant.NONE.to(owner, 1, replicas).open(Baseline.NONE);
     }
 
     @Test
-    void aShardThatNobodyHadGoesWhereItBelongs() {
+    void aNewShardGoesToItsPreferredStore() {
         assertThat(succession.ownerOf(SHARD, Grant.NONE, true))
                 .isEqualTo(agreed.placementOf(SHARD).getFirst());
     }
 
     @Test
-    void oneThatHasItsCopiesGoesBeforeOneThatHasNone() {
+    void aStoreWithAReplicaIsPreferredToOneWithout() {
         long other = live.stream()
                 .filter(each -> !agreed.placementOf(SHARD).contains(each))
                 .findFirst()
@@ -47,15 +47,15 @@ class SuccessionTest {
     }
 
     @Test
-    void oneThatLeavesGoesAfterAllWhoStay() {
-        live.add(7L); // it has left the list, and still lives
+    void aLeavingStoreIsChosenLast() {
+        live.add(7L); // Off the roster, but still alive.
 
         assertThat(succession.ownerOf(SHARD, opened(6, List.of(6L, 7L)), true))
                 .isEqualTo(agreed.placementOf(SHARD).getFirst());
     }
 
     @Test
-    void aNodeThatLeavesTakesNothing() {
+    void aLeavingNodeDoesNotChooseItself() {
         live.clear();
 
         assertThat(succession.ownerOf(SHARD, Grant.NONE, true)).isOne();

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** The expected values were computed by another program, from the definitions of FNV-1a and of MurmurHash3's finalizer. */
 class StableHashTest {
     @Test
-    void itIsTheSameInEveryJvm() {
+    void hashesAreTheSameInEveryJvm() {
         assertThat(StableHash.of("")).isEqualTo(0xefd01f60ba992926L);
         assertThat(StableHash.of("a")).isEqualTo(0x82a2a958a9bece5bL);
         assertThat(StableHash.of("foobar")).isEqualTo(0x2c22194922d1672bL);
@@ -18,7 +18,7 @@ class StableHashTest {
     }
 
     @Test
-    void numberedOnesAreTheSameInEveryJvm() {
+    void numberedHashesAreTheSameInEveryJvm() {
         long hash = StableHash.of("node");
         assertThat(StableHash.numbered(hash, 0)).isEqualTo(0xd5cbbccd1c283c82L);
         assertThat(StableHash.numbered(hash, 1)).isEqualTo(0x5bdefa50afa0f80eL);
@@ -26,7 +26,7 @@ class StableHashTest {
     }
 
     @Test
-    void namesThatDifferInTheirLastLetterLieFarApart() {
+    void similarNamesAreSpreadEvenly() {
         int[] sixteenths = new int[16];
         for (int number = 0; number < 16_000; number++) {
             sixteenths[(int) (StableHash.of("user-" + number) >>> 60)]++;
@@ -37,7 +37,7 @@ class StableHashTest {
     }
 
     @Test
-    void noTwoOfMillionsMeet() {
+    void millionsOfHashesDoNotCollide() {
         var met = new HashSet<Long>();
         int millions = Depth.scaled(1_000_000);
         for (int number = 0; number < millions; number++) {

@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Holds what is acknowledged and what is read to the promise: each key has one history. Of two that were acknowledged one begins with the
- * other, and what a new owner finds begins with all of them.
+ * Checks that each key has a single history. Of any two acknowledged states, one must be a prefix of the other, and all
+ * of them must be prefixes of what a new primary recovers.
  */
 final class Checker {
     private final Map<String, List<Long>> longest = new HashMap<>();
-    /** All changes of states that were deleted. */
+    /** The write IDs of all deleted states. */
     private final Set<Long> buried = new HashSet<>();
-    /** What states had that somebody has tried to delete. */
+    /** The states that clients have tried to delete. */
     private final Map<String, Set<List<Long>>> deletions = new HashMap<>();
 
     private long acknowledgements;
@@ -22,12 +22,12 @@ final class Checker {
     private long refusals;
     private long openings;
 
-    /** A client tries to delete a key that has this. Whether that has happened, somebody may only see later. */
+    /** Records an attempt to delete a key, whose outcome may only become visible later. */
     void deletes(String key, Story story) {
         deletions.computeIfAbsent(key, any -> new HashSet<>()).add(story.ids());
     }
 
-    /** It was told that this has happened. */
+    /** Records an acknowledged deletion. */
     void deleted(String key, Story story) {
         deleted++;
         if (!isBuried(key, story)) {
@@ -36,12 +36,12 @@ final class Checker {
         }
     }
 
-    /** Whether a state, or what it has begun with, was deleted. */
+    /** Returns whether a state, or a prefix of it, was deleted. */
     private boolean isBuried(String key, Story story) {
         return story.ids().stream().anyMatch(buried::contains);
     }
 
-    /** Another life of a key has begun if this can't belong to the last one. */
+    /** Starts a new incarnation of the key if an unacknowledged deletion explains the given history. */
     private void notice(String key, Story story) {
         var known = longest.getOrDefault(key, List.of());
         if (!known.isEmpty() && !story.ids().contains(known.getFirst())) {
@@ -56,11 +56,11 @@ final class Checker {
         }
     }
 
-    /** A client was told that its change, the last of these, is safe. It may hear it late. */
+    /** Records the acknowledgment of the history's last write, which may arrive late. */
     void acknowledged(String key, Story story) {
         acknowledgements++;
         if (isBuried(key, story)) {
-            return; // late, or it was deleted after that
+            return; // A late acknowledgment of a state that has since been deleted.
         }
         notice(key, story);
         var known = longest.getOrDefault(key, List.of());
@@ -72,11 +72,11 @@ final class Checker {
         }
     }
 
-    /** An owner has begun, and this is what it found. */
+    /** Checks the state that a new primary has recovered. */
     void opened(String key, Story story) {
         openings++;
         if (isBuried(key, story)) {
-            throw new AssertionError("what was deleted of " + key + " has come back: " + story.ids());
+            throw new AssertionError("a deleted state of " + key + " was resurrected: " + story.ids());
         }
         notice(key, story);
         expect(story.ids(), longest.getOrDefault(key, List.of()), "an owner began with " + key);
@@ -93,7 +93,7 @@ final class Checker {
             same++;
         }
         if (same < shorter.size()) {
-            throw new AssertionError(when + ", and the histories part after " + same + " changes: "
+            throw new AssertionError(when + ", and the histories diverge after " + same + " changes: "
                     + longer.subList(same, longer.size()) + " and " + shorter.subList(same, shorter.size()));
         }
     }

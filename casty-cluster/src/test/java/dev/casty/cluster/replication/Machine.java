@@ -7,12 +7,13 @@ import dev.casty.cluster.simulated.SimulatedLoop;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.Receipt;
+import dev.casty.journal.WakeTime;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** One node of the simulation: a store, the replica's side, and the owner's while it thinks that it is the owner. */
+/** A simulated node with a store, a backup and, while it believes that it owns the shard, a primary. */
 final class Machine implements Primary.Effects {
     private static final long TICK_NANOS = 100_000_000;
     private static final long PATIENCE_NANOS = 1_500_000_000;
@@ -26,7 +27,7 @@ final class Machine implements Primary.Effects {
     private Store store;
     private Backup backup;
     Primary primary;
-    /** Why it was no owner any more, the last time. */
+    /** The reason why its last primary closed. */
     String ended = "";
 
     Machine(World world, int number, SplittableRandom random) {
@@ -43,7 +44,7 @@ final class Machine implements Primary.Effects {
     void start() {
         up = true;
         loop = new SimulatedLoop(world.agenda);
-        store = Store.open(journal, loop);
+        store = Store.open(journal, loop, any -> WakeTime.NEVER, (key, millis) -> {});
         backup = new Backup(store);
         loop.schedule(TICK_NANOS, this::tick);
     }
@@ -66,7 +67,7 @@ final class Machine implements Primary.Effects {
         loop.schedule(TICK_NANOS, this::tick);
     }
 
-    // ---- being an owner
+    // ---- primary
 
     void own(World.Grant grant) {
         loop.execute(() -> {
@@ -109,7 +110,7 @@ final class Machine implements Primary.Effects {
         }
     }
 
-    /** A client's change of a key, if this node may make it. */
+    /** Simulates a client's write, if this node has an open primary. */
     void change(String key) {
         var owner = primary;
         if (!up || loop.isPaused() || owner == null || !owner.isOpen()) {
@@ -169,12 +170,12 @@ final class Machine implements Primary.Effects {
         });
     }
 
-    /** Whether it remembers anything of what was deleted. */
+    /** Returns whether the store has any tombstones. */
     boolean remembers() {
         return !store.deleted(world.shard).isEmpty();
     }
 
-    // ---- the network's end
+    // ---- network
 
     void received(Machine from, Message message) {
         var copy = throughTheWire(message);

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** What owners and replicas say to each other comes back as it was; anything else is refused by name. */
 class MessageCodecTest {
     private static final int RANDOM_INPUTS = Depth.scaled(200_000);
     private static final Shard SHARD = new Shard(Consistency.QUORUM, 3, 1023);
@@ -39,7 +38,7 @@ class MessageCodecTest {
     }
 
     @Test
-    void messagesComeBackAsTheyWere() {
+    void messagesSurviveARoundTrip() {
         for (var message : MESSAGES) {
             var in = Unpooled.wrappedBuffer(bytes(message));
             var read = MessageCodec.read(in);
@@ -50,7 +49,7 @@ class MessageCodecTest {
     }
 
     @Test
-    void whatIsCutOrChangedIsReadOrRefusedByName() {
+    void corruptInputIsDecodedOrRejectedAsMalformed() {
         Seeds.forEach(RANDOM_INPUTS, seed -> {
             var random = new SplittableRandom(seed);
             var input = bytes(MESSAGES.get(random.nextInt(MESSAGES.size())));
@@ -68,7 +67,7 @@ class MessageCodecTest {
     }
 
     @Test
-    void aShardThatThereIsNotIsRefused() {
+    void anInvalidShardIsRejected() {
         for (var hostile : new byte[][] {{1, 1, 1, 0, 0}, {1, 1, 8, 0, 0}, {1, 9, 3, 0, 0}, {1, 1, 3, 4, 0}, {1, 1}}) {
             assertThatThrownBy(() -> MessageCodec.read(Unpooled.wrappedBuffer(hostile)))
                     .isInstanceOf(MalformedException.class);
@@ -76,7 +75,7 @@ class MessageCodecTest {
     }
 
     @Test
-    void keysSayWhatTheyPromise() {
+    void keysEncodeTheConsistencyLevelAndReplicaCount() {
         var name = new ReplicaName(Consistency.ALL, 5, "cart/child");
         assertThat(name.key()).isEqualTo("all-5:/cart/child");
         assertThat(ReplicaName.parse(name.key())).isEqualTo(name);

@@ -36,7 +36,7 @@ class PendingChangesTest {
     }
 
     @Test
-    void changesAreAcknowledgedInOrderUpToTheOneThatEnoughReplicasHave() {
+    void writesAreAcknowledgedInOrderUpToTheDurablePosition() {
         add(1, "/a", 0);
         add(2, "/b", 0);
         add(3, "/c", 0);
@@ -48,12 +48,12 @@ class PendingChangesTest {
     }
 
     @Test
-    void thoseOfTheLastEpochAreAcknowledgedWithWhatTheNextOneBeginsWith() {
+    void writesOfThePreviousEpochAreAcknowledgedWithTheInitialSync() {
         var next = new PendingChanges();
         add(7, "/a", 0);
 
         next.takeOver(pending, 100);
-        assertThat(next.hasOlderThan(100)).as("they have waited since then").isFalse();
+        assertThat(next.hasOlderThan(100)).as("their timeout restarts").isFalse();
         next.acknowledge(0);
 
         assertThat(told).containsExactly("/a is safe");
@@ -61,14 +61,14 @@ class PendingChangesTest {
     }
 
     @Test
-    void whatIsRefusedMaySurvive() {
+    void aFailedWriteReportsAnUnknownOutcome() {
         add(1, "/a", 0);
 
-        pending.refuse(Shard.of(Consistency.QUORUM, 3, "/a"), "its lease is over");
+        pending.refuse(Shard.of(Consistency.QUORUM, 3, "/a"), "its lease has expired");
 
         assertThat(told)
                 .singleElement()
                 .asString()
-                .startsWith("the last change of /a may survive or not: its node gave up");
+                .startsWith("the last write of /a may or may not have been stored: its node gave up");
     }
 }

@@ -11,6 +11,7 @@ import dev.casty.cluster.simulated.Agenda;
 import dev.casty.cluster.simulated.SimulatedLoop;
 import dev.casty.journal.Entry;
 import dev.casty.journal.MemoryJournal;
+import dev.casty.journal.WakeTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -28,14 +29,14 @@ class PrimaryTest {
             new Entry(Entry.Kind.CHANGE, new byte[] {3}));
 
     private final Agenda agenda = new Agenda();
-    /** Who was asked for a copy. */
+    /** The stores that were asked for a state. */
     private final List<Long> asked = new ArrayList<>();
 
-    private final Store store = Store.open(new MemoryJournal().open(), new SimulatedLoop(agenda));
+    private final Store store = Store.open(new MemoryJournal().open(), new SimulatedLoop(agenda), any -> WakeTime.NEVER, (key, millis) -> {});
     private final Primary primary = new Primary(
             SHARD,
             EPOCH,
-            new Primary.Terms(SELF, List.of(SELF, 2L, 3L), List.of(2L, 3L, 4L)),
+            new Primary.Terms(SELF, List.of(SELF, 2L, 3L), List.of(2L, 3L, 4L), Baseline.NONE),
             store,
             new Primary.Effects() {
                 @Override
@@ -47,7 +48,7 @@ class PrimaryTest {
 
                 @Override
                 public void synced(Primary synced) {
-                    // Nobody opens it.
+                    // The test never opens the epoch.
                 }
 
                 @Override
@@ -73,7 +74,7 @@ class PrimaryTest {
     }
 
     @Test
-    void aCopyIsNotMadeOfPiecesOfTwoReplicasOfWhichOneStoodStill() {
+    void chunksFromAStalledReplicaAreNotMixedWithThoseOfItsReplacement() {
         primary.begin();
         for (long each : List.of(2L, 3L)) {
             primary.received(each, new Heads(SHARD, EPOCH, 1, true, List.of(new Mark(KEY, HEAD))));

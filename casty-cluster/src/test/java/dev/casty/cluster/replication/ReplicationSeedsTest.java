@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.Test;
 
-/** Whatever happens to nodes, disks and the network: what was acknowledged is there, and there is one history of each key. */
+/** Checks that no acknowledged write is lost and each key has one history, despite node, disk and network faults. */
 class ReplicationSeedsTest {
     private static final int SEEDS = Depth.of(5, 40, 2_000);
 
@@ -46,16 +46,16 @@ class ReplicationSeedsTest {
             world.grantToSomebody();
             world.run(TimeUnit.SECONDS.toNanos(2), false);
             assertThat(world.isOpen())
-                    .as("the last owner takes changes: %s", world)
+                    .as("the last primary accepts writes: %s", world)
                     .isTrue();
             assertThat(world.remembering())
-                    .as("who remembers what was deleted: %s", world)
+                    .as("replicas with tombstones: %s", world)
                     .isEmpty();
             acknowledged.add(world.checker.acknowledgements());
             openings.add(world.checker.openings());
             deleted.add(world.checker.deleted());
         });
-        // Else it has shown nothing.
+        // Make sure that the runs have exercised the protocol.
         Seeds.checkSample(SEEDS, () -> {
             assertThat(acknowledged.sum()).isGreaterThan(SEEDS * 50L);
             assertThat(openings.sum()).isGreaterThan(SEEDS * 3L);

@@ -10,13 +10,14 @@ import dev.casty.cluster.simulated.Agenda;
 import dev.casty.cluster.simulated.CrashJournal;
 import dev.casty.cluster.simulated.SimulatedLoop;
 import dev.casty.journal.Entry;
+import dev.casty.journal.WakeTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Which copies a new owner takes as current. */
+/** Tests which copies a new primary accepts as current. */
 class StaleCopiesTest implements Primary.Effects {
     private static final String KEY = new ReplicaName(Consistency.QUORUM, 3, "cart").key();
     private static final Shard SHARD = ReplicaName.parse(KEY).shard();
@@ -28,7 +29,7 @@ class StaleCopiesTest implements Primary.Effects {
 
     private final Agenda agenda = new Agenda();
     private final CrashJournal journal = new CrashJournal(agenda, new SplittableRandom(1));
-    private final Store store = Store.open(journal, new SimulatedLoop(agenda));
+    private final Store store = Store.open(journal, new SimulatedLoop(agenda), any -> WakeTime.NEVER, (key, millis) -> {});
     private final List<Long> fetchedFrom = new ArrayList<>();
     private final Primary primary = new Primary(
             SHARD,

@@ -5,7 +5,7 @@ import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A state of the simulation: the numbers of all changes that led to it, in their order. */
+/** A simulated actor state: the IDs of all writes that led to it, in order. */
 record Story(List<Long> ids) {
     static byte[] bytes(List<Long> ids) {
         var out = Unpooled.buffer();

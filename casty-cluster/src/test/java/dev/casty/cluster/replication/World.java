@@ -13,8 +13,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Nodes that replicate one shard, from a seed: a network that is cut, nodes that lose their power or stand still, disks that refuse, and an
- * authority that names new owners and other replicas at any time, without asking the owner.
+ * A seeded simulation of nodes that replicate one shard. It injects partitions, crashes, pauses and failed writes, and
+ * its authority reassigns the shard at any time without consulting the owner.
  */
 final class World {
     private static final long MAX_DELAY_NANOS = 5_000_000;
@@ -25,9 +25,9 @@ final class World {
     final List<String> keys;
     private final SplittableRandom random;
     private final List<Machine> machines = new ArrayList<>();
-    /** Cut directions. */
+    /** The partitioned directions. */
     private final Set<Integer> cuts = new HashSet<>();
-    /** When the last message of a direction arrives, and in which session it was sent. */
+    /** The arrival time of the last message in each direction. */
     private final long[] lastArrival;
 
     private final int[] sessions;
@@ -36,7 +36,7 @@ final class World {
     private List<Long> opened = List.of();
     private Baseline baseline = Baseline.NONE;
 
-    /** Who owns the shard. */
+    /** The shard's assignment. */
     record Grant(long epoch, int owner, List<Long> replicas, List<Long> former, Baseline baseline) {}
 
     World(long seed, int nodes, Consistency consistency) {
@@ -89,7 +89,7 @@ final class World {
         });
     }
 
-    /** All that was on its way between the two is lost; then both hear that they can reach each other. */
+    /** Drops all messages in flight between two nodes, and then reports each as reachable to the other. */
     private void reconnect(Machine one, Machine other) {
         sessions[direction(one.number, other.number)]++;
         sessions[direction(other.number, one.number)]++;
@@ -99,7 +99,7 @@ final class World {
 
     // ---- the authority
 
-    /** Somebody is to own the shard, whoever does now. */
+    /** Assigns the shard to a random live node, regardless of its current owner. */
     void grantToSomebody() {
         var up = new ArrayList<>(machines.stream().filter(each -> each.up).toList());
         if (up.isEmpty()) {
@@ -135,9 +135,9 @@ final class World {
         });
     }
 
-    // ---- what happens
+    // ---- workload and faults
 
-    /** Lets this much time pass, with clients, and with trouble. */
+    /** Runs clients for the given time, optionally injecting faults. */
     void run(long nanos, boolean trouble) {
         long end = agenda.now() + nanos;
         while (agenda.now() < end) {
@@ -190,7 +190,7 @@ final class World {
         }
     }
 
-    /** Everything works again. */
+    /** Repairs all faults. */
     void end() {
         heal();
         for (var each : machines) {
@@ -202,13 +202,13 @@ final class World {
         }
     }
 
-    /** Whether the newest owner takes changes. */
+    /** Returns whether the newest primary accepts writes. */
     boolean isOpen() {
         var owner = machines.get(grant.owner()).primary;
         return owner != null && owner.epoch() == grant.epoch() && owner.isOpen();
     }
 
-    /** The replicas that still remember something of what was deleted, after a time without clients. */
+    /** Returns the replicas that still have tombstones after a quiet period. */
     List<Long> remembering() {
         agenda.runUntil(agenda.now() + 1_000_000_000);
         return grant.replicas().stream()

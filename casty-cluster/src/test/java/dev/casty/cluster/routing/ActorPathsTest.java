@@ -18,7 +18,7 @@ class ActorPathsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"cart", "quorum-3:/cart"})
-    void onlyItsNodeKnowsAChild(String parent) {
+    void aChildHasNoClusterWideName(String parent) {
         var path = ActorPaths.pathOf(parent) + "/validator";
 
         assertThat(ActorPaths.isOfCluster(path)).isTrue();
@@ -26,7 +26,7 @@ class ActorPathsTest {
     }
 
     @Test
-    void anActorOfOneMachineIsNotOfTheCluster() {
+    void aLocalActorHasNoClusterPath() {
         assertThat(ActorPaths.isOfCluster("/cart")).isFalse();
         assertThat(ActorPaths.nameOfPath("/cart")).isNull();
     }

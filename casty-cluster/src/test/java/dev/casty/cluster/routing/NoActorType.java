@@ -8,7 +8,7 @@ import dev.casty.spi.Handlers;
 import dev.casty.spi.MessageSet;
 import dev.casty.spi.Target;
 
-/** The type of actors that are looked for, and never found. */
+/** An actor type for lookups that never find an actor. */
 final class NoActorType extends ActorType<NoActorType, ActorRef> {
     @Override
     public String name() {

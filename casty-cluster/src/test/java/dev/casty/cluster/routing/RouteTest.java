@@ -33,7 +33,7 @@ class RouteTest {
     private final NamedTarget target = new NamedTarget(context, "cart", new NoActorType());
     private final List<Object> handled = new ArrayList<>();
 
-    /** Leaves memory when it has handled so many messages: what still comes goes back. */
+    /** Returns an actor that is passivated after the given number of messages, and bounces the rest. */
     private HostedActor leavingAfter(int messages) {
         int last = handled.size() + messages;
         return (HostedActor) Proxy.newProxyInstance(
@@ -62,7 +62,7 @@ class RouteTest {
                 });
     }
 
-    /** Stands for a cycle: no barrier that follows the mail to this place is ever reached. */
+    /** Simulates a cycle: a barrier that is sent to this actor is never reached. */
     private HostedActor withoutProgress() {
         return (HostedActor) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
@@ -92,7 +92,7 @@ class RouteTest {
 
     @Test
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void whatComesBackFromAnActorThatLeavesWhileItIsGivenMailKeepsItsOrder() {
+    void messagesThatBounceOffAPassivatingActorKeepTheirOrder() {
         var sent = List.<Object>of("one", "two", "three", "four", "five");
         sent.forEach(target::deliver);
         for (int run = 0; run < sent.size(); run++) {

@@ -49,7 +49,7 @@ class SearchTableTest {
     }
 
     @Test
-    void aQuestionIsAnsweredOnceAndByWhoWasAsked() {
+    void aRequestIsAnsweredOnlyOnceAndOnlyByTheQueriedNode() {
         assertThat(questions).hasSize(1);
         assertThat(searches.answered(questions.getFirst(), "elsewhere")).isNull();
         assertThat(searches.answered(questions.getFirst(), "there").target()).isSameAs(target);
@@ -60,7 +60,7 @@ class SearchTableTest {
     }
 
     @Test
-    void withoutAnAnswerItIsAskedAnewUntilThatTakesTooLong() {
+    void anUnansweredRequestIsRetriedUntilTheLookupTimesOut() {
         agenda.runUntil(5 * SECOND);
         assertThat(unanswered).isEqualTo(questions.size() - 1).isBetween(3, 5);
         assertThat(searches.isEmpty()).isFalse();
@@ -71,7 +71,7 @@ class SearchTableTest {
     }
 
     @Test
-    void whatWasAskedOfANodeThatIsGoneIsKnownByTheNode() {
+    void theRequestsToAFailedNodeAreReturnedOnce() {
         assertThat(searches.failed("elsewhere")).isEmpty();
         assertThat(searches.failed("there"))
                 .singleElement()

@@ -14,10 +14,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Versions know what they have seen. */
 class VersionTest {
     @Test
-    void aChangeIsNewerThanWhatItChanges() {
+    void aWriteMakesAVersionNewer() {
         var one = Version.NONE.changed(1, 100);
         var two = one.changed(2, 50);
         assertThat(two.to(one)).isEqualTo(Relation.NEWER);
@@ -27,7 +26,7 @@ class VersionTest {
     }
 
     @Test
-    void twoThatHaveNotSeenEachOtherAreConcurrentUntilTheyAreJoined() {
+    void independentWritesAreConcurrentUntilMerged() {
         var common = Version.NONE.changed(1, 100);
         var left = common.changed(1, 200);
         var right = common.changed(2, 150);
@@ -41,7 +40,7 @@ class VersionTest {
     }
 
     @Test
-    void ofTwoAtOneTimeTheGreaterStoreIsLater() {
+    void theGreaterStorageIdBreaksATie() {
         var left = Version.NONE.changed(1, 100);
         var right = Version.NONE.changed(2, 100);
         assertThat(right.isLaterThan(left)).isTrue();
@@ -49,14 +48,14 @@ class VersionTest {
     }
 
     @Test
-    void inAnyHistoryVersionsAreRelatedAsWhatTheyHaveSeen() {
+    void relationsAreConsistentInRandomHistories() {
         Seeds.forEach(Depth.scaled(500), seed -> {
             var random = new SplittableRandom(seed);
             var versions = new ArrayList<Version>(List.of(Version.NONE));
             for (int step = 0; step < 20; step++) {
                 var one = versions.get(random.nextInt(versions.size()));
                 var other = versions.get(random.nextInt(versions.size()));
-                // No node makes two changes of one version: it goes on from its own newest.
+                // A node never writes twice to the same version; it continues from its newest.
                 var next = random.nextBoolean()
                         ? one.joined(other)
                         : newestOf(versions, random.nextInt(3)).joined(one).changed(random.nextInt(1) + 1, step);
@@ -78,7 +77,7 @@ class VersionTest {
     }
 
     @Test
-    void versionsAndStatesComeBackAsTheyWereAndNoiseIsRefused() {
+    void versionedStatesSurviveARoundTripAndCorruptInputIsRejected() {
         var version = Version.NONE.changed(Long.MAX_VALUE, 100).changed(-1, 200);
         var state = new Versioned(version, 7, List.of(new Entry(Entry.Kind.SNAPSHOT, new byte[] {1, 2})));
         var bytes = Unpooled.buffer();

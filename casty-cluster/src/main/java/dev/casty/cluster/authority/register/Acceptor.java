@@ -29,11 +29,12 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * A founder's part in decisions: what it has promised and accepted, which it has written before it says so. On the loop.
+ * The Paxos acceptor of a founder. It keeps the promised ballot and the accepted value of each register, and makes both
+ * durable before it responds. Runs on the loop.
  */
 public final class Acceptor {
     private static final String PREFIX = "authority:/";
-    /** More registers than a cluster has; who asks for more is not answered. */
+    /** Far more than a cluster needs. Proposals for further registers are ignored. */
     private static final int MAX_REGISTERS = 100_000;
 
     private final OpenJournal journal;
@@ -45,11 +46,11 @@ public final class Acceptor {
         private Ballot promised = Ballot.NONE;
         private Ballot accepted = Ballot.NONE;
         private Register register = Register.EMPTY;
-        /** What was accepted last of that which is in the journal. */
+        /** The highest accepted ballot that is durable. */
         private Ballot written = Ballot.NONE;
 
         private long records;
-        /** Whether the journal has refused a record, as with a full disk, and has not said yet how many it has. */
+        /** Whether a write has failed, for example on a full disk, and the record count has not been read back yet. */
         private boolean uncertain;
 
         private byte[] toBytes() {
@@ -66,7 +67,7 @@ public final class Acceptor {
         this.loop = loop;
     }
 
-    /** With what it has written before. Blocks while it reads that. */
+    /** Recovers the acceptor's state from the journal. Blocks. */
     public static Acceptor open(OpenJournal journal, Loop loop) {
         var acceptor = new Acceptor(journal, loop);
         for (var key : journal.keys()) {
@@ -92,7 +93,10 @@ public final class Acceptor {
         return slot;
     }
 
-    /** What the founders of these journals have accepted last for a register. If they are a majority, nothing newer was decided. Blocks. */
+    /**
+     * Returns the value with the highest accepted ballot in the given journals. If they belong to a majority of the
+     * voters, no newer value was chosen. Blocks.
+     */
     public static Register newest(List<Function<String, Stored>> journals, String register) {
         return journals.stream()
                 .map(each -> each.apply(keyOf(register)))
@@ -103,12 +107,12 @@ public final class Acceptor {
                 .orElse(Register.EMPTY);
     }
 
-    /** Where a journal has what a founder knows of a register. */
+    /** Returns the journal key of the acceptor state for a register. */
     public static String keyOf(String register) {
         return PREFIX + register;
     }
 
-    /** The entry of a journal that says that a register holds this, as somebody has decided. */
+    /** Returns a journal entry that records the value as accepted from the given proposer. */
     public static Entry entryOf(Register register, long proposer) {
         var slot = new Slot();
         slot.promised = new Ballot(1, proposer);
@@ -117,7 +121,7 @@ public final class Acceptor {
         return new Entry(Entry.Kind.SNAPSHOT, slot.toBytes());
     }
 
-    /** Takes part in an attempt. What there is to say goes to {@code proposer}, now or later. */
+    /** Handles a request. The response, if any, goes to {@code proposer}, possibly after this method has returned. */
     public void received(Request request, Consumer<Response> proposer) {
         switch (request) {
             case Recall(var name, var ballot) -> proposer.accept(recalled(name, ballot));
@@ -134,7 +138,7 @@ public final class Acceptor {
         return new Recalled(name, ballot, known.register, isCertain ? known.accepted : Ballot.UNKNOWN);
     }
 
-    /** Whether it takes part in decisions: not before it is certain that it has forgotten nothing. */
+    /** Enables or disables voting. An acceptor must not vote until it is known not to have lost any state. */
     public void votes(boolean on) {
         votes = on;
     }
@@ -189,8 +193,8 @@ public final class Acceptor {
     }
 
     /**
-     * Takes no part until the journal has said where it goes on. What is in memory may be newer than what is written, and nobody was told of that: the next
-     * record has all of it, and is written before the next answer.
+     * Ignores proposals for the register until its record count has been read back. Memory may be ahead of the journal,
+     * but no proposer has seen that state, and the next record includes it and is durable before the next response.
      */
     private void reread(String name, Slot slot) {
         if (slot.uncertain) {

@@ -15,27 +15,31 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes who decides, by one store at a time, while everything goes on. This is the membership change of CASPaxos, with charters that have numbers:
+ * Adds or removes one Paxos voter at a time while the cluster stays available. This is the membership change of
+ * CASPaxos, with numbered configurations:
  *
  * <ol>
- *   <li>The next charter is written into a register, by the majority of the one before. So there is one successor. A majority of its own founders has to answer first:
- *       there is no way back from a charter that can decide nothing.
- *   <li>It is followed from then on. Founders who have it in their journal vote for nobody any more who goes by an older one. When a majority of the new founders
- *       has it, the former ones can't decide any more without one of these.
- *   <li>Each register that one of that majority knows is read. Thereby a majority of the new founders has what it holds, whoever had it before.
- *   <li>The charter is called settled. Only then may the next one follow.
+ *   <li>A majority of the current voters writes the next configuration to a register, so there is only one successor. A
+ *       majority of the new voters must respond first, because a configuration that can't reach a quorum can't be
+ *       undone.
+ *   <li>Proposers switch to the new configuration, and acceptors that have stored it reject proposals under older ones.
+ *       Once a majority of the new voters has stored it, every old quorum includes one of them.
+ *   <li>Every register known to that majority is read with a full Paxos round, which copies its value to a majority of
+ *       the new voters.
+ *   <li>The configuration is marked as settled. Only then may another change start.
  * </ol>
  *
- * <p>Between the first step and the last one the majorities of two charters decide side by side, and any two of them meet. Whoever stops in between, another
- * one goes on: each step may be done twice. A new founder has an empty disk, but has promised nothing to anybody either: the others have what was decided.
+ * <p>Between the first and the last step, quorums of both configurations may choose values, and any two of them
+ * intersect. Every step is idempotent, so another node can resume an interrupted change. A new voter can start with an
+ * empty disk, because it has made no promises and the other voters hold the chosen values.
  *
- * <p>On the loop.
+ * <p>Runs on the loop.
  */
 public final class Amendments {
-    /** The register in which the charter is. */
+    /** The register that holds the voter configuration. */
     public static final String REGISTER = "founders";
 
-    /** So many registers are read at once. */
+    /** The maximum number of concurrent register reads. */
     private static final int WINDOW = 64;
 
     private final long self;
@@ -46,14 +50,14 @@ public final class Amendments {
     private @Nullable Survey survey;
     private int surveys;
     private boolean busy;
-    /** The number of the last charter of which this node knows that it is settled. */
+    /** The number of the latest configuration that this node knows to be settled. */
     private long settled;
 
     /**
-     * By the way of this node to the registers.
+     * Creates the reconfiguration protocol of one node.
      *
-     * @param self the number of the node for its proposals
-     * @param patienceNanos how long founders may take to answer
+     * @param self this node's proposer ID
+     * @param patienceNanos how long to wait for the voters to respond
      */
     public Amendments(
             long self, Loop loop, RegisterAuthority authority, long patienceNanos, RegisterAuthority.Effects effects) {
@@ -64,7 +68,7 @@ public final class Amendments {
         this.effects = effects;
     }
 
-    /** What the register holds. */
+    /** The contents of the configuration register. */
     private record Law(Charter charter, boolean settled) {
         byte[] toBytes() {
             var out = Unpooled.buffer().writeBoolean(settled);
@@ -79,22 +83,22 @@ public final class Amendments {
         }
     }
 
-    /** What the register holds if nothing is left to do for a charter. */
+    /** Returns the register value that marks a configuration as settled. */
     public static byte[] settled(Charter charter) {
         return new Law(charter, true).toBytes();
     }
 
-    /** Whether a change is under way here. */
+    /** Returns whether this node is running a change. */
     public boolean isBusy() {
         return busy;
     }
 
-    /** Whether nothing is left to do for the charter that this node knows. */
+    /** Returns whether the latest configuration that this node knows is settled. */
     public boolean isSettled() {
         return settled >= authority.charter().number();
     }
 
-    /** A founder has told which registers it knows. */
+    /** Handles a voter's response to a register scan. */
     public void received(long founder, Names names) {
         if (survey != null) {
             survey.received(founder, names);
@@ -102,10 +106,11 @@ public final class Amendments {
     }
 
     /**
-     * Finishes what somebody has begun, and then lets another charter follow.
+     * Completes any unfinished change, and then applies another.
      *
-     * @param change makes the next one out of the one that counts; or returns that, and nothing changes
-     * @param done whether what was wanted counts now; if not, it may later. Try again
+     * @param change maps the current configuration to the next, or to itself if nothing should change
+     * @param done receives whether the change has taken effect. If not, it may still do so later, and the caller should
+     *     retry
      */
     public void amend(UnaryOperator<Charter> change, Consumer<Boolean> done) {
         if (busy || authority.charter().stores().isEmpty()) {
@@ -148,7 +153,7 @@ public final class Amendments {
             return;
         }
         if (!next.mayFollow(now)) {
-            throw new IllegalArgumentException(next + " can't follow " + now + ": one founder more, or one less");
+            throw new IllegalArgumentException(next + " must differ from " + now + " by exactly one voter");
         }
         var rollCall = survey(next, now, done, none -> enact(version, next, done));
         rollCall.callRoll(patienceNanos);
@@ -176,7 +181,7 @@ public final class Amendments {
         asking.begin(patienceNanos);
     }
 
-    /** One that gets the answers from now on, and has not begun. */
+    /** Creates a scan, without starting it, and routes subsequent responses to it. */
     private Survey survey(Charter of, Charter under, Consumer<Boolean> done, Consumer<SortedSet<String>> answered) {
         var made = new Survey(of, under, new Ballot(++surveys, self), loop, effects, names -> {
             survey = null;
@@ -210,7 +215,10 @@ public final class Amendments {
         }));
     }
 
-    /** Reads registers, some at a time, so that a majority of the present founders has what they hold. */
+    /**
+     * Reads registers with full Paxos rounds, a few at a time, so that a majority of the current voters has their
+     * values.
+     */
     private final class Rereading {
         private final Iterator<String> left;
         private final Consumer<Boolean> done;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** One attempt at an operation: who has promised what, and who has accepted. */
+/** Counts the promises (phase 1) and acceptances (phase 2) for one Paxos ballot. */
 final class Attempt {
     private final Ballot ballot;
     private final int quorum;
@@ -26,7 +26,7 @@ final class Attempt {
         return ballot;
     }
 
-    /** A founder has promised. Whether a quorum has, just now. */
+    /** Records a promise, and returns whether it completes a quorum. */
     boolean promised(long founder, Promise promise) {
         if (proposed != null || !promised.add(founder)) {
             return false;
@@ -35,7 +35,7 @@ final class Attempt {
         return promised.size() == quorum;
     }
 
-    /** What the register holds: what was accepted last, of those that may have been decided. */
+    /** Returns the value with the highest accepted ballot among the promises. */
     Register current() {
         var newest = promises.getFirst();
         for (var each : promises) {
@@ -44,7 +44,7 @@ final class Attempt {
         return newest.register();
     }
 
-    /** Whether that is decided already: all of a quorum have accepted it in one attempt. */
+    /** Returns whether that value is known to be chosen, because the whole quorum accepted it in the same ballot. */
     boolean isDecided() {
         var first = promises.getFirst().accepted();
         return promises.stream().allMatch(each -> each.accepted().equals(first));
@@ -54,12 +54,12 @@ final class Attempt {
         proposed = register;
     }
 
-    /** A founder has accepted. Whether a quorum has, just now. */
+    /** Records an acceptance, and returns whether it completes a quorum. */
     boolean accepted(long founder) {
         return proposed != null && accepted.add(founder) && accepted.size() == quorum;
     }
 
-    /** What is to be accepted; null before a quorum has promised. */
+    /** Returns the proposed value, or null before phase 2. */
     @Nullable
     Register proposed() {
         return proposed;

@@ -3,21 +3,21 @@ package dev.casty.cluster.authority.register;
 import java.util.Comparator;
 
 /**
- * The number of an attempt. No two attempts have the same one.
+ * A Paxos ballot number, which uniquely identifies and orders a round.
  *
  * @param number greater than any that the proposer has seen
- * @param proposer who attempts
+ * @param proposer the proposer's ID, which breaks ties
  */
 record Ballot(long number, long proposer) implements Comparable<Ballot> {
-    /** Before all attempts. */
+    /** Lower than the ballot of any round. */
     static final Ballot NONE = new Ballot(0, 0);
-    /** Of somebody who does not say which one it was. No attempt has it: their numbers begin with 1. */
+    /** Stands in for a ballot that the acceptor doesn't report. No round uses it, because ballot numbers start at 1. */
     static final Ballot UNKNOWN = new Ballot(0, -1);
 
     private static final Comparator<Ballot> ORDER =
             Comparator.comparingLong(Ballot::number).thenComparingLong(Ballot::proposer);
 
-    /** The next one of all: no attempt of anybody lies between the two. */
+    /** Returns the immediate successor: no proposer's ballot lies between the two. */
     Ballot next() {
         return new Ballot(number, proposer + 1);
     }

@@ -8,16 +8,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Who decides: a majority of these stores. Each charter has one store more or one less than the one before it, so that any majority of one meets any
- * majority of the other.
+ * The set of Paxos voters (the founders), identified by their storage IDs. Consecutive configurations differ by one
+ * voter, so their majorities always intersect.
  *
- * @param number 0 for the one that the founders agreed on when they first met; each later one has the next
- * @param first the stores of that first one. Who knows a charter can so tell nodes that have not heard of any
- * @param seats how many stores there are to be: a vacant seat is given to a node that has a journal
- * @param stores who decides
+ * @param number 0 for the bootstrap configuration, incremented by each change
+ * @param first the voters of the bootstrap configuration, carried along for nodes that have not completed the bootstrap
+ * @param seats the target number of voters; a vacancy is filled with a node that has a journal
+ * @param stores the current voters
  */
 public record Charter(long number, List<Long> first, int seats, List<Long> stores) {
-    /** Before anybody has founded anything. */
+    /** The configuration before the bootstrap. */
     public static final Charter NONE = new Charter(-1, List.of(), 0, List.of());
 
     public Charter {
@@ -25,12 +25,14 @@ public record Charter(long number, List<Long> first, int seats, List<Long> store
         stores = List.copyOf(stores);
     }
 
-    /** The one of the founders. */
+    /** Returns the bootstrap configuration with the given voters. */
     public static Charter of(List<Long> founders) {
         return new Charter(0, founders, founders.size(), founders);
     }
 
-    /** The same number for all that come from the same founding, and no other; 0 before there is one. */
+    /**
+     * Returns a hash that identifies the bootstrap from which this configuration descends, or 0 before the bootstrap.
+     */
     public long origin() {
         long hash = 0;
         for (long each : first) {
@@ -39,17 +41,15 @@ public record Charter(long number, List<Long> first, int seats, List<Long> store
         return hash;
     }
 
-    /** Whether it counts instead of that one. */
     boolean replaces(Charter other) {
         return number > other.number;
     }
 
-    /** How many decide. */
     public int majority() {
         return stores.size() / 2 + 1;
     }
 
-    /** The next one, with a store more. */
+    /** Returns the next configuration with the voter added, or this configuration if it is already a voter. */
     public Charter with(long store) {
         if (stores.contains(store)) {
             return this;
@@ -59,18 +59,17 @@ public record Charter(long number, List<Long> first, int seats, List<Long> store
         return new Charter(number + 1, first, seats, more);
     }
 
-    /** The next one, with a store less. */
+    /** Returns the next configuration with the voter removed, or this configuration if it is not a voter. */
     public Charter without(long store) {
         var fewer = stores.stream().filter(each -> each != store).toList();
         return fewer.equals(stores) ? this : new Charter(number + 1, first, seats, fewer);
     }
 
-    /** The same with another number of seats. */
     public Charter seating(int changed) {
         return new Charter(number, first, changed, stores);
     }
 
-    /** Whether it may follow that one. */
+    /** Returns whether this is a valid direct successor of the given configuration. */
     boolean mayFollow(Charter before) {
         return number == before.number + 1
                 && !stores.isEmpty()
@@ -79,7 +78,6 @@ public record Charter(long number, List<Long> first, int seats, List<Long> store
                 && (stores.containsAll(before.stores) || before.stores.containsAll(stores));
     }
 
-    /** Writes it. */
     public void write(ByteBuf out) {
         Primitives.writeNumber(out, number);
         FoundingMessage.writeStores(out, first);
@@ -87,15 +85,14 @@ public record Charter(long number, List<Long> first, int seats, List<Long> store
         FoundingMessage.writeStores(out, stores);
     }
 
-    /** Reads one. It is hostile. */
+    /** Reads a configuration from untrusted input. */
     public static Charter read(ByteBuf in) {
         long number = Primitives.readNumber(in);
         var first = FoundingMessage.readStores(in);
         int seats = Primitives.readByte(in);
         var stores = FoundingMessage.readStores(in);
         if (stores.isEmpty() || seats > ClusterConfig.MAX_FOUNDERS) {
-            throw new MalformedException("expected one to " + ClusterConfig.MAX_FOUNDERS + " who decide, found "
-                    + stores.size() + " for " + seats + " seats");
+            throw new MalformedException("expected 1 to " + ClusterConfig.MAX_FOUNDERS + " voters, but found " + stores.size() + " with a target size of " + seats);
         }
         return new Charter(number, first, seats, stores);
     }

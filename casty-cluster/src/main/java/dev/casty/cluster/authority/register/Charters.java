@@ -10,18 +10,19 @@ import io.netty.buffer.Unpooled;
 import java.util.function.Consumer;
 
 /**
- * The newest charter that a node has obeyed, in its journal. Who goes by an older one gets no vote here any more, also after a crash: so the majorities of two
- * charters that are further apart, and need not meet, never both decide. On the loop.
+ * Stores the newest voter configuration that this node has seen, and rejects requests made under older ones. This holds
+ * across crashes, so two configurations whose majorities need not intersect can never both choose values. Runs on the
+ * loop.
  */
 public final class Charters {
-    /** Where a journal has it. */
+    /** The journal key of the configuration. */
     public static final String KEY = "founding:/newest";
 
     private final OpenJournal journal;
     private final Loop loop;
     private Charter newest = Charter.NONE;
     private long records;
-    /** Whether a newer one is on its way to the disk, or the journal has not said yet what became of it. */
+    /** Whether a write is in progress, or has failed and the record count has not been read back yet. */
     private boolean writing;
 
     private Charters(OpenJournal journal, Loop loop) {
@@ -29,7 +30,7 @@ public final class Charters {
         this.loop = loop;
     }
 
-    /** With what is written. Blocks while it reads that. */
+    /** Recovers the configuration from the journal. Blocks. */
     public static Charters open(OpenJournal journal, Loop loop) {
         var charters = new Charters(journal, loop);
         var stored = journal.read(KEY);
@@ -41,7 +42,7 @@ public final class Charters {
         return charters;
     }
 
-    /** The newest one that a journal knows; {@link Charter#NONE} if it knows none. Blocks. */
+    /** Returns the newest configuration in a journal, or {@link Charter#NONE}. Blocks. */
     public static Charter known(OpenJournal journal) {
         var stored = journal.read(KEY).entries();
         return stored.isEmpty()
@@ -49,19 +50,22 @@ public final class Charters {
                 : Charter.read(Unpooled.wrappedBuffer(stored.getLast().payload()));
     }
 
-    /** The entry of a journal that says it. */
+    /** Returns the journal entry that stores a configuration. */
     public static Entry entryOf(Charter charter) {
         var out = Unpooled.buffer();
         charter.write(out);
         return new Entry(Entry.Kind.SNAPSHOT, ByteBufUtil.getBytes(out));
     }
 
-    /** The newest one that is in the journal; {@link Charter#NONE} before this node has heard of any. */
+    /** Returns the newest durable configuration, or {@link Charter#NONE}. */
     public Charter newest() {
         return newest;
     }
 
-    /** The founders have agreed on the first one. So this journal belongs to their cluster, also if its node is no founder. */
+    /**
+     * Stores the bootstrap configuration unless one is stored already. This ties the journal to the cluster even if the
+     * node is not a voter.
+     */
     public void remember(Charter first) {
         if (newest.number() < 0 && !writing) {
             write(first, () -> {});
@@ -69,10 +73,10 @@ public final class Charters {
     }
 
     /**
-     * Somebody wants something that only counts under its charter: it is done when no older one is obeyed any more. It may also never be done; then it comes
-     * again.
+     * Runs a request once its configuration is durable here. The request is dropped if a write is in progress or fails;
+     * the proposer will retry.
      *
-     * @param refused gets the newest charter if that is another one
+     * @param refused receives the stored configuration if that is newer than the request's
      */
     public void obey(Charter asked, Runnable task, Consumer<Charter> refused) {
         if (newest.replaces(asked)) {
@@ -105,7 +109,9 @@ public final class Charters {
         });
     }
 
-    /** After a refused record, as with a full disk, only the journal knows how many it has. One that can't be read takes no more. */
+    /**
+     * Reads the record count back after a failed write. If the journal can't be read either, writing stays disabled.
+     */
     private void reread() {
         var unused = journal.readAsync(KEY)
                 .whenComplete((stored, failure) -> onLoop(() -> {

@@ -17,20 +17,22 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How founders that were named by their addresses become founders that are known by their stores, once and for all. An address may come
- * back with an empty disk, which has forgotten what it promised; so the charter names stores, and an empty one is none of them.
+ * Establishes the first voter configuration by resolving the founders' configured addresses to storage IDs. A node may
+ * return at the same address with an empty disk, having forgotten its promises, so voters are identified by their
+ * storage and an empty disk is never a voter.
  *
- * <p>The first founder proposes a charter when all have said which stores they have, and that they have agreed to none. Each agrees to one
- * charter in its life, and writes that down. It is in force when all have: so there are never two, whoever fails when. Then a majority is
- * enough for everything, and whoever has not heard yet learns it from any of them.
+ * <p>The first founder proposes a configuration once all founders have reported their storage IDs and none has agreed
+ * to one yet. Each founder durably agrees to at most one configuration, which is committed when all have agreed. No
+ * combination of failures can therefore commit two. From then on a majority is sufficient, and other nodes learn the
+ * result from any founder.
  *
- * <p>On the loop.
+ * <p>Runs on the loop.
  */
 public final class Founding {
     private static final String KEY = "founding:/charter";
     private static final long INTERVAL_NANOS = 250_000_000;
     private static final int ROUNDS_BEFORE_COMPLAINT = 80;
-    /** Who hears so many needs no more. */
+    /** The maximum number of distinct warnings to log. */
     private static final int MAX_COMPLAINTS = 100;
 
     private final List<NodeAddress> founders;
@@ -41,10 +43,10 @@ public final class Founding {
     private final Effects effects;
     private final @Nullable FoundingMessage[] heard;
     private final Set<String> complaints = new HashSet<>();
-    /** What this node has agreed to, as its journal says. */
+    /** The voters that this node has agreed to. */
     private List<Long> charter = List.of();
 
-    /** What the founders have agreed on, if this node has it from elsewhere. */
+    /** The configuration that this node has learned by other means, if any. */
     private Charter known = Charter.NONE;
 
     private boolean inForce;
@@ -53,24 +55,24 @@ public final class Founding {
     private int rounds;
     private long records;
 
-    /** What it does to the world. */
+    /** The side effects of the bootstrap. */
     public interface Effects {
-        /** Sends a message to the node at an address. It may be lost. */
+        /** Sends a message, which may be lost. */
         void send(NodeAddress founder, FoundingMessage message);
 
         /**
-         * Whether all members that this node sees have told it of their stores. Any of them may know later founders, who took the places of those that are named:
-         * beside them nothing is founded.
+         * Returns whether all visible members have announced their storage. Any of them may know of voters that have
+         * replaced the configured founders, in which case no second cluster must be bootstrapped.
          */
         boolean hasHeardFromAll();
 
-        /** These stores decide from now on. Once. */
+        /** Reports the initial voters. Called once. */
         void founded(List<Long> stores);
 
-        /** Something is otherwise than the configuration says, and needs no hand. Each once. */
+        /** Reports a harmless difference from the configuration. Called once per text. */
         void inform(String text);
 
-        /** Something is so that it needs a hand. Each once. */
+        /** Reports a problem that needs an operator's attention. Called once per text. */
         void complain(String text);
     }
 
@@ -86,10 +88,10 @@ public final class Founding {
     }
 
     /**
-     * With what is written already. Blocks while it reads that.
+     * Recovers the bootstrap state from the journal. Blocks.
      *
-     * @param self where this node can be reached, as the founders are named
-     * @param known who decides, if this node has it from elsewhere
+     * @param self this node's address, in the form used by the list of founders
+     * @param known the configuration that this node has learned by other means, or {@link Charter#NONE}
      */
     public static Founding open(
             List<NodeAddress> founders,
@@ -111,7 +113,7 @@ public final class Founding {
         return founding;
     }
 
-    /** What the journal of a founder says that all have agreed to; {@link Charter#NONE} if it says nothing. Blocks while it reads that. */
+    /** Returns the committed bootstrap configuration in a founder's journal, or {@link Charter#NONE}. Blocks. */
     public static Charter agreed(OpenJournal journal) {
         var stored = journal.read(KEY).entries();
         var in = Unpooled.wrappedBuffer(
@@ -119,7 +121,7 @@ public final class Founding {
         return in.readBoolean() ? Charter.of(FoundingMessage.readStores(in)) : Charter.NONE;
     }
 
-    /** Begins. Once. */
+    /** Starts the bootstrap. Call once. */
     public void begin() {
         if (inForce) {
             if (place >= 0 && !haveChanged()) {
@@ -127,20 +129,18 @@ public final class Founding {
             }
             effects.founded(charter);
         } else if (place >= 0) {
-            // It is named by the number of its store only when that is written for certain, and with it all that came
-            // before.
+            // Announce the storage ID only after this write, which makes the ID and everything before it durable.
             write(charter, false);
         } else {
             ask();
         }
     }
 
-    /** Does nothing more. */
     public void stop() {
         ended = true;
     }
 
-    /** The founders have agreed already. They may have changed since. */
+    /** Adopts the result of a completed bootstrap. The voters may have changed since then. */
     public void learn(Charter agreed) {
         known = agreed;
         if (rounds > 0) {
@@ -148,7 +148,7 @@ public final class Founding {
         }
     }
 
-    /** Then a founder of the beginning need not be one any more. */
+    /** After a reconfiguration, an initial founder may no longer be a voter. */
     private boolean haveChanged() {
         return known.number() > 0;
     }
@@ -159,9 +159,7 @@ public final class Founding {
             return;
         }
         if (++rounds == ROUNDS_BEFORE_COMPLAINT) {
-            complain("the founders " + founders
-                    + " have to meet once before there can be actors with QUORUM or ALL, and have"
-                    + " not: are all of them running, and reachable from here?");
+            complain("The founders " + founders + " have not all met yet. QUORUM and ALL actors are unavailable until" + " they have. Check that all of them are running and reachable from this node");
         }
         for (int i = 0; i < heard.length; i++) {
             if (i != place) {
@@ -175,7 +173,7 @@ public final class Founding {
         return new FoundingMessage(asks, founders, place, store, charter, inForce);
     }
 
-    /** A node has said something. What there is to say to it goes to {@code back}. */
+    /** Handles a message, and passes any response to {@code back}. */
     public void received(NodeAddress from, FoundingMessage said, Consumer<FoundingMessage> back) {
         if (place >= 0 && rounds == 0 && !inForce) {
             return;
@@ -184,11 +182,9 @@ public final class Founding {
             back.accept(statement(false));
         }
         if (!said.founders().equals(founders)) {
-            complain(from + " was told that the founders are " + said.founders() + ", and this node that they are "
-                    + founders + ": name the same ones everywhere, in the same order");
+            complain(from + " is configured with the founders " + said.founders() + ", but this node with " + founders + ". Configure the same founders in the same order on all nodes");
         } else if (said.place() < 0 && !said.asks()) {
-            complain("a founder answers that it is none: it can be reached as " + from + ", and the founders are "
-                    + founders + ". Name each as it advertises itself");
+            complain("A configured founder does not consider itself one: it advertises the address " + from + ", but the founders are " + founders + ". List each founder by its advertised address");
         } else if (!inForce && !writing && said.inForce()) {
             adopt(said.charter());
         } else if (said.place() >= 0) {
@@ -230,26 +226,19 @@ public final class Founding {
         }
     }
 
-    /** Whether this node's store is the one in its place. */
+    /** Returns whether this node's storage ID is at its index in the list, and reports a mismatch. */
     private boolean checkMine(List<Long> stores) {
         if (stores.size() == founders.size() && stores.get(place) == store) {
             return true;
         }
         if (stores.size() != founders.size()) {
-            var text = "the founders " + founders + " do not decide in this cluster: it was made anew of the journals"
-                    + " that were left, or begun with another number of founders. This node needs no hand, and becomes"
-                    + " a founder by itself if a seat is free";
+            var text = "The configured founders " + founders + " are not the voters of this cluster, which was either" + " recreated by a rescue or started with a different number of founders. No action is needed:" + " this node becomes a founder automatically if there is a vacancy";
             if (complaints.add(text)) {
                 effects.inform(text);
             }
             return false;
         }
-        complain("this node is to be the founder " + founders.get(place)
-                + ", but the founders have agreed on another journal in its place: that was lost, another one was"
-                + " opened, or the founders " + founders
-                + " are not those of the first start. It decides nothing before the others have"
-                + " made it a founder again, which they do by themselves: within seconds if they have seen the former"
-                + " journal here, else after replaceAfter");
+        complain("This node is configured as the founder " + founders.get(place) + ", but the cluster knows that" + " founder by a different journal. Either the journal was lost or replaced, or the founders " + founders + " differ from those of the first start. This node will not vote until the other founders readmit" + " it, which is automatic: within seconds if they saw the previous journal at this address," + " otherwise after replaceAfter");
         return false;
     }
 
@@ -275,13 +264,13 @@ public final class Founding {
 
             @Override
             public void failed(JournalException cause) {
-                loop.execute(() -> complain("what the founders agreed to could not be written: " + cause.getMessage()));
+                loop.execute(() -> complain("Failed to store the initial founders in the journal; retrying: " + cause.getMessage()));
                 loop.schedule(INTERVAL_NANOS, () -> writeAgain(agreed, isInForce));
             }
         });
     }
 
-    /** After a refused record, as with a full disk, only the journal knows how many it has. One that can't be read takes no more. */
+    /** Reads the record count back after a failed write, and retries. Gives up if the journal can't be read either. */
     private void writeAgain(List<Long> agreed, boolean isInForce) {
         var unused = journal.readAsync(KEY)
                 .whenComplete((stored, failure) -> loop.execute(() -> {

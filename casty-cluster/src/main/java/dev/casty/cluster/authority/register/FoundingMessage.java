@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * What a node says of the founding.
+ * A node's view of the bootstrap, which nodes exchange until the first voter configuration is committed.
  *
- * @param asks whether it wants to hear the same of who gets this
- * @param founders whom it was told to take for the founders
- * @param place which of them it is, counted from 0; -1 if none
- * @param store the number of its store
- * @param charter the stores of the founders that it has agreed to; empty if it has not
- * @param inForce whether it knows that all founders have
+ * @param asks whether the recipient should respond with its own view
+ * @param founders the founders that the sender is configured with
+ * @param place the sender's index in that list, or -1 if it is not a founder
+ * @param store the sender's storage ID
+ * @param charter the voters that the sender has agreed to; empty if it has not agreed yet
+ * @param inForce whether the sender knows that all founders have agreed
  */
 public record FoundingMessage(
         boolean asks, List<NodeAddress> founders, int place, long store, List<Long> charter, boolean inForce) {
@@ -25,7 +25,6 @@ public record FoundingMessage(
     private static final int ASKS = 1;
     private static final int IN_FORCE = 2;
 
-    /** Writes it. */
     public void write(ByteBuf out) {
         out.writeByte((asks ? ASKS : 0) | (inForce ? IN_FORCE : 0)).writeByte(place + 1);
         out.writeLong(store).writeByte(founders.size());
@@ -36,7 +35,7 @@ public record FoundingMessage(
         writeStores(out, charter);
     }
 
-    /** Reads one. It is hostile. */
+    /** Reads a message from untrusted input. */
     public static FoundingMessage read(ByteBuf in) {
         int flags = Primitives.readByte(in);
         int place = Primitives.readByte(in) - 1;
@@ -45,7 +44,7 @@ public record FoundingMessage(
         var charter = readStores(in);
         if (place >= founders.size()) {
             throw new MalformedException(
-                    "expected one of " + founders.size() + " founders, found the one after " + place);
+                    "expected a founder index below " + founders.size() + ", but found " + place);
         }
         return new FoundingMessage((flags & ASKS) != 0, founders, place, store, charter, (flags & IN_FORCE) != 0);
     }
@@ -62,7 +61,7 @@ public record FoundingMessage(
     private static <T> List<T> readList(ByteBuf in, Function<ByteBuf, T> element) {
         int size = Primitives.readByte(in);
         if (size > ClusterConfig.MAX_FOUNDERS) {
-            throw new MalformedException("expected at most " + ClusterConfig.MAX_FOUNDERS + " founders, found " + size);
+            throw new MalformedException("expected at most " + ClusterConfig.MAX_FOUNDERS + " founders, but found " + size);
         }
         var list = new ArrayList<T>(size);
         for (int i = 0; i < size; i++) {
@@ -75,7 +74,7 @@ public record FoundingMessage(
         var host = Primitives.readText(in, NodeAddress.MAX_HOST_BYTES);
         int port = Primitives.readNumber(in, 0xffff);
         if (host.isBlank()) {
-            throw new MalformedException("expected a founder's host, and it is blank");
+            throw new MalformedException("a founder's host must not be blank");
         }
         return new NodeAddress(host, port);
     }

@@ -6,24 +6,24 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The question to all founders what a register holds. If a majority has accepted the same in the same attempt, that is decided, and every later decision knows
- * of it. So who only reads disturbs no attempt of others, and has no founder write anything.
+ * Counts the responses to a register read that skips Paxos. A value that a majority has accepted in the same ballot is
+ * chosen, and every later round will see it. Such a read neither preempts other proposers nor causes disk writes.
  */
 final class Poll {
     private final Ballot ballot;
     private final Charter charter;
     private final Map<Long, Recalled> answers = new HashMap<>();
 
-    /** What is known so far. */
+    /** The outcome so far. */
     sealed interface Result {}
 
-    /** It holds this. */
+    /** The register holds this value. */
     record Decided(Register register) implements Result {}
 
-    /** It can't be said: a decision is under way, or was given up. */
+    /** No majority can agree, because a round is in progress or was abandoned. */
     record Undecided() implements Result {}
 
-    /** More have to answer. */
+    /** More responses are needed. */
     record Open() implements Result {}
 
     Poll(Ballot ballot, Charter charter) {
@@ -35,7 +35,6 @@ final class Poll {
         return ballot;
     }
 
-    /** A founder has answered. */
     Result answered(long founder, Recalled answer) {
         answers.put(founder, answer);
         int most = 0;

@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Asks the other founders what they remember of a register: so many that they are a majority with this node's store. It is no decision, so nobody has to vote, and a
- * founder can ask that does not trust its own memory. On the loop.
+ * Collects a register's accepted values from enough other voters to form a majority together with this node. The read
+ * involves no voting, so a founder can use it while it doesn't trust its own journal. Runs on the loop.
  */
 public final class Recollection {
     private static final long RETRY_NANOS = 250_000_000;
@@ -29,11 +29,11 @@ public final class Recollection {
     private boolean ended;
 
     /**
-     * Not begun yet.
+     * Creates the read without starting it.
      *
-     * @param self the number of the node for its proposals
-     * @param store that of this node, which is not asked
-     * @param charter who decides, as far as this node knows now
+     * @param self this node's proposer ID
+     * @param store this node's storage ID, which is not queried
+     * @param charter supplies the latest known voter configuration
      */
     public Recollection(
             String name,
@@ -52,7 +52,7 @@ public final class Recollection {
         this.done = done;
     }
 
-    /** Asks, until enough have answered. */
+    /** Sends the requests, and repeats them until enough voters have responded. */
     public void begin() {
         if (ended) {
             return;
@@ -71,7 +71,6 @@ public final class Recollection {
         loop.schedule(RETRY_NANOS, this::begin);
     }
 
-    /** A founder has answered. */
     public void received(long founder, Recalled told) {
         if (told.ballot().equals(ballot) && asked.stores().contains(founder)) {
             heard.put(founder, told.register());
@@ -87,7 +86,6 @@ public final class Recollection {
         }
     }
 
-    /** Asks nobody any more. */
     public void stop() {
         ended = true;
     }

@@ -25,17 +25,23 @@ import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** A node's way to the registers: proposes to the founders. Operations on one register go one after the other. */
+/**
+ * The CASPaxos proposer, which reads and changes registers by running rounds against the voters. Operations on the same
+ * register run one at a time.
+ */
 public final class RegisterAuthority implements Authority {
-    /** Without a decision for so long, it is attempted again. */
+    /** The average time after which an undecided round is retried. */
     private static final long ATTEMPT_NANOS = 250_000_000;
-    /** After a newer attempt of somebody else it waits up to so long, so that both come to an end; twice as long each time, for where a hundred want the same. */
+    /**
+     * The initial upper bound of the random backoff after being preempted. It doubles with each attempt, so that even a
+     * hundred dueling proposers make progress.
+     */
     private static final long BACKOFF_NANOS = 20_000_000;
 
     private static final int MOST_DOUBLINGS = 5;
-    /** So often a reader asks before it attempts to decide itself. */
+    /** The number of quorum reads to try before a read falls back to a full round. */
     private static final int POLLS = 5;
-    /** Of so many registers it remembers what it has decided last. */
+    /** The number of registers whose last decision is cached. */
     private static final int MAX_DECIDED = 1_000;
 
     private final long self;
@@ -44,41 +50,43 @@ public final class RegisterAuthority implements Authority {
     private final long patienceNanos;
     private final Effects effects;
     private final Map<String, Deque<Operation>> waiting = new HashMap<>();
-    /** Its own last decisions, by the names of registers; the oldest first. */
+    /** This proposer's last decision for each register, oldest first. */
     private final LinkedHashMap<String, Decision> decided = new LinkedHashMap<>();
 
     private Charter charter = Charter.NONE;
     private long lastNumber;
 
-    /** What it does to the world. */
+    /** The transport to the acceptors. */
     public interface Effects {
-        /** Sends a request to a founder, who may be this node. It may be lost, and counts only under this charter. */
+        /**
+         * Sends a request to a voter, which may be this node. It may be lost, and is valid only under the given
+         * configuration.
+         */
         void send(long founder, Charter charter, Request request);
     }
 
-    /** Which version was decided in an attempt of this node. */
+    /** A register version that was chosen in one of this proposer's rounds. */
     private record Decision(Charter charter, Ballot ballot, long version) {}
 
     private static final class Operation {
         private final String name;
-        /** Null to read. */
+        /** The value to write, or null for a read. */
         private final byte @Nullable [] value;
 
         private final long version;
         private final long since;
         private final CompletableFuture<Register> done = new CompletableFuture<>();
-        /** Whether it may ask before it attempts anything. */
+        /** Whether a quorum read may be tried before a full round. */
         private boolean polls;
 
-        /** How often it was attempted. */
         private int attempts;
 
-        /** That of the poll or attempt under way; null if there is none. */
+        /** The ballot of the read or round in progress, or null. */
         private @Nullable Ballot ballot;
 
         private @Nullable Poll poll;
         private @Nullable Attempt attempt;
-        /** Whether somebody else has attempted something newer. */
+        /** Whether a retry has been scheduled because of a competing proposer. */
         private boolean givesWay;
 
         Operation(String name, long version, byte @Nullable [] value, long since) {
@@ -97,7 +105,7 @@ public final class RegisterAuthority implements Authority {
             attempt = null;
         }
 
-        /** Whether it changes what was decided then, and nobody has refused that yet. */
+        /** Returns whether this is the first attempt to change the version that this proposer decided last. */
         boolean goesOnFrom(Decision before, Charter now) {
             return value != null
                     && attempts == 0
@@ -106,17 +114,18 @@ public final class RegisterAuthority implements Authority {
                     && before.ballot().proposer() < Long.MAX_VALUE;
         }
 
-        /** What the register is to hold, given what it holds. */
+        /** Returns the value to propose, given the current value. */
         Register next(Register current) {
             return value == null || current.version() != version ? current : new Register(version + 1, value);
         }
     }
 
     /**
-     * The way of a node. It leads nowhere before there is a charter to {@link #follow}.
+     * Creates a proposer. Operations can't succeed until it has a configuration to {@link #follow}.
      *
-     * @param self the number of the node; no other proposer's, and not that of an earlier process of it
-     * @param patienceNanos after so long an operation fails
+     * @param self the proposer ID, which must differ from those of all other processes, including earlier ones of this
+     *     node
+     * @param patienceNanos the timeout of an operation
      */
     public RegisterAuthority(long self, Loop loop, RandomGenerator random, long patienceNanos, Effects effects) {
         this.self = self;
@@ -126,16 +135,16 @@ public final class RegisterAuthority implements Authority {
         this.effects = effects;
     }
 
-    /** Who decides, as far as this node knows. */
+    /** Returns the latest voter configuration that this node knows. */
     public Charter charter() {
         return charter;
     }
 
-    /** Goes by this charter from now on, unless it knows a newer one. On the loop. */
+    /** Switches to the given configuration if it is newer than the current one. Call on the loop. */
     public void follow(Charter newer) {
         if (newer.replaces(charter)) {
             charter = newer;
-            // The votes of an attempt are those of one charter.
+            // A round must not mix votes from two configurations.
             for (var queue : List.copyOf(waiting.values())) {
                 var operation = queue.peek();
                 if (operation != null) {
@@ -151,8 +160,8 @@ public final class RegisterAuthority implements Authority {
     }
 
     /**
-     * As {@link #read}, by an attempt. So a majority of the present founders has promised to ignore all attempts before it, and not only has what is read: those that
-     * come after them may have been asked for nothing yet.
+     * Like {@link #read}, but always runs a full round. A majority of the current voters then not only holds the value
+     * but has also promised to reject lower ballots, which newly added voters may not have done yet.
      */
     CompletableFuture<Register> readByAttempt(String name) {
         var operation = new Operation(name, 0, null, loop.nanoTime());
@@ -164,7 +173,7 @@ public final class RegisterAuthority implements Authority {
     public CompletableFuture<Register> change(String name, long version, byte[] value) {
         if (value.length > RegisterCodec.MAX_VALUE_BYTES) {
             throw new IllegalArgumentException(
-                    "a register holds at most " + RegisterCodec.MAX_VALUE_BYTES + " bytes, not " + value.length);
+                    "a register value must be at most " + RegisterCodec.MAX_VALUE_BYTES + " bytes, but was " + value.length);
         }
         return begin(new Operation(name, version, value, loop.nanoTime()));
     }
@@ -188,11 +197,10 @@ public final class RegisterAuthority implements Authority {
         if (loop.nanoTime() - operation.since > patienceNanos) {
             end(operation);
             operation.done.completeExceptionally(
-                    new AuthorityUnavailableException("nothing was decided about '" + operation.name + "': "
+                    new AuthorityUnavailableException("no consensus on register '" + operation.name + "': "
                             + (charter.stores().isEmpty()
                                     ? "the founders have not all met yet"
-                                    : "of " + charter.stores().size() + " who decide "
-                                            + (last == null ? 0 : last.answers()) + " answered in time")));
+                                    : (last == null ? 0 : last.answers()) + " of " + charter.stores().size() + " founders responded in time")));
             return;
         }
         var before = decided.remove(operation.name);
@@ -210,8 +218,8 @@ public final class RegisterAuthority implements Authority {
     }
 
     /**
-     * Changes once more what this node has changed last, as with its lease. A majority has promised to ignore all attempts before that one, and none fits between
-     * it and the next: so nobody has to be asked first.
+     * Skips phase 1 for a register that this proposer changed last, such as its lease. This is safe because a majority
+     * has promised to reject lower ballots, and no ballot lies between the last one and its successor.
      */
     private void goOn(Operation operation, Decision before) {
         var attempt = new Attempt(before.ballot().next(), charter.majority());
@@ -236,7 +244,7 @@ public final class RegisterAuthority implements Authority {
         });
     }
 
-    /** Lets somebody else come to an end first. */
+    /** Retries after a random delay, so that a competing proposer can finish. */
     private void giveWay(Operation operation) {
         if (!operation.givesWay) {
             operation.givesWay = true;
@@ -244,7 +252,7 @@ public final class RegisterAuthority implements Authority {
         }
     }
 
-    /** A founder has answered. On the loop. */
+    /** Handles an acceptor's response. Call on the loop. */
     public void received(long founder, Response response) {
         var queue = waiting.get(response.name());
         var operation = queue == null ? null : queue.peek();
@@ -267,7 +275,7 @@ public final class RegisterAuthority implements Authority {
         if (response instanceof Recalled recalled) {
             switch (poll.answered(founder, recalled)) {
                 case Poll.Decided(var register) -> complete(operation, register);
-                // Whoever decides may be done in a moment.
+                // The round in progress may be about to finish.
                 case Poll.Undecided any -> giveWay(operation);
                 case Poll.Open any -> {}
             }
@@ -288,7 +296,7 @@ public final class RegisterAuthority implements Authority {
                     complete(operation, proposed);
                 }
             }
-            // The attempt may still succeed; if not, there is another one soon.
+            // The round may still succeed; otherwise it is retried soon.
             case Rejected any -> giveWay(operation);
             case Names any -> {}
             case Recalled any -> {}

@@ -23,10 +23,9 @@ import io.netty.buffer.ByteBufUtil;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Messages about registers as bytes. What is read is hostile. */
+/** Encodes and decodes Paxos messages. Input is untrusted. */
 public final class RegisterCodec {
     private static final int MAX_NAME_BYTES = 256;
-    /** How large a value may be. */
     static final int MAX_VALUE_BYTES = 64 * 1024;
 
     private static final int PREPARE = 1;
@@ -38,12 +37,11 @@ public final class RegisterCodec {
     private static final int NAMES = 7;
     private static final int RECALL = 8;
     private static final int RECALLED = 9;
-    /** How many names one message has: with the longest ones it still fits into a frame. */
+    /** The maximum number of names per message, chosen so that the longest names still fit in a frame. */
     static final int MAX_NAMES = 500;
 
     private RegisterCodec() {}
 
-    /** Writes one. */
     public static void write(ByteBuf out, RegisterMessage message) {
         int kind = switch (message) {
             case Prepare any -> PREPARE;
@@ -71,7 +69,7 @@ public final class RegisterCodec {
             }
             case Recalled recalled -> {
                 writeRegister(out, recalled.register());
-                writeBallot(out, recalled.accepted()); // older versions read no further
+                writeBallot(out, recalled.accepted()); // Older versions ignore this trailing field.
             }
             case Recall any -> {}
             case AskNames any -> {}
@@ -80,7 +78,6 @@ public final class RegisterCodec {
         }
     }
 
-    /** Reads one. */
     public static RegisterMessage read(ByteBuf in) {
         int kind = readByte(in);
         var name = readText(in, MAX_NAME_BYTES);
@@ -96,7 +93,7 @@ public final class RegisterCodec {
             case RECALL -> new Recall(name, ballot);
             case RECALLED ->
                 new Recalled(name, ballot, readRegister(in), in.isReadable() ? readBallot(in) : Ballot.UNKNOWN);
-            default -> throw new MalformedException("there is no message about a register of the kind " + kind);
+            default -> throw new MalformedException("unknown Paxos message kind " + kind);
         };
     }
 
@@ -129,7 +126,7 @@ public final class RegisterCodec {
         long version = readNumber(in);
         int length = readNumber(in, Math.min(MAX_VALUE_BYTES, in.readableBytes()));
         if (length > in.readableBytes()) {
-            throw new MalformedException("expected " + length + " bytes, and there are " + in.readableBytes());
+            throw new MalformedException("expected " + length + " bytes, but found " + in.readableBytes());
         }
         var value = ByteBufUtil.getBytes(in, in.readerIndex(), length);
         in.skipBytes(length);

@@ -3,70 +3,71 @@ package dev.casty.cluster.authority.register;
 import dev.casty.cluster.authority.Register;
 import java.util.List;
 
-/** What proposers and acceptors say to each other. May be lost, come twice, late and in any order. */
+/** A message between a Paxos proposer and an acceptor. Messages may be lost, duplicated, delayed and reordered. */
 public sealed interface RegisterMessage {
-    /** Which register it is about. */
+    /** The name of the register. */
     String name();
 
-    /** The attempt. */
+    /** The ballot, which also matches a response to its request. */
     Ballot ballot();
 
-    /** From a proposer. */
+    /** A message from a proposer. */
     sealed interface Request extends RegisterMessage {}
 
-    /** About what a register is to hold. */
+    /** A request that asks for a vote. */
     sealed interface Proposal extends Request {}
 
-    /** From an acceptor. */
+    /** A message from an acceptor. */
     sealed interface Response extends RegisterMessage {}
 
-    /** Take no part in older attempts; and what have you accepted? */
+    /** Phase 1a: asks the acceptor to reject lower ballots and to report its accepted value. */
     record Prepare(String name, Ballot ballot) implements Proposal {}
 
-    /** Accept this, unless there is a newer attempt. */
+    /** Phase 2a: asks the acceptor to accept a value unless it has promised a higher ballot. */
     record Accept(String name, Ballot ballot, Register register) implements Proposal {}
 
     /**
-     * Promised.
+     * Phase 1b: the promise to reject lower ballots.
      *
-     * @param accepted in which attempt {@code register} was accepted
+     * @param accepted the ballot in which {@code register} was accepted
      */
     record Promise(String name, Ballot ballot, Ballot accepted, Register register) implements Response {}
 
-    /** Accepted. */
+    /** Phase 2b: the value has been accepted. */
     record Accepted(String name, Ballot ballot) implements Response {}
 
-    /** There is a newer attempt. */
+    /** The acceptor has promised a higher ballot. */
     record Rejected(String name, Ballot ballot, Ballot newer) implements Response {}
 
     /**
-     * Which registers do you know?
+     * Asks for a page of the register names that the acceptor knows.
      *
-     * @param name only later ones in their order
-     * @param ballot who asks, and for the which time
+     * @param name the page starts after this name
+     * @param ballot identifies the proposer and its scan
      */
     record AskNames(String name, Ballot ballot) implements Request {}
 
-    /** What have you accepted? It is no attempt, and nothing is decided by it. */
+    /** Asks for the accepted value, without starting a round. */
     record Recall(String name, Ballot ballot) implements Request {}
 
     /**
-     * That.
+     * The acceptor's accepted value.
      *
-     * @param accepted in which attempt; {@link Ballot#UNKNOWN} if that is not certain to be remembered, or the founder's version does not say it
+     * @param accepted the ballot in which it was accepted; {@link Ballot#UNKNOWN} if the acceptor can't vouch for it or
+     *     runs a version that doesn't report it
      */
     record Recalled(String name, Ballot ballot, Register register, Ballot accepted) implements Response {
-        /** Stands for the answer of a founder whose version does not know the question. */
+        /** Returns a stand-in response for a voter whose version doesn't support the request. */
         public static Recalled nothing(Recall asked) {
             return new Recalled(asked.name(), asked.ballot(), Register.EMPTY, Ballot.UNKNOWN);
         }
     }
 
     /**
-     * Those.
+     * A page of register names.
      *
-     * @param name after which they come
-     * @param last whether there are no more
+     * @param name the page starts after this name
+     * @param last whether this is the last page
      */
     record Names(String name, Ballot ballot, List<String> names, boolean last) implements Response {}
 }

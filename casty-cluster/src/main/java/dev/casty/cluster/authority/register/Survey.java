@@ -12,10 +12,13 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Asks all founders of a charter which registers they know, until a majority has told everything. Only a founder that votes tells that. On the loop. */
+/**
+ * Collects the names of all registers from a majority of the voters. Acceptors that don't vote don't respond. Runs on
+ * the loop.
+ */
 final class Survey {
     private static final long RETRY_NANOS = 250_000_000;
-    /** Behind the names of all registers. */
+    /** Sorts after all register names. */
     private static final String LAST_NAME = "~";
 
     private final Charter charter;
@@ -24,7 +27,7 @@ final class Survey {
     private final Loop loop;
     private final RegisterAuthority.Effects effects;
     private final Consumer<@Nullable SortedSet<String>> done;
-    /** After which name each founder is to go on. */
+    /** The last name received from each voter. */
     private final Map<Long, String> reached = new HashMap<>();
 
     private final Set<Long> complete = new HashSet<>();
@@ -32,12 +35,12 @@ final class Survey {
     private boolean ended;
 
     /**
-     * Not begun yet.
+     * Creates the scan without starting it.
      *
-     * @param charter whose founders are asked
-     * @param under the charter that they are to obey: the same, or the one before it
-     * @param ballot the number of the survey
-     * @param done gets the names; null if too few have answered in time
+     * @param charter the voters to query
+     * @param under the configuration to send with the requests: the same or its predecessor
+     * @param ballot identifies the scan
+     * @param done receives the names, or null if too few voters respond in time
      */
     Survey(
             Charter charter,
@@ -54,12 +57,12 @@ final class Survey {
         this.done = done;
     }
 
-    /** Asks for all names. */
+    /** Starts a scan of all names. */
     void begin(long patienceNanos) {
         begin("", patienceNanos);
     }
 
-    /** Asks for none: it shows that a majority votes. */
+    /** Starts an empty scan, which only proves that a majority is voting. */
     void callRoll(long patienceNanos) {
         begin(LAST_NAME, patienceNanos);
     }
@@ -85,7 +88,6 @@ final class Survey {
         effects.send(founder, under, new AskNames(reached.getOrDefault(founder, ""), ballot));
     }
 
-    /** A founder has answered. */
     void received(long founder, Names told) {
         if (ended || !told.ballot().equals(ballot) || !told.name().equals(reached.get(founder))) {
             return;

@@ -1,7 +1,7 @@
 /**
- * An {@link dev.casty.cluster.authority.Authority} of a few nodes, the founders, which change while it works. Each
- * register is one of CASPaxos (Rystsov, "CASPaxos: Replicated State Machines without logs", 2018): no leader and no
- * log, so nothing has to be elected or cut.
+ * The built-in {@link dev.casty.cluster.authority.Authority}: Paxos among a small, changeable set of voters, which the
+ * public API calls founders. Each register is a CASPaxos instance (Rystsov, "CASPaxos: Replicated State Machines
+ * without logs", 2018), so there is no leader to elect and no log to truncate.
  */
 @NullMarked
 package dev.casty.cluster.authority.register;

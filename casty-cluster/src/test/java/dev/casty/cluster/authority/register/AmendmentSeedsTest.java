@@ -22,16 +22,16 @@ import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.Test;
 
 /**
- * Founders come and go, several nodes change them at once, disks are lost for good, and nodes crash with any message that they send: a register's versions have
- * one value each all the same, and who begins to read after somebody has seen a version sees that or a later one. It goes on as long as each charter that may
- * count has a majority whose disks are there.
+ * Checks that registers stay linearizable while several nodes change the voters at once, disks are lost, and nodes
+ * crash on any send: each version has one value, and a read never returns a version older than one already observed.
+ * Progress continues as long as every configuration that may be active has a majority of intact disks.
  */
 class AmendmentSeedsTest {
     private static final int SEEDS = Depth.of(15, 100, 6_000);
     private static final int NODES = 7;
 
     @Test
-    void allSeeEachRegisterAlikeWhileFoundersChange() {
+    void registersStayLinearizableWhileVotersChange() {
         var amendments = new LongAdder();
         var lost = new LongAdder();
         var numbers = new LongAdder();
@@ -44,7 +44,7 @@ class AmendmentSeedsTest {
             long before = world.completed;
             world.run(TimeUnit.SECONDS.toNanos(4), false);
             assertThat(world.wrong).isEmpty();
-            assertThat(world.completed).as("decisions after the trouble").isGreaterThan(before + 10);
+            assertThat(world.completed).as("decisions after the faults").isGreaterThan(before + 10);
             amendments.add(world.settled);
             numbers.add(world.proposed.getLast().number());
             done.add(world.completed);
@@ -65,7 +65,7 @@ class AmendmentSeedsTest {
         private final List<Charter> proposed = new ArrayList<>();
         private final Map<String, Map<Long, byte[]>> values = new HashMap<>();
         private final Map<String, Long> newest = new HashMap<>();
-        /** With few founders it takes few changes until none is left of those that somebody still knows. */
+        /** With few voters, a few changes are enough to replace all voters that a lagging node knows. */
         private final int most;
 
         private double loss;
@@ -190,9 +190,9 @@ class AmendmentSeedsTest {
                     >= charter.majority();
         }
 
-        /** A founder's disk is not lost if nobody could decide without it any more, under any charter that may count. */
+        /** Loses a disk unless that would cost a possibly active configuration its majority. */
         private void loseDisk(Node one) {
-            // A change begins only with a settled one: those before it are over.
+            // A change starts only from a settled configuration, so the earlier ones are obsolete.
             long over = proposed.get(proposed.size() - 1).number() - 1;
             if (proposed.stream().allMatch(each -> each.number() < over || hasMajority(each, one.store))) {
                 lostDisks++;
@@ -223,7 +223,7 @@ class AmendmentSeedsTest {
             }
         }
 
-        /** The future that calls this would keep to itself what is thrown here. */
+        /** Records violations instead of throwing, because the calling future would swallow the exception. */
         private void completed(String name, long seen, Register register) {
             completed++;
             if (register.version() < seen) {
@@ -245,7 +245,7 @@ class AmendmentSeedsTest {
                 if (one.up) {
                     one.operate();
                 }
-                // Some nodes change founders. The others learn it when they are refused, or meet somebody who knows.
+                // Only some nodes change the voters. The others learn of it from a rejection or from a peer.
                 if (one.up && random.nextBoolean() && nodes.indexOf(one) < (trouble ? 3 : 1)) {
                     one.amend();
                 }
@@ -258,7 +258,7 @@ class AmendmentSeedsTest {
             }
         }
 
-        /** Nodes that meet tell each other by what they go. */
+        /** Nodes exchange their configurations when they connect. */
         private void meet(Node one, Node other) {
             if (one.up) {
                 var known = one.authority.charter();

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A node that changes the founders may be wrong about which of them are there. */
+/** Tests reconfiguration by a node that may be wrong about which voters are available. */
 class AmendmentsTest {
     private static final long SECOND = 1_000_000_000;
     private static final long LEG_NANOS = 2_000_000;
@@ -59,7 +59,7 @@ class AmendmentsTest {
     }
 
     @Test
-    void aFounderThatDoesNotVoteIsRemoved() {
+    void aVoterThatDoesNotVoteCanBeRemoved() {
         founders.get(2).votes(false);
 
         assertThat(remove(2)).isTrue();
@@ -67,7 +67,7 @@ class AmendmentsTest {
     }
 
     @Test
-    void aFounderStaysIfTheOthersCouldDecideNothingWithoutIt() {
+    void aVoterIsNotRemovedIfTheRestCannotFormAQuorum() {
         founders.get(2).votes(false);
 
         assertThat(remove(0)).isFalse();

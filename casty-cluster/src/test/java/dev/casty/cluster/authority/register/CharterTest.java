@@ -15,26 +15,26 @@ class CharterTest {
     private static final Charter FIRST = Charter.of(List.of(1L, 2L, 3L));
 
     @Test
-    void oneStoreMoreOrLessMayFollow() {
+    void aSuccessorDiffersByExactlyOneVoter() {
         assertThat(FIRST.without(2).mayFollow(FIRST)).isTrue();
         assertThat(FIRST.with(4).mayFollow(FIRST)).isTrue();
         assertThat(FIRST.without(2).with(4).mayFollow(FIRST)).isFalse();
         assertThat(new Charter(1, FIRST.first(), 3, List.of(1L, 2L, 4L)).mayFollow(FIRST))
-                .as("another store in the place of one")
+                .as("one voter swapped for another")
                 .isFalse();
         assertThat(Charter.of(List.of(1L)).without(1).mayFollow(Charter.of(List.of(1L))))
-                .as("nobody")
+                .as("no voters")
                 .isFalse();
     }
 
     @Test
-    void whoIsInItIsNotAddedAndWhoIsNotIsNotRemoved() {
+    void addingAVoterOrRemovingANonVoterChangesNothing() {
         assertThat(FIRST.with(2)).isEqualTo(FIRST);
         assertThat(FIRST.without(4)).isEqualTo(FIRST);
     }
 
     @Test
-    void whatIsCutOrChangedIsReadOrRefusedByName() {
+    void corruptInputIsDecodedOrRejectedAsMalformed() {
         var charter = FIRST.without(2).with(Long.MIN_VALUE);
         var bytes = Unpooled.buffer();
         charter.write(bytes);

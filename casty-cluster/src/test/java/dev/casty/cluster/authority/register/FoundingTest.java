@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** There is never more than one charter in force, and there is one as soon as all founders were there at once. */
+/** Checks that at most one configuration is committed, and that one is as soon as all founders are up together. */
 class FoundingTest {
     private static final int SEEDS = Depth.scaled(500);
     private static final long SECOND = 1_000_000_000;
@@ -34,7 +34,7 @@ class FoundingTest {
     private SplittableRandom random = new SplittableRandom(1);
     private double loss;
 
-    /** A node, which may crash, and lose its disk. */
+    /** A node that may crash and lose its disk. */
     private final class Machine implements Founding.Effects {
         private final NodeAddress address;
         private CrashJournal journal = new CrashJournal(agenda, random.split());
@@ -67,7 +67,7 @@ class FoundingTest {
             journal.crash();
         }
 
-        /** Another disk is another store. */
+        /** A new disk has a new storage ID. */
         void loseDisk() {
             journal = new CrashJournal(agenda, random.split());
             store += 100;
@@ -97,7 +97,7 @@ class FoundingTest {
 
         @Override
         public void founded(List<Long> stores) {
-            assertThat(founded).as("it is told once").isEmpty();
+            assertThat(founded).as("reported only once").isEmpty();
             founded = stores;
             inForce.add(stores);
         }
@@ -126,7 +126,7 @@ class FoundingTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 5})
-    void whenAllFoundersAreThereAllNodesKnowTheirStores(int founders) {
+    void allNodesLearnTheVotersOnceAllFoundersAreUp(int founders) {
         add(founders, 2);
         machines.forEach(Machine::start);
         pass(3 * SECOND);
@@ -139,20 +139,20 @@ class FoundingTest {
     }
 
     @Test
-    void withoutAllOfThemThereIsNoneAndTheyAreNamed() {
+    void theBootstrapWaitsForAllFoundersAndLogsAWarning() {
         add(3, 0);
         machines.get(0).start();
         machines.get(2).start();
         pass(60 * SECOND);
         assertThat(inForce).isEmpty();
-        assertThat(machines.get(0).complaints).singleElement().asString().contains("have to meet once", "node-2:7100");
+        assertThat(machines.get(0).complaints).singleElement().asString().contains("have not all met yet", "node-2:7100");
         machines.get(1).start();
         pass(3 * SECOND);
         assertThat(machines).allSatisfy(each -> assertThat(each.founded).containsExactly(1L, 2L, 3L));
     }
 
     @Test
-    void afterwardsAFounderKnowsItWithoutTheOthers() {
+    void aRestartedFounderRecoversTheVotersOnItsOwn() {
         add(3, 0);
         machines.forEach(Machine::start);
         pass(3 * SECOND);
@@ -163,7 +163,7 @@ class FoundingTest {
     }
 
     @Test
-    void nothingIsFoundedBesideLaterFounders() {
+    void noSecondClusterIsBootstrappedAfterTheFoundersWereReplaced() {
         add(3, 0);
         machines.get(1).heardFromAll = false;
         machines.forEach(Machine::start);
@@ -176,7 +176,7 @@ class FoundingTest {
     }
 
     @Test
-    void aFounderWhoseDiskIsFullAgreesWhenThereIsRoom() {
+    void aFounderWithAFullDiskAgreesOnceSpaceIsAvailable() {
         add(3, 0);
         machines.get(1).journal.refuse(1);
         machines.forEach(Machine::start);
@@ -188,7 +188,7 @@ class FoundingTest {
     }
 
     @Test
-    void aFounderThatHasLostItsJournalIsNoneAnyMoreAndSaysSo() {
+    void aFounderThatLostItsJournalStopsVotingAndLogsAWarning() {
         add(3, 0);
         machines.forEach(Machine::start);
         pass(3 * SECOND);
@@ -198,11 +198,11 @@ class FoundingTest {
         one.start();
         pass(3 * SECOND);
         assertThat(one.founded).as("it may still ask the others").containsExactly(1L, 2L, 3L);
-        assertThat(one.complaints).singleElement().asString().contains("node-2:7100", "another journal");
+        assertThat(one.complaints).singleElement().asString().contains("node-2:7100", "different journal");
     }
 
     @Test
-    void aNewNodeOfAClusterThatWasMadeAnewIsToldSo() {
+    void aNewNodeInARescuedClusterLogsANotice() {
         add(3, 0);
         var one = machines.get(1);
         one.start();
@@ -211,23 +211,23 @@ class FoundingTest {
                 addresses.getFirst(), new FoundingMessage(false, addresses, 0, 9, List.of(9L), true), answer -> {});
         pass(SECOND);
         assertThat(one.founded).containsExactly(9L);
-        assertThat(one.notices).singleElement().asString().contains("made anew", "needs no hand");
+        assertThat(one.notices).singleElement().asString().contains("recreated by a rescue", "No action is needed");
         assertThat(one.complaints).isEmpty();
     }
 
     @Test
-    void whoWasToldOfOtherFoundersIsToldSo() {
+    void aNodeConfiguredWithDifferentFoundersLogsAWarning() {
         add(2, 1);
         machines.get(2).named = List.of(addresses.get(1), addresses.get(0));
         machines.forEach(Machine::start);
         pass(3 * SECOND);
         assertThat(machines.get(2).founded).isEmpty();
         assertThat(machines.get(2).complaints)
-                .allSatisfy(each -> assertThat(each).contains("name the same ones everywhere, in the same order"));
+                .allSatisfy(each -> assertThat(each).contains("the same founders in the same order"));
     }
 
     @Test
-    void whateverFailsThereIsAtMostOneCharter() {
+    void atMostOneConfigurationIsCommittedUnderAnyFailures() {
         var complete = new LongAdder();
         Seeds.forEach(SEEDS, seed -> {
             var world = new FoundingTest();
@@ -241,7 +241,7 @@ class FoundingTest {
                 SEEDS, () -> assertThat(complete.sum()).as("foundings").isGreaterThan(SEEDS / 4));
     }
 
-    /** All founders never lose their disks at once: what they knew would be gone, with all else. */
+    /** One founder always keeps its disk, because losing all of them would erase the cluster. */
     private void trouble() {
         loss = random.nextDouble() * 0.4;
         var keeper = machines.get(random.nextInt(addresses.size()));
@@ -260,7 +260,7 @@ class FoundingTest {
     }
 
     @Test
-    void whatIsCutOrChangedIsReadOrRefusedByName() {
+    void corruptInputIsDecodedOrRejectedAsMalformed() {
         var message = new FoundingMessage(
                 true,
                 List.of(new NodeAddress("a", 1), new NodeAddress("bb", 65_535)),

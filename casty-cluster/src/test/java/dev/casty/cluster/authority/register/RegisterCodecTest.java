@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** What is said about registers comes back as it was; anything else is refused by name. */
 class RegisterCodecTest {
     private static final int RANDOM_INPUTS = Depth.scaled(200_000);
     private static final Ballot BALLOT = new Ballot(7, Long.MIN_VALUE);
@@ -29,7 +28,7 @@ class RegisterCodecTest {
             new RegisterMessage.Names("", BALLOT, List.of("lease/1", "stores"), true));
 
     @Test
-    void messagesComeBackAsTheyWere() {
+    void messagesSurviveARoundTrip() {
         for (var message : MESSAGES) {
             var bytes = Unpooled.buffer();
             RegisterCodec.write(bytes, message);
@@ -39,7 +38,7 @@ class RegisterCodecTest {
     }
 
     @Test
-    void whatIsCutOrChangedIsReadOrRefusedByName() {
+    void corruptInputIsDecodedOrRejectedAsMalformed() {
         Seeds.forEach(RANDOM_INPUTS, seed -> {
             var random = new SplittableRandom(seed);
             var bytes = Unpooled.buffer();

@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** What nodes ask of the founders: each renews its lease several times in its length, and all look who is there. */
+/** Checks the message cost of common operations, since every node frequently renews its lease and reads the roster. */
 class RegisterCostTest {
     private static final int FOUNDERS = 5;
     private static final int NODES = 30;
@@ -75,9 +75,9 @@ class RegisterCostTest {
     }
 
     @Test
-    void whoReadsWhatIsDecidedHasNoFounderWriteAnything() {
+    void readingAChosenValueCausesNoWrites() {
         var written = await(node(1).change("lease", 0, new byte[] {1}));
-        agenda.runUntil(agenda.now() + TimeUnit.SECONDS.toNanos(1)); // those that are slower have it, too
+        agenda.runUntil(agenda.now() + TimeUnit.SECONDS.toNanos(1)); // Let the slower acceptors catch up.
         var reader = node(2);
         assertThat(askedSince(() -> assertThat(await(reader.read("lease"))).isEqualTo(written)))
                 .containsExactly(Recall.class);
@@ -85,15 +85,15 @@ class RegisterCostTest {
                 .containsExactly(Recall.class);
     }
 
-    /** What was attempted before them must not be decided behind their backs. */
+    /** Otherwise an older round could still succeed without the new voters noticing. */
     @Test
-    void registersAreReadForNewFoundersByAnAttempt() {
+    void aReadForNewVotersRunsAFullRound() {
         await(node(1).change("lease", 0, new byte[] {1}));
         assertThat(askedSince(() -> await(node(2).readByAttempt("lease")))).contains(Prepare.class);
     }
 
     @Test
-    void whoChangesARegisterAgainAsksNobodyFirst() {
+    void aRepeatedChangeSkipsThePreparePhase() {
         var node = node(1);
         assertThat(askedSince(() -> await(node.change("lease", 0, new byte[] {1}))))
                 .containsExactlyInAnyOrder(Prepare.class, Accept.class);
@@ -107,7 +107,7 @@ class RegisterCostTest {
     }
 
     @Test
-    void nodesThatAddThemselvesToOneListAtOnceAllGetThere() {
+    void competingProposersAllMakeProgress() {
         var done = new ArrayList<Integer>();
         for (int each = 1; each <= NODES; each++) {
             add(node(each), (byte) each, done);

@@ -22,14 +22,14 @@ import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.Test;
 
 /**
- * Whatever is lost, repeated, late, crashes, stands still or finds no room on its disk: a register's versions have one value each, and who begins to read after
- * somebody has seen a version sees that or a later one.
+ * Checks that registers stay linearizable under message loss, duplication and delay, crashes, pauses and full disks:
+ * each version has one value, and a read never returns a version older than one already observed.
  */
 class RegisterSeedsTest {
     private static final int SEEDS = Depth.scaled(300);
 
     @Test
-    void allSeeEachRegisterAlike() {
+    void registersStayLinearizableUnderFaults() {
         var done = new LongAdder();
         Seeds.forEach(SEEDS, seed -> {
             var world = new World(seed, 2 + (int) (seed % 4));
@@ -38,7 +38,7 @@ class RegisterSeedsTest {
             long before = world.completed;
             world.run(TimeUnit.SECONDS.toNanos(3), false);
             assertThat(world.wrong).isEmpty();
-            assertThat(world.completed).as("decisions after the trouble").isGreaterThan(before + 10);
+            assertThat(world.completed).as("decisions after the faults").isGreaterThan(before + 10);
             done.add(world.completed);
         });
         Seeds.checkSample(SEEDS, () -> assertThat(done.sum()).isGreaterThan(SEEDS * 100L));
@@ -136,7 +136,7 @@ class RegisterSeedsTest {
             }
         }
 
-        /** The future that calls this would keep to itself what is thrown here. */
+        /** Records violations instead of throwing, because the calling future would swallow the exception. */
         private void completed(String name, long seen, Register register) {
             completed++;
             if (register.version() < seen) {
