@@ -41,10 +41,13 @@ final class Departure {
     String leftBehind(Set<Shard> owned) {
         var parts = new ArrayList<String>();
         if (!owned.isEmpty()) {
-            parts.add("the actors of " + owned.size() + " shards (such as " + owned.iterator().next() + ") have not finished; another node will recover them from their replicas");
+            parts.add("the actors of " + owned.size() + " shards (such as "
+                    + owned.iterator().next()
+                    + ") have not finished; another node will recover them from their replicas");
         }
         if (copies.size() > 0) {
-            parts.add(copies.size() + " shards may still need this node's copies, because too few other nodes have" + " them; if their actors are unavailable, restart this node with its journal");
+            parts.add(copies.size() + " shards may still need this node's copies, because too few other nodes have"
+                    + " them; if their actors are unavailable, restart this node with its journal");
         }
         return parts.isEmpty()
                 ? "it may still be a founder; if the remaining founders are not a majority, restart it with its journal"

@@ -86,7 +86,8 @@ final class MissingCopies {
                         .map(each -> String.format(Locale.ROOT, "%,d ", each.getValue())
                                 + (each.getKey() == NOWHERE
                                         ? "because there are too few nodes; start more"
-                                        : "on " + network.nameOf(each.getKey()) + ", which is unreachable or lagging;" + " start it, or wait for another node to replace it"))
+                                        : "on " + network.nameOf(each.getKey()) + ", which is unreachable or lagging;"
+                                                + " start it, or wait for another node to replace it"))
                         .collect(Collectors.joining("; "));
     }
 }

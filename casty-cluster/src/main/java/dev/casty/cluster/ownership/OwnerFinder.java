@@ -150,7 +150,8 @@ final class OwnerFinder {
         long seconds = lease.lackingNanos() / 1_000_000_000;
         var whom = network.ownName() + (seconds == 0 ? "" : " for " + seconds + " s");
         return network.hasFounders()
-                ? "no majority of the founders answers " + whom + ". Start the founders that are down, or repair the" + " network between them. Actors then resume automatically"
+                ? "no majority of the founders answers " + whom + ". Start the founders that are down, or repair the"
+                        + " network between them. Actors then resume automatically"
                 : "the authority does not answer " + whom + ". With a shared journal that is the database, and health()"
                         + " has its latest error. Actors resume automatically when it is available";
     }

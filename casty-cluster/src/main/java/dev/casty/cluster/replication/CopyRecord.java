@@ -1,6 +1,7 @@
 package dev.casty.cluster.replication;
 
 import dev.casty.cluster.wire.MalformedException;
+import dev.casty.cluster.wire.PayloadCodec;
 import dev.casty.cluster.wire.Primitives;
 import dev.casty.journal.Entry;
 import dev.casty.journal.Stored;
@@ -71,7 +72,7 @@ record CopyRecord(Part part, Head head, List<Entry> entries) {
         var out = Unpooled.buffer();
         out.writeByte(PARTS.indexOf(part));
         MessageCodec.writeHead(out, head);
-        MessageCodec.writeEntries(out, entries);
+        PayloadCodec.writeEntries(out, entries);
         return ByteBufUtil.getBytes(out);
     }
 
@@ -82,7 +83,7 @@ record CopyRecord(Part part, Head head, List<Entry> entries) {
         if (part >= PARTS.size()) {
             throw new MalformedException("unknown replica record kind " + part);
         }
-        return new CopyRecord(PARTS.get(part), MessageCodec.readHead(in), MessageCodec.readEntries(in));
+        return new CopyRecord(PARTS.get(part), MessageCodec.readHead(in), PayloadCodec.readEntries(in));
     }
 
     /** Replays a key's records into its state. */

@@ -1,5 +1,9 @@
 package dev.casty.cluster.replication;
 
+import static dev.casty.cluster.wire.PayloadCodec.readEntries;
+import static dev.casty.cluster.wire.PayloadCodec.readEntry;
+import static dev.casty.cluster.wire.PayloadCodec.writeEntries;
+import static dev.casty.cluster.wire.PayloadCodec.writeEntry;
 import static dev.casty.cluster.wire.Primitives.readByte;
 import static dev.casty.cluster.wire.Primitives.readNumber;
 import static dev.casty.cluster.wire.Primitives.readText;
@@ -20,7 +24,6 @@ import dev.casty.cluster.replication.Message.Refused;
 import dev.casty.cluster.wire.MalformedException;
 import dev.casty.journal.Entry;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -42,9 +45,6 @@ public final class MessageCodec {
 
     private static final int FIRST = 1;
     private static final int LAST = 2;
-
-    /** The order is part of the wire protocol. */
-    private static final List<Entry.Kind> KINDS = List.of(Entry.Kind.CHANGE, Entry.Kind.SNAPSHOT, Entry.Kind.DELETION);
 
     private MessageCodec() {}
 
@@ -121,17 +121,6 @@ public final class MessageCodec {
         writeNumber(out, head.sequence());
     }
 
-    static void writeEntries(ByteBuf out, List<Entry> entries) {
-        writeNumber(out, entries.size());
-        entries.forEach(each -> writeEntry(out, each));
-    }
-
-    private static void writeEntry(ByteBuf out, Entry entry) {
-        out.writeByte(KINDS.indexOf(entry.kind()));
-        writeNumber(out, entry.payload().length);
-        out.writeBytes(entry.payload());
-    }
-
     public static Message read(ByteBuf in) {
         int number = readByte(in);
         var shard = Shard.read(in);
@@ -197,29 +186,5 @@ public final class MessageCodec {
 
     static Head readHead(ByteBuf in) {
         return new Head(readNumber(in), readNumber(in));
-    }
-
-    static List<Entry> readEntries(ByteBuf in) {
-        int count = readNumber(in, in.readableBytes());
-        var entries = new ArrayList<Entry>(Math.min(count, 1024));
-        for (int at = 0; at < count; at++) {
-            entries.add(readEntry(in));
-        }
-        return entries;
-    }
-
-    private static Entry readEntry(ByteBuf in) {
-        int kind = readByte(in);
-        if (kind >= KINDS.size()) {
-            throw new MalformedException("unknown entry kind " + kind);
-        }
-        int length = readNumber(in, in.readableBytes());
-        if (length > in.readableBytes()) {
-            throw new MalformedException(
-                    "expected an entry of " + length + " bytes, but found " + in.readableBytes());
-        }
-        var payload = ByteBufUtil.getBytes(in, in.readerIndex(), length);
-        in.skipBytes(length);
-        return new Entry(KINDS.get(kind), payload);
     }
 }

@@ -50,7 +50,8 @@ final class PendingChanges {
     void refuse(Shard shard, String why) {
         for (var first = waiting.poll(); first != null; first = waiting.poll()) {
             first.receipt()
-                    .failed(new ReplicationException("the last write of " + first.key() + " may or may not have been stored: its node gave up shard " + shard + " because " + why));
+                    .failed(new ReplicationException("the last write of " + first.key()
+                            + " may or may not have been stored: its node gave up shard " + shard + " because " + why));
         }
     }
 }

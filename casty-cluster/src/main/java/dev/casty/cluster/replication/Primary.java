@@ -336,7 +336,9 @@ public final class Primary implements EpochOwner {
     @Override
     public String obstacle() {
         if (phase == Phase.READING && own != null) {
-            return "too few of the nodes that had its copies are responding. Start " + streams.silentFormer(effects::nameOf) + ". If their journals are lost, use \"casty-journal rescue\" to recover from the remaining copies";
+            return "too few of the nodes that had its copies are responding. Start "
+                    + streams.silentFormer(effects::nameOf)
+                    + ". If their journals are lost, use \"casty-journal rescue\" to recover from the remaining copies";
         }
         return "too few replicas are responding. Start " + missing() + ", or wait for other nodes to replace them";
     }
@@ -399,14 +401,15 @@ public final class Primary implements EpochOwner {
             return;
         }
         if (shard.needed() > terms.replicas().size()) {
-            receipt.failed(new ReplicationException(key + " can't be written: it needs " + shard.needed() + " replicas, but has only " + terms.replicas().size() + " nodes for them"));
+            receipt.failed(new ReplicationException(key + " can't be written: it needs " + shard.needed()
+                    + " replicas, but has only " + terms.replicas().size() + " nodes for them"));
             return;
         }
         // A key without a state may start at any sequence number, because it continues above purged tombstones.
         boolean begins = stored(key).equals(Head.NONE);
         if (begins ? sequence < 1 : sequence != stored(key).sequence() + 1) {
-            receipt.failed(new ReplicationException("entry " + sequence + " of " + key + " does not follow the last entry, "
-                    + head(key).sequence()));
+            receipt.failed(new ReplicationException("entry " + sequence + " of " + key
+                    + " does not follow the last entry, " + head(key).sequence()));
             return;
         }
         var head = new Head(epoch, sequence);

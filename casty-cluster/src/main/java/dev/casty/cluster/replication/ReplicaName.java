@@ -50,7 +50,8 @@ public record ReplicaName(Consistency consistency, int replicas, String name) {
                 }
             }
         }
-        throw new MalformedException("expected the key of a replicated actor, such as quorum-3:/cart, but found '" + key + "'");
+        throw new MalformedException(
+                "expected the key of a replicated actor, such as quorum-3:/cart, but found '" + key + "'");
     }
 
     /** Returns whether a string has the form of a {@link #key}. */

@@ -261,6 +261,7 @@ final class ReplicaStream {
 
     @Override
     public String toString() {
-        return "stream to " + replica + ", round " + round + (heard ? ", heads received" : "") + (synced ? ", synced" : "") + ", acknowledged " + acknowledged;
+        return "stream to " + replica + ", round " + round + (heard ? ", heads received" : "")
+                + (synced ? ", synced" : "") + ", acknowledged " + acknowledged;
     }
 }

@@ -1,14 +1,12 @@
 package dev.casty.cluster.routing;
 
 import static dev.casty.cluster.wire.Primitives.readByte;
-import static dev.casty.cluster.wire.Primitives.readNumber;
 import static dev.casty.cluster.wire.Primitives.readText;
-import static dev.casty.cluster.wire.Primitives.writeNumber;
 import static dev.casty.cluster.wire.Primitives.writeText;
 
 import dev.casty.ActorSpec;
 import dev.casty.cluster.ClusterScope;
-import dev.casty.cluster.wire.MalformedException;
+import dev.casty.cluster.wire.PayloadCodec;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
@@ -62,7 +60,8 @@ public record EncodedSpec(String type, byte[] bytes, boolean bound) {
         spec.arguments().write(packer);
         ArgumentTypes.write(spec.type(), out, arguments);
         if (out.readableBytes() > maxBytes) {
-            throw new CodecException("its arguments take " + out.readableBytes() + " bytes, but the limit is " + maxBytes + ". Pass less data to the constructor, or raise maxMessageBytes on all nodes");
+            throw new CodecException("its arguments take " + out.readableBytes() + " bytes, but the limit is "
+                    + maxBytes + ". Pass less data to the constructor, or raise maxMessageBytes on all nodes");
         }
         return new EncodedSpec(spec.type().stableName(), ByteBufUtil.getBytes(out), spec.durable() || isPinned(spec));
     }
@@ -85,20 +84,13 @@ public record EncodedSpec(String type, byte[] bytes, boolean bound) {
     public void write(ByteBuf out) {
         writeText(out, type);
         out.writeBoolean(bound);
-        writeNumber(out, bytes.length);
-        out.writeBytes(bytes);
+        PayloadCodec.writeBytes(out, bytes);
     }
 
     public static EncodedSpec read(ByteBuf in) {
         var type = readText(in, MAX_TYPE_BYTES);
         boolean bound = readByte(in) != 0;
-        int length = readNumber(in, in.readableBytes());
-        if (length > in.readableBytes()) {
-            throw new MalformedException("expected " + length + " bytes, but found " + in.readableBytes());
-        }
-        var bytes = ByteBufUtil.getBytes(in, in.readerIndex(), length);
-        in.skipBytes(length);
-        return new EncodedSpec(type, bytes, bound);
+        return new EncodedSpec(type, PayloadCodec.readBytes(in, in.readableBytes()), bound);
     }
 
     /** Returns the idle time after which the actor is passivated, or zero for never. */

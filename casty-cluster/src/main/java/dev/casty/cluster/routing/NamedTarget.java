@@ -149,7 +149,8 @@ public final class NamedTarget implements Target, Participant, Watchable, Forwar
 
     private void awaitRoom() {
         if (context.loop().isCurrent() || Thread.currentThread().isInterrupted()) {
-            throw new MailboxFullException(path() + " can't accept more messages: " + Route.MAX_WAITING + " are already waiting for its node to be located");
+            throw new MailboxFullException(path() + " can't accept more messages: " + Route.MAX_WAITING
+                    + " are already waiting for its node to be located");
         }
         context.local().park(ROOM_CHECK_NANOS);
     }
@@ -167,7 +168,10 @@ public final class NamedTarget implements Target, Participant, Watchable, Forwar
     @Override
     public void passOn(Object element) {
         if (!route.passOn(element)) {
-            refuse(element, () -> new MailboxFullException(path() + " is moving to another node, and too many messages are waiting"));
+            refuse(
+                    element,
+                    () -> new MailboxFullException(
+                            path() + " is moving to another node, and too many messages are waiting"));
         }
     }
 

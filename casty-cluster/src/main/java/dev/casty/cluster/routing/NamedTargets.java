@@ -126,7 +126,9 @@ public final class NamedTargets {
                 // Only the hosting node knows the actor's class, so leave it to that node to report the mismatch.
                 return new NamedTarget(context, name, type);
             } else {
-                throw new IllegalArgumentException("the name '" + name + "' belongs to a " + target.type().name() + ", not a " + type.name() + ". Actor names must be unique in a cluster; choose another");
+                throw new IllegalArgumentException(
+                        "the name '" + name + "' belongs to a " + target.type().name() + ", not a " + type.name()
+                                + ". Actor names must be unique in a cluster; choose another");
             }
         }
     }

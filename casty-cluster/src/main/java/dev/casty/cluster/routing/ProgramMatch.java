@@ -75,7 +75,8 @@ public final class ProgramMatch {
                         Constructor.best(signatures, Constructor.parse(each)).isPresent());
         return fitsThere
                 ? null
-                : "nodes of another version need " + signatures + " to create a " + type.name() + ", but no constructor" + " on this node provides that. Keep these parameters until those nodes are gone";
+                : "nodes of another version need " + signatures + " to create a " + type.name() + ", but no constructor"
+                        + " on this node provides that. Keep these parameters until those nodes are gone";
     }
 
     /** Returns whether all the given nodes have sent their announcements. */

@@ -182,7 +182,10 @@ public final class RefCodec implements Addresses {
             // The message was sent without an ask, so there is no reply address.
             case ReplyTo<?> nobody -> out.packBoolean(false);
             default ->
-                throw new CodecException("a recipient of class " + recipient.getClass().getName() + " is not serializable: only actor refs and a handler's ReplyTo can be sent to other nodes");
+                throw new CodecException(
+                        "a recipient of class " + recipient.getClass().getName()
+                                + " is not serializable: only actor refs and a handler's ReplyTo can be sent to other"
+                                + " nodes");
         }
     }
 

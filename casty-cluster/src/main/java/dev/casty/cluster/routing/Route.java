@@ -80,7 +80,7 @@ final class Route {
     }
 
     /**
-     * A message that another node sent here, although the actor is elsewhere.
+     * A message from another node that has to be forwarded, or must queue behind older messages.
      *
      * @param deadline the time until which it may wait for a barrier
      */
@@ -171,7 +171,8 @@ final class Route {
             target.refuse(
                     element,
                     () -> new OwnerUnavailableException(
-                            target.path() + " is moving, and earlier messages have not reached it yet." + " The message was not processed, so it is safe to retry"));
+                            target.path() + " is moving, and earlier messages have not reached it yet."
+                                    + " The message was not processed, so it is safe to retry"));
         }
         // A message that is overdue, but not behind a barrier, is checked again after a full period.
         waiting.stream()

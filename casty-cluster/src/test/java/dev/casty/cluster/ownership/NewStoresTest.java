@@ -64,7 +64,13 @@ class NewStoresTest {
                 Duration.ofSeconds(1).toNanos(),
                 Duration.ofMinutes(1).toNanos(),
                 Duration.ofMinutes(1).toNanos());
-        return new AgreedStores(store, new Registers(authority, loop), loop, settings, new StandInNetwork(all, all), new StartupHold(false));
+        return new AgreedStores(
+                store,
+                new Registers(authority, loop),
+                loop,
+                settings,
+                new StandInNetwork(all, all),
+                new StartupHold(false));
     }
 
     @Test

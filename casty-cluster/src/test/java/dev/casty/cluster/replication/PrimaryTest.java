@@ -32,7 +32,8 @@ class PrimaryTest {
     /** The stores that were asked for a state. */
     private final List<Long> asked = new ArrayList<>();
 
-    private final Store store = Store.open(new MemoryJournal().open(), new SimulatedLoop(agenda), any -> WakeTime.NEVER, (key, millis) -> {});
+    private final Store store = Store.open(
+            new MemoryJournal().open(), new SimulatedLoop(agenda), any -> WakeTime.NEVER, (key, millis) -> {});
     private final Primary primary = new Primary(
             SHARD,
             EPOCH,

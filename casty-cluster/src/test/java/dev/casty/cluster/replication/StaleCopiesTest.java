@@ -29,7 +29,8 @@ class StaleCopiesTest implements Primary.Effects {
 
     private final Agenda agenda = new Agenda();
     private final CrashJournal journal = new CrashJournal(agenda, new SplittableRandom(1));
-    private final Store store = Store.open(journal, new SimulatedLoop(agenda), any -> WakeTime.NEVER, (key, millis) -> {});
+    private final Store store =
+            Store.open(journal, new SimulatedLoop(agenda), any -> WakeTime.NEVER, (key, millis) -> {});
     private final List<Long> fetchedFrom = new ArrayList<>();
     private final Primary primary = new Primary(
             SHARD,

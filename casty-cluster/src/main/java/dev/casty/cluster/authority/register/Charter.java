@@ -92,7 +92,8 @@ public record Charter(long number, List<Long> first, int seats, List<Long> store
         int seats = Primitives.readByte(in);
         var stores = FoundingMessage.readStores(in);
         if (stores.isEmpty() || seats > ClusterConfig.MAX_FOUNDERS) {
-            throw new MalformedException("expected 1 to " + ClusterConfig.MAX_FOUNDERS + " voters, but found " + stores.size() + " with a target size of " + seats);
+            throw new MalformedException("expected 1 to " + ClusterConfig.MAX_FOUNDERS + " voters, but found "
+                    + stores.size() + " with a target size of " + seats);
         }
         return new Charter(number, first, seats, stores);
     }

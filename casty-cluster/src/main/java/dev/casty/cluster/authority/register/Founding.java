@@ -159,7 +159,8 @@ public final class Founding {
             return;
         }
         if (++rounds == ROUNDS_BEFORE_COMPLAINT) {
-            complain("The founders " + founders + " have not all met yet. QUORUM and ALL actors are unavailable until" + " they have. Check that all of them are running and reachable from this node");
+            complain("The founders " + founders + " have not all met yet. QUORUM and ALL actors are unavailable until"
+                    + " they have. Check that all of them are running and reachable from this node");
         }
         for (int i = 0; i < heard.length; i++) {
             if (i != place) {
@@ -182,9 +183,11 @@ public final class Founding {
             back.accept(statement(false));
         }
         if (!said.founders().equals(founders)) {
-            complain(from + " is configured with the founders " + said.founders() + ", but this node with " + founders + ". Configure the same founders in the same order on all nodes");
+            complain(from + " is configured with the founders " + said.founders() + ", but this node with " + founders
+                    + ". Configure the same founders in the same order on all nodes");
         } else if (said.place() < 0 && !said.asks()) {
-            complain("A configured founder does not consider itself one: it advertises the address " + from + ", but the founders are " + founders + ". List each founder by its advertised address");
+            complain("A configured founder does not consider itself one: it advertises the address " + from
+                    + ", but the founders are " + founders + ". List each founder by its advertised address");
         } else if (!inForce && !writing && said.inForce()) {
             adopt(said.charter());
         } else if (said.place() >= 0) {
@@ -232,13 +235,20 @@ public final class Founding {
             return true;
         }
         if (stores.size() != founders.size()) {
-            var text = "The configured founders " + founders + " are not the voters of this cluster, which was either" + " recreated by a rescue or started with a different number of founders. No action is needed:" + " this node becomes a founder automatically if there is a vacancy";
+            var text = "The configured founders " + founders + " are not the voters of this cluster, which was either"
+                    + " recreated by a rescue or started with a different number of founders. No action is needed:"
+                    + " this node becomes a founder automatically if there is a vacancy";
             if (complaints.add(text)) {
                 effects.inform(text);
             }
             return false;
         }
-        complain("This node is configured as the founder " + founders.get(place) + ", but the cluster knows that" + " founder by a different journal. Either the journal was lost or replaced, or the founders " + founders + " differ from those of the first start. This node will not vote until the other founders readmit" + " it, which is automatic: within seconds if they saw the previous journal at this address," + " otherwise after replaceAfter");
+        complain("This node is configured as the founder " + founders.get(place) + ", but the cluster knows that"
+                + " founder by a different journal. Either the journal was lost or replaced, or the founders "
+                + founders
+                + " differ from those of the first start. This node will not vote until the other founders readmit"
+                + " it, which is automatic: within seconds if they saw the previous journal at this address,"
+                + " otherwise after replaceAfter");
         return false;
     }
 
@@ -264,7 +274,8 @@ public final class Founding {
 
             @Override
             public void failed(JournalException cause) {
-                loop.execute(() -> complain("Failed to store the initial founders in the journal; retrying: " + cause.getMessage()));
+                loop.execute(() -> complain(
+                        "Failed to store the initial founders in the journal; retrying: " + cause.getMessage()));
                 loop.schedule(INTERVAL_NANOS, () -> writeAgain(agreed, isInForce));
             }
         });

@@ -43,8 +43,7 @@ public record FoundingMessage(
         var founders = readList(in, FoundingMessage::readAddress);
         var charter = readStores(in);
         if (place >= founders.size()) {
-            throw new MalformedException(
-                    "expected a founder index below " + founders.size() + ", but found " + place);
+            throw new MalformedException("expected a founder index below " + founders.size() + ", but found " + place);
         }
         return new FoundingMessage((flags & ASKS) != 0, founders, place, store, charter, (flags & IN_FORCE) != 0);
     }
@@ -61,7 +60,8 @@ public record FoundingMessage(
     private static <T> List<T> readList(ByteBuf in, Function<ByteBuf, T> element) {
         int size = Primitives.readByte(in);
         if (size > ClusterConfig.MAX_FOUNDERS) {
-            throw new MalformedException("expected at most " + ClusterConfig.MAX_FOUNDERS + " founders, but found " + size);
+            throw new MalformedException(
+                    "expected at most " + ClusterConfig.MAX_FOUNDERS + " founders, but found " + size);
         }
         var list = new ArrayList<T>(size);
         for (int i = 0; i < size; i++) {

@@ -172,8 +172,8 @@ public final class RegisterAuthority implements Authority {
     @Override
     public CompletableFuture<Register> change(String name, long version, byte[] value) {
         if (value.length > RegisterCodec.MAX_VALUE_BYTES) {
-            throw new IllegalArgumentException(
-                    "a register value must be at most " + RegisterCodec.MAX_VALUE_BYTES + " bytes, but was " + value.length);
+            throw new IllegalArgumentException("a register value must be at most " + RegisterCodec.MAX_VALUE_BYTES
+                    + " bytes, but was " + value.length);
         }
         return begin(new Operation(name, version, value, loop.nanoTime()));
     }
@@ -200,7 +200,8 @@ public final class RegisterAuthority implements Authority {
                     new AuthorityUnavailableException("no consensus on register '" + operation.name + "': "
                             + (charter.stores().isEmpty()
                                     ? "the founders have not all met yet"
-                                    : (last == null ? 0 : last.answers()) + " of " + charter.stores().size() + " founders responded in time")));
+                                    : (last == null ? 0 : last.answers()) + " of "
+                                            + charter.stores().size() + " founders responded in time")));
             return;
         }
         var before = decided.remove(operation.name);

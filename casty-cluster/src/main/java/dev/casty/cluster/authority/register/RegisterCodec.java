@@ -18,8 +18,8 @@ import dev.casty.cluster.authority.register.RegisterMessage.Recall;
 import dev.casty.cluster.authority.register.RegisterMessage.Recalled;
 import dev.casty.cluster.authority.register.RegisterMessage.Rejected;
 import dev.casty.cluster.wire.MalformedException;
+import dev.casty.cluster.wire.PayloadCodec;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -118,18 +118,10 @@ public final class RegisterCodec {
 
     static void writeRegister(ByteBuf out, Register register) {
         writeNumber(out, register.version());
-        writeNumber(out, register.value().length);
-        out.writeBytes(register.value());
+        PayloadCodec.writeBytes(out, register.value());
     }
 
     static Register readRegister(ByteBuf in) {
-        long version = readNumber(in);
-        int length = readNumber(in, Math.min(MAX_VALUE_BYTES, in.readableBytes()));
-        if (length > in.readableBytes()) {
-            throw new MalformedException("expected " + length + " bytes, but found " + in.readableBytes());
-        }
-        var value = ByteBufUtil.getBytes(in, in.readerIndex(), length);
-        in.skipBytes(length);
-        return new Register(version, value);
+        return new Register(readNumber(in), PayloadCodec.readBytes(in, MAX_VALUE_BYTES));
     }
 }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks that at most one configuration is committed, and that one is as soon as all founders are up together. */
+/** Checks that at most one configuration is committed, and that the bootstrap completes once all founders are up. */
 class FoundingTest {
     private static final int SEEDS = Depth.scaled(500);
     private static final long SECOND = 1_000_000_000;
@@ -145,7 +145,10 @@ class FoundingTest {
         machines.get(2).start();
         pass(60 * SECOND);
         assertThat(inForce).isEmpty();
-        assertThat(machines.get(0).complaints).singleElement().asString().contains("have not all met yet", "node-2:7100");
+        assertThat(machines.get(0).complaints)
+                .singleElement()
+                .asString()
+                .contains("have not all met yet", "node-2:7100");
         machines.get(1).start();
         pass(3 * SECOND);
         assertThat(machines).allSatisfy(each -> assertThat(each.founded).containsExactly(1L, 2L, 3L));
