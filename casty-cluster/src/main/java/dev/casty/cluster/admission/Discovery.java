@@ -16,9 +16,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Polls the address book of a shared journal, and introduces this node to the others once they have passed the {@link
- * PeerGate}. No membership frame is sent before that, because a node of an earlier version accepts any sender as a member.
- * Runs on the loop unless noted otherwise.
+ * Polls the address book of a shared journal, and introduces this node to the others once they have passed the
+ * {@link PeerGate}. No membership frame is sent before that, because a node of an earlier version accepts any sender as
+ * a member. Runs on the loop unless noted otherwise.
  */
 public final class Discovery {
     private static final int PERIODS_BETWEEN_POLLS = 5;
@@ -79,7 +79,7 @@ public final class Discovery {
         poll();
     }
 
-    /** Returns whether a frame may be processed now. Otherwise it was consumed, or is replayed when its sender is admitted. */
+    /** Returns whether a frame may be processed now. Otherwise it was consumed, or will be replayed on admission. */
     public boolean lets(Peer from, Lane lane, ByteBuf frame) {
         return gate.lets(from, lane, frame);
     }

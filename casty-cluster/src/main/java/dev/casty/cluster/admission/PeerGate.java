@@ -174,7 +174,7 @@ final class PeerGate {
         return isNew;
     }
 
-    /** Repeats the unfinished proofs, whose frames or reads may have been lost, and gives up those that have timed out. */
+    /** Retries unfinished proofs, whose frames or reads may have been lost, and abandons those that timed out. */
     void retry() {
         long oldest = loop.nanoTime() - timeoutNanos;
         vouchedAt.values().removeIf(each -> each - oldest < 0);

@@ -29,7 +29,7 @@ public final class ProcessMarkers {
         return "process/" + Long.toHexString(uid);
     }
 
-    /** Writes this process's marker unless it {@link #isWritten}. Runs {@code done} even if the journal doesn't answer. */
+    /** Writes this process's marker unless it {@link #isWritten}. Runs {@code done} even if the write fails. */
     void write(Runnable done) {
         if (isWritten()) {
             done.run();

@@ -34,10 +34,7 @@ public final class AddressBook {
         return "address/" + Long.toHexString(store);
     }
 
-    /**
-     * Publishes this node's address, once per journal generation. Must be called again if the authority doesn't
-     * respond.
-     */
+    /** Publishes this node's address once per journal generation. Call again if the authority doesn't respond. */
     public void enter(long generation) {
         if (enteredIn == generation) {
             return;

@@ -33,11 +33,7 @@ final class Departure {
         check(left);
     }
 
-    /**
-     * Describes for an operator what has not been handed over yet, and how to recover it.
-     *
-     * @param owned the shards that this node still owns
-     */
+    /** Describes for an operator what has not been handed over yet, and how to recover it. */
     String leftBehind(Set<Shard> owned) {
         var parts = new ArrayList<String>();
         if (!owned.isEmpty()) {

@@ -53,9 +53,7 @@ final class GenerationMonitor {
         return other == journal.getAsLong();
     }
 
-    /**
-     * Returns whether an owner from an earlier generation may still be serving a shard whose recorded epoch is given.
-     */
+    /** Returns whether an owner from an earlier generation may still be serving a shard with this epoch. */
     boolean mayHaveLostOwner(long epoch) {
         return epoch < generation && loop.nanoTime() - knownSince < waitNanos;
     }

@@ -51,10 +51,7 @@ record Grant(
         return new Grant(epoch + 1, newOwner, newTenure, newReplicas, active(), false, baseline);
     }
 
-    /**
-     * Returns the assignment for a new owner of a shard in a shared journal. Its epoch is at least the journal's
-     * generation.
-     */
+    /** Returns the next assignment of a shard in a shared journal. Its epoch is at least the journal's generation. */
     Grant sharedTo(long newOwner, long newTenure, long generation) {
         return shared(Math.max(epoch + 1, generation), newOwner, newTenure);
     }

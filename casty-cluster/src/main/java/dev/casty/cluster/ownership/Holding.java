@@ -8,10 +8,7 @@ import dev.casty.cluster.replication.EpochOwner;
  */
 final class Holding {
     final EpochOwner primary;
-    /**
-     * The contents of the shard's register. The next assignment is derived from it, so it must change together with the
-     * version.
-     */
+    /** The contents of the shard's register. The next assignment derives from it, so update it with the version. */
     Grant grant;
     /** The register version that holds the assignment. */
     long version;

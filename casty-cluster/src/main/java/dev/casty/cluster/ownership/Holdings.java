@@ -9,9 +9,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The table of the shards that this node owns while its lease is valid. Modified on the loop; readable from any thread.
- */
+/** The table of the shards that this node owns under its lease. Modified on the loop; readable from any thread. */
 final class Holdings {
     private final OwnLease lease;
     private final Map<Shard, Holding> all = new ConcurrentSkipListMap<>();

@@ -310,10 +310,7 @@ public final class Owners implements OwnLease.Listener {
         }));
     }
 
-    /**
-     * Starts watching the lease of a suspected node, so that it has already been revoked by the time the node is
-     * declared dead.
-     */
+    /** Watches a suspected node's lease, so that it is already revoked when the node is declared dead. */
     public void doubted(long other) {
         if (agreed.watches(other)) {
             monitor.inspectNewest(other);

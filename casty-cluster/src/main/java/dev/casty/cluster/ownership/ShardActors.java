@@ -7,9 +7,7 @@ public interface ShardActors {
     /** Called when this node has lost a shard. Its actors must discard their state. */
     void lost(Shard shard);
 
-    /**
-     * Lets a shard's actors finish their work and stop gracefully, and activates none of them until {@link #resume}.
-     */
+    /** Stops a shard's actors after they finish their work, and activates none until {@link #resume}. */
     void evict(Shard shard, Runnable evicted);
 
     /** Allows the shard's actors to be activated here again. */

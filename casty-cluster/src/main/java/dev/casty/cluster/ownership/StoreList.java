@@ -8,11 +8,7 @@ import java.util.Collection;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/**
- * The cluster-wide set of stores across which shards are distributed, as recorded in a register.
- *
- * @param stores their storage IDs
- */
+/** The storage IDs across which the cluster distributes its shards, as recorded in a register. */
 record StoreList(SortedSet<Long> stores) {
     static final String REGISTER = "stores";
 

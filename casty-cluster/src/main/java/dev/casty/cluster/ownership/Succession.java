@@ -37,10 +37,7 @@ final class Succession {
                 .orElse(0L);
     }
 
-    /**
-     * Returns the replicas to use if this node takes the shard: the current ones, if they include this node and
-     * suffice.
-     */
+    /** Returns the replicas to use if this node takes the shard: the current ones if they include it and suffice. */
     List<Long> replicasOf(Shard shard, Grant grant) {
         var placement = agreed.placementOf(shard);
         if (grant.replicas().contains(self) && grant.replicas().size() >= placement.size()) {

@@ -32,10 +32,7 @@ public final class Backup {
     private final Store store;
     private final Map<Shard, Round> rounds = new HashMap<>();
 
-    /**
-     * A primary's current stream of writes. They are applied in order, and none is applied after a gap or a failed
-     * write.
-     */
+    /** A primary's current stream of writes, which are applied in order until there is a gap or a failure. */
     private static final class Round {
         private final long epoch;
         private final int number;

@@ -13,9 +13,7 @@ import java.util.List;
  * @param stores a quorum of that epoch's replicas
  */
 public record Baseline(long epoch, List<Long> stores) {
-    /**
-     * Accepts every copy. Applies to a new shard, and to one whose assignment was last written by an earlier version.
-     */
+    /** Accepts every copy. Used for a new shard, or if an earlier version wrote the assignment last. */
     public static final Baseline NONE = new Baseline(0, List.of());
 
     public Baseline {

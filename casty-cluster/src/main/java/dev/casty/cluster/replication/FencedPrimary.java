@@ -145,7 +145,7 @@ public final class FencedPrimary implements EpochOwner {
         return "the shared journal is not responding";
     }
 
-    /** Ownership ends the moment the journal reports a new generation, without waiting for the loop to close this epoch. */
+    /** Ownership ends as soon as the journal reports a new generation, before the loop closes this epoch. */
     @Override
     public @Nullable Object ownership() {
         return phase == Phase.OPEN && epoch >= states.generation() ? this : null;
@@ -183,10 +183,7 @@ public final class FencedPrimary implements EpochOwner {
         }
     }
 
-    /**
-     * Like {@link #append(String, long, Entry, Receipt)}, for a write that coalesces further changes while it is
-     * queued.
-     */
+    /** Like {@link #append(String, long, Entry, Receipt)}, for a write that coalesces changes while it is queued. */
     public void append(String key, long sequence, Draft change) {
         if (phase == Phase.OPEN) {
             states.append(claim, key, sequence, change, new Outcome(key, change));

@@ -3,10 +3,7 @@ package dev.casty.cluster.replication;
 import dev.casty.journal.Entry;
 import java.util.List;
 
-/**
- * A message between a shard's primary and one of its backups. Messages stay in order for as long as the connection
- * lasts.
- */
+/** A message between a shard's primary and a backup. Messages stay in order while the connection lasts. */
 public sealed interface Message {
     Shard shard();
 
@@ -29,11 +26,7 @@ public sealed interface Message {
         String key();
     }
 
-    /**
-     * Starts a round: the backup promises to reject older epochs, and reports its heads.
-     *
-     * @param round greater than that of any earlier round in the epoch
-     */
+    /** Starts a round, numbered higher than the last: the backup rejects older epochs and reports its heads. */
     record Read(Shard shard, long epoch, int round) implements Order {}
 
     /** Asks for the state of a key. */
@@ -67,11 +60,7 @@ public sealed interface Message {
     /** The head of one key. */
     record Mark(String key, Head head) {}
 
-    /**
-     * A page of the backup's heads.
-     *
-     * @param last whether this is the last page
-     */
+    /** A page of the backup's heads. */
     record Heads(Shard shard, long epoch, int round, boolean last, List<Mark> marks) implements Answer {}
 
     /** A chunk of a requested state. */
@@ -84,10 +73,6 @@ public sealed interface Message {
     /** Reports that a write of the round was lost or has failed, so the primary must start a new round. */
     record Lost(Shard shard, long epoch, int round) implements Answer {}
 
-    /**
-     * Reports that the primary has been superseded.
-     *
-     * @param newer the epoch that the backup has promised
-     */
+    /** Reports that the primary has been superseded, because the backup has promised a newer epoch. */
     record Refused(Shard shard, long epoch, long newer) implements Answer {}
 }

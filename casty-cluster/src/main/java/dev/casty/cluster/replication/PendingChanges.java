@@ -8,12 +8,7 @@ import java.util.Deque;
 final class PendingChanges {
     private final Deque<Pending> waiting = new ArrayDeque<>(1);
 
-    /**
-     * A waiting write.
-     *
-     * @param position its number among the shard's writes
-     * @param since when it was submitted
-     */
+    /** A waiting write, with its position among the shard's writes and its submission time. */
     private record Pending(long position, String key, long since, Receipt receipt) {}
 
     void add(long position, String key, long now, Receipt receipt) {

@@ -87,9 +87,7 @@ public final class Primary implements EpochOwner {
 
     /** The primary's network, clock and lifecycle callbacks. */
     public interface Effects {
-        /**
-         * Sends a message to a store's node. If it is lost, so are all later ones until {@link #reachable} is called.
-         */
+        /** Sends a message to a store's node. If it is lost, so are all later ones until {@link #reachable}. */
         void send(long store, Message message);
 
         /** Called when a quorum of the new replicas is up to date, so that the previous ones are no longer needed. */
@@ -444,9 +442,7 @@ public final class Primary implements EpochOwner {
         }
     }
 
-    /**
-     * Purges a tombstone that all replicas have. Any store that lacks it is not a replica, so its copy doesn't count.
-     */
+    /** Purges a tombstone that all replicas have. A store that lacks it is no replica, so its copy is ignored. */
     private void forget(String key, Head deletion) {
         if (store.epoch(shard) == epoch && stored(key).equals(deletion)) {
             store.drop(shard, key, safe -> {});

@@ -76,9 +76,7 @@ public record ReplicaName(Consistency consistency, int replicas, String name) {
         return replicas == Shard.SHARED;
     }
 
-    /**
-     * Returns the actor's storage key, which is also its path, such as {@code quorum-3:/cart} or {@code shared:/cart}.
-     */
+    /** Returns the actor's storage key and path, such as {@code quorum-3:/cart} or {@code shared:/cart}. */
     public String key() {
         return isShared() ? SHARED + name : prefixOf(consistency) + "-" + replicas + SEPARATOR + name;
     }

@@ -11,10 +11,7 @@ import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Holds a primary's streams to its backups, and computes up to which position a quorum has the writes. Runs on the
- * loop.
- */
+/** Holds a primary's streams to its backups, and computes which writes a quorum has. Runs on the loop. */
 final class ReplicaStreams {
     private final Terms terms;
     private final LongFunction<ReplicaStream> maker;
@@ -41,10 +38,7 @@ final class ReplicaStreams {
         return streams.values();
     }
 
-    /**
-     * Returns the other stores of this epoch and the previous one, starting with those that are only in the previous
-     * one.
-     */
+    /** Returns the other stores of this epoch, preceded by those that are only in the previous epoch. */
     List<Long> others() {
         var others = new ArrayList<>(terms.former());
         others.removeAll(terms.replicas());

@@ -59,9 +59,7 @@ public final class SharedStates {
         return journal.generation();
     }
 
-    /**
-     * Makes the journal reject older tokens. Reports the highest token on the loop, or null if the outcome is unknown.
-     */
+    /** Makes the journal reject older tokens. Reports the highest token on the loop, or null if it is unknown. */
     void fence(Claim claim, Consumer<@Nullable Long> fenced) {
         tell(journal.fence(claim.range(), claim.token()), fenced);
     }
@@ -161,10 +159,7 @@ public final class SharedStates {
         });
     }
 
-    /**
-     * Reports the keys that have a state in the given shards, on the loop. Reports nothing if the journal doesn't
-     * respond.
-     */
+    /** Reports the keys that have a state in the shards, on the loop, or nothing if the journal doesn't respond. */
     public void findKeys(Collection<Shard> shards, Consumer<List<String>> found) {
         var ranges = shards.stream().map(Shard::range).collect(Collectors.toUnmodifiableSet());
         tell(journal.keys(ranges), keys -> {

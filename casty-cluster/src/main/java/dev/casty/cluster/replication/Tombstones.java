@@ -15,12 +15,7 @@ final class Tombstones {
     private final Deque<Tombstone> waiting = new ArrayDeque<>(1);
     private long forgotten;
 
-    /**
-     * A deleted actor.
-     *
-     * @param position the deletion's number among the shard's writes
-     * @param head the head of the deletion
-     */
+    /** A deleted actor, with the deletion's position among the shard's writes. */
     private record Tombstone(long position, String key, Head head) {}
 
     void add(long position, String key, Head head) {

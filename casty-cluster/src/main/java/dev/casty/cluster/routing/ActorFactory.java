@@ -17,13 +17,6 @@ public final class ActorFactory {
     private final Addresses addresses;
     private final ProgramMatch match;
 
-    /**
-     * Creates the factory of one node.
-     *
-     * @param types the actor classes known to this node
-     * @param addresses decodes the refs in specs
-     * @param match records the constructors that are used
-     */
     public ActorFactory(HostedSystem local, TypeIndex types, Addresses addresses, ProgramMatch match) {
         this.local = local;
         this.types = types;
@@ -36,9 +29,7 @@ public final class ActorFactory {
     }
 
     /**
-     * Returns the local actor at a path, creating it if necessary.
-     *
-     * @param given the original spec, if this node has it
+     * Returns the local actor at a path, creating it if necessary from the original spec, if given, or its encoding.
      */
     public HostedActor make(String path, EncodedSpec encoded, @Nullable ActorSpec<?> given) {
         var spec = given == null ? encoded.spec(typeOf(encoded), addresses) : given;
@@ -68,10 +59,7 @@ public final class ActorFactory {
         return match;
     }
 
-    /**
-     * Returns whether this node has a constructor for the spec's arguments, which may come from another version of the
-     * program.
-     */
+    /** Returns whether this program version has a constructor for the spec's arguments. */
     public boolean canMake(EncodedSpec encoded) {
         try {
             var unused = encoded.spec(typeOf(encoded), addresses);

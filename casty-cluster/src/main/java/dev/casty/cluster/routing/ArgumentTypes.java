@@ -25,11 +25,7 @@ final class ArgumentTypes {
         }
     }
 
-    /**
-     * Checks that this node can decode the arguments.
-     *
-     * @throws CodecException if it can't; the message names the incompatible part
-     */
+    /** Throws a {@link CodecException} that names the incompatible part if this node can't decode the arguments. */
     static void requireReadable(ActorType<?, ?> type, ByteBuf arguments) {
         var in = new Unpacker(arguments);
         in.skip();

@@ -44,12 +44,6 @@ public final class DeadlockDetector {
     private final PendingAsks pending;
     private final LocalActors actors;
 
-    /**
-     * Creates the detector of one node.
-     *
-     * @param pending this node's asks to other nodes
-     * @param actors resolves the addresses of local actors
-     */
     public DeadlockDetector(Peer self, Loop loop, PeerLinks links, PendingAsks pending, LocalActors actors) {
         this.self = self;
         this.loop = loop;

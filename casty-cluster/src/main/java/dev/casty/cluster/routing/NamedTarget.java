@@ -48,9 +48,7 @@ public final class NamedTarget implements Target, Participant, Watchable, Forwar
     private final boolean replicated;
     private final Route route;
     private volatile @Nullable ActorSpec<?> spec;
-    /**
-     * A spec that failed to spawn without any caller being notified. The first message retries it and gets the error.
-     */
+    /** A spec whose spawn failed without notifying a caller. The first message retries it and gets the error. */
     private volatile @Nullable ActorSpec<?> unheard;
 
     /** Whether the search in progress carries a spec. Confined to the loop. */
@@ -263,10 +261,7 @@ public final class NamedTarget implements Target, Participant, Watchable, Forwar
         notFound(why);
     }
 
-    /**
-     * Reports that the lookup has timed out, and fails the waiting messages. A pending spawn is kept for the next
-     * message.
-     */
+    /** Fails the waiting messages because the lookup has timed out. A pending spawn is kept for the next message. */
     public void notFound(Supplier<AskException> why) {
         route.notFound(why);
     }

@@ -156,10 +156,7 @@ public final class NamedTargets {
 
     // ---- location updates: on the loop
 
-    /**
-     * Notifies a node that an actor exists neither here nor anywhere else. Earlier versions ignore the flag after the
-     * name.
-     */
+    /** Notifies a node that an actor exists on no node. Earlier versions ignore the flag after the name. */
     public static void sayNowhere(PeerLink to, String name) {
         to.say(out -> {
             Primitives.writeText(out.writeByte(ItemKind.NOT_HERE), name);

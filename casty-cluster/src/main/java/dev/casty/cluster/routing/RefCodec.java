@@ -52,11 +52,7 @@ public final class RefCodec implements Addresses {
         OWN_STATES
     }
 
-    /**
-     * Creates the codec for one node and context.
-     *
-     * @param targets a supplier, because the targets in turn depend on this codec
-     */
+    /** Creates a codec. The targets are supplied lazily, because they in turn depend on the codec. */
     public RefCodec(Peer self, ExportTable exports, TypeIndex types, Supplier<NamedTargets> targets, Use use) {
         this.self = self;
         this.exports = exports;

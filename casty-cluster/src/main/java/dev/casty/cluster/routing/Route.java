@@ -33,18 +33,14 @@ final class Route {
 
     private final TargetContext context;
     private final NamedTarget target;
-    /**
-     * The destination for direct sends: a local {@link HostedActor}, a {@link PeerLink}, or null if messages must wait.
-     */
+    /** Where to send directly: a local {@link HostedActor}, a {@link PeerLink}, or null if messages must wait. */
     private volatile @Nullable Object open;
 
     /** The actor's last known location. Leftover messages may go there before the route opens. */
     private @Nullable Object place;
     /** The actor's cell, if it was last found on this node. */
     private volatile @Nullable HostedActor cell;
-    /**
-     * Messages left over from the actor's previous cell, which are older than the waiting ones. Bounded by its mailbox.
-     */
+    /** Messages left over from the actor's previous mailbox, which are older than the waiting ones. */
     private final Deque<Object> left = new ArrayDeque<>();
     /** Messages that bounce during a flush because the actor is being passivated; null outside a flush. */
     private @Nullable Deque<Object> returned;
@@ -112,11 +108,7 @@ final class Route {
         FULL
     }
 
-    /**
-     * Buffers an element until the route opens.
-     *
-     * @param tried the destination that the caller found unusable, if any
-     */
+    /** Buffers an element until the route opens. {@code tried} is the destination that proved unusable, if any. */
     synchronized Wait await(@Nullable Object tried, Object element) {
         if (context.links().hasEnded()) {
             target.refuse(element, target::closed);
@@ -136,10 +128,7 @@ final class Route {
         return Wait.WAITS;
     }
 
-    /**
-     * Like {@link #await}, but called on the loop, and flushes immediately if possible. Returns false if the buffer is
-     * full.
-     */
+    /** Like {@link #await}, but called on the loop, so it flushes immediately. Returns false if the buffer is full. */
     synchronized boolean passOn(Object element) {
         if (waiting.size() >= MAX_WAITING) {
             return false;
@@ -183,9 +172,7 @@ final class Route {
                 .ifPresent(this::refuseAfter);
     }
 
-    /**
-     * Called after a direct send. If the route closed in the meantime, the sender's next message must not overtake it.
-     */
+    /** Called after a direct send. If the route has closed since, the sender's next message must not overtake it. */
     void sent(Object way) {
         if (open != way) {
             sentLate(way);

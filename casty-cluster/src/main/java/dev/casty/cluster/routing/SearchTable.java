@@ -61,20 +61,9 @@ public final class SearchTable<T> implements ActorSearch {
         void locate(NamedTarget target, @Nullable ActorSpec<?> spec, @Nullable EncodedSpec encoded);
     }
 
-    /**
-     * A request to another node.
-     *
-     * @param target the actor that is being located
-     * @param asked the node that was asked
-     */
+    /** A pending request to another node for the location of a target. */
     public record Search<T>(NamedTarget target, T asked) {}
 
-    /**
-     * Creates an empty table.
-     *
-     * @param addresses encodes the refs in specs
-     * @param patienceNanos the timeout of a lookup
-     */
     public SearchTable(Loop loop, Addresses addresses, Limits limits, long patienceNanos, Locator locator) {
         this.loop = loop;
         this.addresses = addresses;

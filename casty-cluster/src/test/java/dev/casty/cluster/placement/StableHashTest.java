@@ -6,7 +6,7 @@ import dev.casty.depth.Depth;
 import java.util.HashSet;
 import org.junit.jupiter.api.Test;
 
-/** The expected values were computed by another program, from the definitions of FNV-1a and of MurmurHash3's finalizer. */
+/** The expected values were computed by another program, from the definitions of FNV-1a and MurmurHash3's finalizer. */
 class StableHashTest {
     @Test
     void hashesAreTheSameInEveryJvm() {

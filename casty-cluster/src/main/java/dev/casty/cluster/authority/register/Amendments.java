@@ -53,12 +53,7 @@ public final class Amendments {
     /** The number of the latest configuration that this node knows to be settled. */
     private long settled;
 
-    /**
-     * Creates the reconfiguration protocol of one node.
-     *
-     * @param self this node's proposer ID
-     * @param patienceNanos how long to wait for the voters to respond
-     */
+    /** Creates the protocol for the node whose proposer ID is {@code self}. */
     public Amendments(
             long self, Loop loop, RegisterAuthority authority, long patienceNanos, RegisterAuthority.Effects effects) {
         this.self = self;
@@ -215,10 +210,7 @@ public final class Amendments {
         }));
     }
 
-    /**
-     * Reads registers with full Paxos rounds, a few at a time, so that a majority of the current voters has their
-     * values.
-     */
+    /** Reads registers with full rounds, a few at a time, so that a majority of the new voters has their values. */
     private final class Rereading {
         private final Iterator<String> left;
         private final Consumer<Boolean> done;

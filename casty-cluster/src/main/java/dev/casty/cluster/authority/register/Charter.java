@@ -30,9 +30,7 @@ public record Charter(long number, List<Long> first, int seats, List<Long> store
         return new Charter(0, founders, founders.size(), founders);
     }
 
-    /**
-     * Returns a hash that identifies the bootstrap from which this configuration descends, or 0 before the bootstrap.
-     */
+    /** Returns a hash that identifies this configuration's bootstrap, or 0 before the bootstrap. */
     public long origin() {
         long hash = 0;
         for (long each : first) {

@@ -62,10 +62,7 @@ public final class Charters {
         return newest;
     }
 
-    /**
-     * Stores the bootstrap configuration unless one is stored already. This ties the journal to the cluster even if the
-     * node is not a voter.
-     */
+    /** Stores the bootstrap configuration if there is none, which ties even a non-voter's journal to the cluster. */
     public void remember(Charter first) {
         if (newest.number() < 0 && !writing) {
             write(first, () -> {});
@@ -109,9 +106,7 @@ public final class Charters {
         });
     }
 
-    /**
-     * Reads the record count back after a failed write. If the journal can't be read either, writing stays disabled.
-     */
+    /** Reads the record count back after a failed write. If that fails too, writing stays disabled. */
     private void reread() {
         var unused = journal.readAsync(KEY)
                 .whenComplete((stored, failure) -> onLoop(() -> {

@@ -58,10 +58,7 @@ public final class RegisterAuthority implements Authority {
 
     /** The transport to the acceptors. */
     public interface Effects {
-        /**
-         * Sends a request to a voter, which may be this node. It may be lost, and is valid only under the given
-         * configuration.
-         */
+        /** Sends a request, valid only under this configuration, to a voter (possibly this node). It may be lost. */
         void send(long founder, Charter charter, Request request);
     }
 

@@ -26,11 +26,7 @@ public sealed interface RegisterMessage {
     /** Phase 2a: asks the acceptor to accept a value unless it has promised a higher ballot. */
     record Accept(String name, Ballot ballot, Register register) implements Proposal {}
 
-    /**
-     * Phase 1b: the promise to reject lower ballots.
-     *
-     * @param accepted the ballot in which {@code register} was accepted
-     */
+    /** Phase 1b: promises to reject lower ballots, and reports the last accepted ballot and value. */
     record Promise(String name, Ballot ballot, Ballot accepted, Register register) implements Response {}
 
     /** Phase 2b: the value has been accepted. */
@@ -63,11 +59,6 @@ public sealed interface RegisterMessage {
         }
     }
 
-    /**
-     * A page of register names.
-     *
-     * @param name the page starts after this name
-     * @param last whether this is the last page
-     */
+    /** A page of the register names that sort after {@code name}. */
     record Names(String name, Ballot ballot, List<String> names, boolean last) implements Response {}
 }
