@@ -38,7 +38,7 @@ public final class Discovery {
 
     /** The operations that discovery needs from the rest of the node. Called on the loop. */
     public interface Membership {
-        /** Reads the listings of the nodes that have not left and aren't members; none if the journal doesn't answer. */
+        /** Lists the nodes that have not left and aren't members, or none if the journal doesn't respond. */
         void findListings(Consumer<List<Listing>> found);
 
         /** Returns whether other nodes can find this one in the address book. */

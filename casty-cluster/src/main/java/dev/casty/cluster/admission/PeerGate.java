@@ -19,12 +19,12 @@ import org.slf4j.LoggerFactory;
  * Withholds the frames of a peer until it has proved that it writes to the same live journal as this node.
  *
  * <p>An id stored in the journal can't prove that, because a dump copies it along with the addresses of the nodes.
- * Instead, each of the two nodes must find the {@linkplain ProcessMarkers marker} of the other. A node on a copy finds the
- * markers of the original's nodes, but they never find its marker, so one side's result is not enough: the node that finds
- * a marker sends a challenge, and the peer confirms or denies it.
+ * Instead, each of the two nodes must find the {@linkplain ProcessMarkers marker} of the other. A node on a copy finds
+ * the markers of the original's nodes, but they never find its marker, so one side's result is not enough: the node
+ * that finds a marker sends a challenge, and the peer confirms or denies it.
  *
- * <p>Earlier versions write no marker and can't be challenged. {@link Discovery} vouches for their addresses when it sees
- * them renew their leases.
+ * <p>Earlier versions write no marker and can't be challenged. {@link Discovery} vouches for their addresses when it
+ * sees them renew their leases.
  *
  * <p>Members, former members and the nodes that they gossip about need no further proof, so a database outage doesn't
  * affect the membership. Runs on the loop.
