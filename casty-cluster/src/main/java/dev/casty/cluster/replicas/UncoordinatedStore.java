@@ -3,6 +3,7 @@ package dev.casty.cluster.replicas;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.cluster.versions.Version;
 import dev.casty.cluster.versions.Versioned;
+import dev.casty.cluster.wire.PayloadCodec;
 import dev.casty.cluster.wire.Primitives;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
@@ -90,7 +91,7 @@ final class UncoordinatedStore {
                 held.base = readBase(in);
             } else {
                 var version = Version.read(in);
-                held.current = held.current.with(Versioned.readEntry(in), version);
+                held.current = held.current.with(PayloadCodec.readEntry(in), version);
             }
         }
         return held;
@@ -134,7 +135,7 @@ final class UncoordinatedStore {
         }
         var out = Unpooled.buffer();
         held.current.version().write(out.writeByte(CHANGE));
-        Versioned.writeEntry(out, entry);
+        PayloadCodec.writeEntry(out, entry);
         write(key, held, Entry.Kind.CHANGE, out, receipt);
     }
 

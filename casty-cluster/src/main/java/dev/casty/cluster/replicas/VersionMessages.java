@@ -8,6 +8,7 @@ import dev.casty.cluster.replication.MessageCodec;
 import dev.casty.cluster.versions.Version;
 import dev.casty.cluster.versions.Versioned;
 import dev.casty.cluster.wire.MalformedException;
+import dev.casty.cluster.wire.PayloadCodec;
 import dev.casty.cluster.wire.Primitives;
 import dev.casty.journal.Entry;
 import io.netty.buffer.ByteBuf;
@@ -75,7 +76,7 @@ final class VersionMessages {
         say(to, DELTA, key, out -> {
             before.write(out);
             after.write(out);
-            Versioned.writeEntry(out, entry);
+            PayloadCodec.writeEntry(out, entry);
         });
     }
 
@@ -135,7 +136,8 @@ final class VersionMessages {
         switch (what) {
             case FULL -> copy(from, key, item);
             case PIECE -> piece(from, key, item);
-            case DELTA -> receiver.change(from, key, Version.read(item), Version.read(item), Versioned.readEntry(item));
+            case DELTA ->
+                receiver.change(from, key, Version.read(item), Version.read(item), PayloadCodec.readEntry(item));
             case ACK -> receiver.acknowledged(from, key, Version.read(item));
             case WANT -> receiver.wanted(from, key);
             case NONE -> receiver.nothing(from, key);

@@ -61,7 +61,10 @@ class OwnershipLogTest {
                     cluster,
                     () -> assertThat(lines)
                             .anySatisfy(each -> assertThat(each)
-                                    .contains("replicated actor", "that " + victim + " had: quorum-3:/tally-", " more"))
+                                    .contains(
+                                            "replicated actor",
+                                            "previously on " + victim + ": quorum-3:/tally-",
+                                            " more"))
                             .anySatisfy(each -> assertThat(each).contains("copies are missing", "on " + victim)));
             assertThat(lines).hasSizeLessThan(ACTORS / 2);
         });

@@ -33,7 +33,7 @@ class LostCommitsTest {
     @Test
     void anIdleActorForgetsALostChangeAndEveryNodeLogsTheLoss() {
         var log = new ListAppender<ILoggingEvent>();
-        var logger = (Logger) LoggerFactory.getLogger("dev.casty.cluster.ownership.Owners");
+        var logger = (Logger) LoggerFactory.getLogger("dev.casty.cluster.ownership");
         log.start();
         logger.addAppender(log);
         try {

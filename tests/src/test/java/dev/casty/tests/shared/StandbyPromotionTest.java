@@ -64,7 +64,7 @@ class StandbyPromotionTest {
     void aLaggingStandbyLosesWholeTransfersAndEveryNodeLogsIt() throws Exception {
         start();
         for (int promotion = 1; promotion <= PROMOTIONS; promotion++) {
-            try (var warnings = new CapturedWarnings("dev.casty.cluster.ownership.Owners")) {
+            try (var warnings = new CapturedWarnings("dev.casty.cluster.ownership")) {
                 var acknowledged = transferDuringFailover(true);
                 var stored = settledTransfers();
 
