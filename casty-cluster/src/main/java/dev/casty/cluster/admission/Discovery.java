@@ -16,9 +16,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Polls the address book of a shared journal, and introduces this node to the others once they have passed the {@link
- * PeerGate}. No membership frame is sent before that, because a node of an earlier version accepts any sender as a member.
- * Runs on the loop unless noted otherwise.
+ * Polls the address book of a shared journal, and introduces this node to the others once they have passed the
+ * {@link PeerGate}. No membership frame is sent before that, because a node of an earlier version accepts any sender as
+ * a member. Runs on the loop unless noted otherwise.
  */
 public final class Discovery {
     private static final int PERIODS_BETWEEN_POLLS = 5;
@@ -36,9 +36,9 @@ public final class Discovery {
     /** The next poll, if it is a slow one. */
     private @Nullable Cancellable slowPoll;
 
-    /** The rest of the node. Called on the loop. */
+    /** The operations that discovery needs from the rest of the node. Called on the loop. */
     public interface Membership {
-        /** Reads the listings of the nodes that have not left and aren't members; none if the journal doesn't answer. */
+        /** Lists the nodes that have not left and aren't members, or none if the journal doesn't respond. */
         void findListings(Consumer<List<Listing>> found);
 
         /** Returns whether other nodes can find this one in the address book. */
@@ -57,7 +57,6 @@ public final class Discovery {
         void usesAnotherJournal(NodeAddress address);
     }
 
-    /** Creates the discovery of one node, with its protocol period and lease duration. */
     public Discovery(
             Peer self,
             Transport transport,
@@ -80,12 +79,12 @@ public final class Discovery {
         poll();
     }
 
-    /** Returns whether a frame may be processed now. Otherwise it was consumed, or is replayed when its sender is admitted. */
+    /** Returns whether a frame may be processed now. Otherwise it was consumed, or will be replayed on admission. */
     public boolean lets(Peer from, Lane lane, ByteBuf frame) {
         return gate.lets(from, lane, frame);
     }
 
-    /** Returns whether the address book is known to have no node at this address that renews its lease. Any thread. */
+    /** Returns whether the address book is known to have no node at this address that renews its lease. Thread-safe. */
     public boolean isStale(NodeAddress address) {
         var known = active;
         return known != null && !known.contains(address);
@@ -116,7 +115,7 @@ public final class Discovery {
         }
     }
 
-    /** A process that writes a marker uses its uid as the number of its store. */
+    /** A process that writes a marker uses its uid as its storage ID. */
     private static Peer peerOf(Listing listing) {
         return new Peer(listing.address(), listing.store());
     }

@@ -8,11 +8,7 @@ import java.util.Collection;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/**
- * The stores that the nodes have agreed on: between them shards are shared out.
- *
- * @param stores by their numbers
- */
+/** The storage IDs across which the cluster distributes its shards, as recorded in a register. */
 record StoreList(SortedSet<Long> stores) {
     static final String REGISTER = "stores";
 

@@ -1,5 +1,9 @@
 package dev.casty.cluster.replication;
 
+import static dev.casty.cluster.wire.PayloadCodec.readEntries;
+import static dev.casty.cluster.wire.PayloadCodec.readEntry;
+import static dev.casty.cluster.wire.PayloadCodec.writeEntries;
+import static dev.casty.cluster.wire.PayloadCodec.writeEntry;
 import static dev.casty.cluster.wire.Primitives.readByte;
 import static dev.casty.cluster.wire.Primitives.readNumber;
 import static dev.casty.cluster.wire.Primitives.readText;
@@ -20,13 +24,12 @@ import dev.casty.cluster.replication.Message.Refused;
 import dev.casty.cluster.wire.MalformedException;
 import dev.casty.journal.Entry;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Messages of replication as bytes. What is read is hostile: no length is believed that the buffer does not hold. */
+/** Encodes and decodes replication messages. Input is untrusted, so every length is checked against the buffer. */
 public final class MessageCodec {
-    /** How long a key may be in UTF-8. */
+    /** The maximum length of a key in UTF-8. */
     public static final int MAX_KEY_BYTES = 2048;
 
     private static final int READ = 1;
@@ -43,12 +46,8 @@ public final class MessageCodec {
     private static final int FIRST = 1;
     private static final int LAST = 2;
 
-    /** The order is the protocol's. */
-    private static final List<Entry.Kind> KINDS = List.of(Entry.Kind.CHANGE, Entry.Kind.SNAPSHOT, Entry.Kind.DELETION);
-
     private MessageCodec() {}
 
-    /** Writes one. */
     public static void write(ByteBuf out, Message message) {
         out.writeByte(numberOf(message));
         message.shard().write(out);
@@ -122,18 +121,6 @@ public final class MessageCodec {
         writeNumber(out, head.sequence());
     }
 
-    static void writeEntries(ByteBuf out, List<Entry> entries) {
-        writeNumber(out, entries.size());
-        entries.forEach(each -> writeEntry(out, each));
-    }
-
-    private static void writeEntry(ByteBuf out, Entry entry) {
-        out.writeByte(KINDS.indexOf(entry.kind()));
-        writeNumber(out, entry.payload().length);
-        out.writeBytes(entry.payload());
-    }
-
-    /** Reads one. */
     public static Message read(ByteBuf in) {
         int number = readByte(in);
         var shard = Shard.read(in);
@@ -150,7 +137,7 @@ public final class MessageCodec {
             case ACK -> new Ack(shard, epoch, readRound(in), readNumber(in));
             case LOST -> new Lost(shard, epoch, readRound(in));
             case REFUSED -> new Refused(shard, epoch, readNumber(in));
-            default -> throw new MalformedException("there is no message of replication with the number " + number);
+            default -> throw new MalformedException("unknown replication message kind " + number);
         };
     }
 
@@ -188,7 +175,7 @@ public final class MessageCodec {
     private static Message readHeads(Shard shard, long epoch, ByteBuf in) {
         int round = readRound(in);
         boolean last = readByte(in) != 0;
-        // Each takes three bytes or more.
+        // Each head takes at least three bytes.
         int count = readNumber(in, in.readableBytes());
         var marks = new ArrayList<Mark>(Math.min(count, 1024));
         for (int at = 0; at < count; at++) {
@@ -199,29 +186,5 @@ public final class MessageCodec {
 
     static Head readHead(ByteBuf in) {
         return new Head(readNumber(in), readNumber(in));
-    }
-
-    static List<Entry> readEntries(ByteBuf in) {
-        int count = readNumber(in, in.readableBytes());
-        var entries = new ArrayList<Entry>(Math.min(count, 1024));
-        for (int at = 0; at < count; at++) {
-            entries.add(readEntry(in));
-        }
-        return entries;
-    }
-
-    private static Entry readEntry(ByteBuf in) {
-        int kind = readByte(in);
-        if (kind >= KINDS.size()) {
-            throw new MalformedException("there is no entry of the kind " + kind);
-        }
-        int length = readNumber(in, in.readableBytes());
-        if (length > in.readableBytes()) {
-            throw new MalformedException(
-                    "expected an entry of " + length + " bytes, and there are " + in.readableBytes());
-        }
-        var payload = ByteBufUtil.getBytes(in, in.readerIndex(), length);
-        in.skipBytes(length);
-        return new Entry(KINDS.get(kind), payload);
     }
 }

@@ -1,12 +1,8 @@
 package dev.casty.cluster.replication;
 
-/** Told on the loop what became of something that was to be written. */
+/** Receives the outcome of a local write, on the loop. */
 @FunctionalInterface
 interface WriteCallback {
-    /**
-     * It is decided.
-     *
-     * @param safe whether it will survive a crash; if not, it was not written, or nobody knows
-     */
+    /** Reports whether the write is durable. False means that it failed or that its outcome is unknown. */
     void done(boolean safe);
 }
