@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The words of the command line: a command, and options with a value each. */
+/** Parses the command line of {@code casty-certificates}: a command, followed by options with one value each. */
 final class Arguments {
     private static final String COMMANDS = "ca, node, help";
     private static final int MAX_DAYS = 36_500;
@@ -21,10 +21,9 @@ final class Arguments {
         this.options = options;
     }
 
-    /** The command that they ask for. */
     static Command parse(List<String> args) {
         if (args.isEmpty()) {
-            throw new UsageException("which command? One of " + COMMANDS + "; `casty-certificates help` explains them");
+            throw new UsageException("missing command; expected one of " + COMMANDS + ". See `casty-certificates help`");
         }
         var rest = args.subList(1, args.size());
         return args.contains("--help") ? Help::print : command(args.getFirst(), rest);
@@ -35,11 +34,11 @@ final class Arguments {
             case "ca" -> read(CaCommand.SHAPE, rest).ca();
             case "node" -> read(NodeCommand.SHAPE, rest).node();
             case "help" -> Help::print;
-            default -> throw new UsageException("there is no command '" + name + "'; there are " + COMMANDS);
+            default -> throw new UsageException("unknown command '" + name + "'; expected one of " + COMMANDS);
         };
     }
 
-    /** Takes {@code --option value} and {@code --option=value}, for the options that the shape of the command names. */
+    /** Accepts {@code --option value} and {@code --option=value} for the options in the command's synopsis. */
     private static Arguments read(String shape, List<String> words) {
         var arguments = new Arguments(shape, new HashMap<>());
         for (var rest = words.iterator(); rest.hasNext(); ) {
@@ -59,7 +58,7 @@ final class Arguments {
         boolean known =
                 option.startsWith("--") && Stream.of(shape.split("[ \\[\\]]")).anyMatch(option::equals);
         if (!known) {
-            throw wrong("there is no option '" + option + "'");
+            throw wrong("unknown option '" + option + "'");
         }
     }
 
@@ -68,7 +67,7 @@ final class Arguments {
             throw wrong(option + " needs a value");
         }
         if (options.put(option, value) != null) {
-            throw wrong(option + " is there twice");
+            throw wrong(option + " must not be repeated");
         }
     }
 
@@ -82,17 +81,17 @@ final class Arguments {
     }
 
     private NodeCommand node() {
-        var name = needed("--name", "how the node's files are called");
-        var hosts = needed("--host", "where other nodes reach it, such as node-1.example,10.0.0.5");
+        var name = needed("--name", "the base name of the node's files");
+        var hosts = needed("--host", "the node's advertised hosts, such as node-1.example,10.0.0.5");
         return new NodeCommand(folder(), name, NodeCommand.hosts(hosts), days(NodeCommand.DEFAULT_DAYS));
     }
 
     private Folder folder() {
-        var name = needed("--folder", "where the authority's files are, and those of its nodes");
+        var name = needed("--folder", "the folder for the files of the CA and its nodes");
         try {
             return new Folder(Path.of(name));
         } catch (InvalidPathException e) {
-            throw new UsageException("'" + name + "' is no name of a folder");
+            throw new UsageException("'" + name + "' is not a valid folder name");
         }
     }
 
@@ -112,9 +111,9 @@ final class Arguments {
                 return Duration.ofDays(days);
             }
         } catch (NumberFormatException e) {
-            // Said below.
+            // Reported below.
         }
         throw new UsageException(
-                "--days is how long a certificate is good for, 1 to " + MAX_DAYS + ", not '" + text + "'");
+                "--days must be between 1 and " + MAX_DAYS + ", but was '" + text + "'");
     }
 }

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
 
-/** Makes an authority. */
+/** The {@code ca} command, which creates a certificate authority and writes its files. */
 record CaCommand(Folder folder, String name, Duration validFor) implements Command {
     static final String SHAPE = "ca --folder DIR [--name NAME] [--days N]";
     static final String DEFAULT_NAME = "Casty development authority";
@@ -12,8 +12,7 @@ record CaCommand(Folder folder, String name, Duration validFor) implements Comma
 
     CaCommand {
         if (name.length() > CertificateAuthority.MAX_NAME) {
-            throw new UsageException("an authority's name has at most " + CertificateAuthority.MAX_NAME
-                    + " characters, not " + name.length());
+            throw new UsageException("--name must have at most " + CertificateAuthority.MAX_NAME + " characters, but had " + name.length());
         }
     }
 

@@ -7,9 +7,9 @@ import java.security.spec.ECGenParameterSpec;
 import java.util.Arrays;
 import java.util.List;
 
-/** Who vouches for nodes: whom it signs may join the cluster. */
+/** A development certificate authority (CA) that issues the TLS certificates with which nodes join a cluster. */
 public final class CertificateAuthority {
-    /** How long a common name may be (RFC 5280, ub-common-name). */
+    /** The maximum length of a common name (RFC 5280, ub-common-name). */
     static final int MAX_NAME = 64;
 
     private static final String CURVE = "secp256r1";
@@ -20,7 +20,7 @@ public final class CertificateAuthority {
         this.own = own;
     }
 
-    /** A new one, which signs itself. */
+    /** Creates a self-signed CA. */
     public static CertificateAuthority create(String name, Validity validity) {
         try {
             var keys = newKeys();
@@ -34,24 +34,24 @@ public final class CertificateAuthority {
     }
 
     /**
-     * One that was made before.
+     * Restores an existing CA.
      *
-     * @throws GeneralSecurityException if these are not what {@link #create} makes
+     * @throws GeneralSecurityException if the credentials were not produced by {@link #create}
      */
     static CertificateAuthority of(Credentials own) throws GeneralSecurityException {
         var certificate = own.certificate();
         var identifier = Der.octets(Der.octets(Extensions.identifier(certificate.getPublicKey())));
         if (certificate.getBasicConstraints() < 0
                 || !Arrays.equals(certificate.getExtensionValue(Extensions.SUBJECT_KEY), identifier)) {
-            throw new GeneralSecurityException("the certificate is not one of an authority that this program has made");
+            throw new GeneralSecurityException("the certificate is not a CA certificate created by this tool");
         }
         if (!own.fit()) {
-            throw new GeneralSecurityException("the key is not that of the certificate");
+            throw new GeneralSecurityException("the key does not match the certificate");
         }
         return new CertificateAuthority(own);
     }
 
-    /** A certificate, and a new key, for a node that is reached at these hosts. */
+    /** Issues a certificate and a new key for a node with the given hosts. */
     public Credentials issue(String name, List<HostName> hosts, Validity validity) {
         try {
             var keys = newKeys();
@@ -71,7 +71,7 @@ public final class CertificateAuthority {
         return generator.generateKeyPair();
     }
 
-    /** Its own certificate and key. */
+    /** Returns the CA's own certificate and key. */
     public Credentials credentials() {
         return own;
     }

@@ -3,8 +3,8 @@ package dev.casty.cluster.certificates;
 import java.io.IOException;
 import java.io.PrintStream;
 
-/** What the program was told to do. */
+/** A parsed {@code casty-certificates} command that is ready to run. */
 interface Command {
-    /** Does it, and says what was done. */
+    /** Runs the command and prints its result. */
     void run(PrintStream out) throws IOException;
 }

@@ -6,7 +6,7 @@ import java.security.Signature;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 
-/** A certificate and the key that proves that it is one's own. */
+/** An X.509 certificate and its private key. */
 public final class Credentials {
     private final X509Certificate certificate;
     private final PrivateKey key;
@@ -24,7 +24,7 @@ public final class Credentials {
         return key;
     }
 
-    /** Whether the key is that of the certificate. */
+    /** Returns whether the key matches the certificate. */
     boolean fit() throws GeneralSecurityException {
         var proof = Signature.getInstance("SHA256withECDSA");
         proof.initSign(key);
@@ -33,7 +33,6 @@ public final class Credentials {
         return proof.verify(signed);
     }
 
-    /** The certificate as text. */
     public String certificatePem() {
         try {
             return Pem.write("CERTIFICATE", certificate.getEncoded());
@@ -42,12 +41,12 @@ public final class Credentials {
         }
     }
 
-    /** The key as text: PKCS #8, not encrypted. */
+    /** Returns the key as unencrypted PKCS #8. */
     public String keyPem() {
         return Pem.write(Pem.KEY, key.getEncoded());
     }
 
-    /** Whose they are; nothing of the key. */
+    /** Names the subject, and never reveals the key. */
     @Override
     public String toString() {
         return "the credentials of " + certificate.getSubjectX500Principal();

@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.stream.Stream;
 
-/** Values of ASN.1 as bytes, by the distinguished encoding rules (X.690): each is a tag, a length and its content. */
+/** Encodes ASN.1 values by the Distinguished Encoding Rules (X.690), each as a tag, a length and its content. */
 final class Der {
     static final byte[] TRUE = value(0x01, new byte[] {(byte) 0xff});
 
@@ -40,7 +40,7 @@ final class Der {
         return value(0x02, number.toByteArray());
     }
 
-    /** Bits, of which the last byte leaves some unused. */
+    /** Encodes a bit string whose last byte has the given number of unused bits. */
     static byte[] bits(int unused, byte[] content) {
         return value(0x03, new byte[] {(byte) unused}, content);
     }
@@ -53,24 +53,24 @@ final class Der {
         return value(0x0c, text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** A time as RFC 5280 §4.1.2.5 wants it: with two digits for the year while they say which one. */
+    /** Encodes a time as UTCTime before 2050 and as GeneralizedTime from then on (RFC 5280 §4.1.2.5). */
     static byte[] time(Instant when) {
         boolean isLate = !when.isBefore(GENERALIZED);
         var text = (isLate ? FOUR_DIGITS : TWO_DIGITS).format(when);
         return value(isLate ? 0x18 : 0x17, text.getBytes(StandardCharsets.US_ASCII));
     }
 
-    /** Something whose tag its place gives, around whole values. */
+    /** Wraps encoded values in a context-specific tag. */
     static byte[] explicit(int tag, byte[] content) {
         return value(CONTEXT | CONSTRUCTED | tag, content);
     }
 
-    /** Something whose tag its place gives in the stead of its own. */
+    /** Encodes content with a context-specific tag in place of its own. */
     static byte[] implicit(int tag, byte[] content) {
         return value(CONTEXT | tag, content);
     }
 
-    /** An object identifier, such as {@code 2.5.4.3}. */
+    /** Encodes an object identifier, such as {@code 2.5.4.3}. */
     static byte[] oid(String dotted) {
         long[] arcs = Stream.of(dotted.split("\\.")).mapToLong(Long::parseLong).toArray();
         var out = new ByteArrayOutputStream();
@@ -81,7 +81,7 @@ final class Der {
         return value(0x06, out.toByteArray());
     }
 
-    /** Seven bits a byte, the highest first; all but the last byte have their eighth bit set. */
+    /** Writes seven bits per byte, most significant first, with the high bit set on all but the last byte. */
     private static void writeArc(long arc, ByteArrayOutputStream out) {
         int groups = Math.max(1, (Long.SIZE - Long.numberOfLeadingZeros(arc) + 6) / 7);
         for (int i = groups - 1; i >= 0; i--) {

@@ -13,8 +13,8 @@ import java.util.List;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * What a certificate is to say (RFC 5280 §4.1), before it is signed. It is written by hand, for the JDK reads certificates but has no
- * API that makes them.
+ * The contents of an X.509 certificate before signing (TBSCertificate, RFC 5280 §4.1). It is encoded here because the
+ * JDK has no public API for creating certificates.
  */
 record Draft(X500Principal issuer, X500Principal subject, PublicKey key, Validity validity, List<byte[]> extensions) {
     private static final int SERIAL_BITS = 128;
@@ -43,12 +43,12 @@ record Draft(X500Principal issuer, X500Principal subject, PublicKey key, Validit
                 Der.explicit(3, Der.sequence(extensions)));
     }
 
-    /** By chance, so that nobody has to keep a list of those that were given; never zero, which RFC 5280 forbids. */
+    /** Returns a random serial number, so that issued ones needn't be tracked. RFC 5280 forbids zero. */
     private static BigInteger serial() {
         return new BigInteger(SERIAL_BITS, new SecureRandom()).max(BigInteger.ONE);
     }
 
-    /** A name of which only the common name is said, as text of any language. */
+    /** Returns a distinguished name that consists only of a UTF-8 common name. */
     static X500Principal named(String commonName) {
         return new X500Principal(Der.sequence(Der.set(Der.sequence(Der.oid("2.5.4.3"), Der.utf8(commonName)))));
     }

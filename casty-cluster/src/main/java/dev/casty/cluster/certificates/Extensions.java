@@ -6,7 +6,7 @@ import java.security.MessageDigest;
 import java.security.PublicKey;
 import java.util.List;
 
-/** What certificates say of whom they are for (RFC 5280 §4.2), each as it stands in one. */
+/** Builds the DER-encoded X.509 extensions (RFC 5280 §4.2) of CA and node certificates. */
 final class Extensions {
     static final String SUBJECT_KEY = "2.5.29.14";
 
@@ -15,7 +15,7 @@ final class Extensions {
 
     private Extensions() {}
 
-    /** Of an authority that signs nodes, and no other authorities. */
+    /** Returns the extensions of a CA that may sign nodes but no other CAs. */
     static List<byte[]> ofAuthority(PublicKey key) {
         return List.of(
                 critical("2.5.29.19", Der.sequence(Der.TRUE, Der.integer(BigInteger.ZERO))),
@@ -23,7 +23,7 @@ final class Extensions {
                 plain(SUBJECT_KEY, Der.octets(identifier(key))));
     }
 
-    /** Of a node, which is a client of others and a server to them. */
+    /** Returns the extensions of a node, which acts as both TLS client and server. */
     static List<byte[]> ofNode(PublicKey key, PublicKey authority, List<HostName> hosts) {
         return List.of(
                 critical("2.5.29.19", Der.sequence()),
@@ -36,7 +36,7 @@ final class Extensions {
                 plain("2.5.29.35", Der.sequence(Der.implicit(0, identifier(authority)))));
     }
 
-    /** What tells a key apart from others of the same name: a hash of it (RFC 7093 §2, the fourth way). */
+    /** Returns a key identifier: the hash of the key (RFC 7093 §2, method 4). */
     static byte[] identifier(PublicKey key) {
         try {
             return MessageDigest.getInstance("SHA-256").digest(key.getEncoded());
@@ -45,7 +45,7 @@ final class Extensions {
         }
     }
 
-    /** Who does not know what it means must refuse the certificate. */
+    /** A verifier that doesn't understand a critical extension must reject the certificate. */
     private static byte[] critical(String oid, byte[] content) {
         return Der.sequence(Der.oid(oid), Der.TRUE, Der.octets(content));
     }

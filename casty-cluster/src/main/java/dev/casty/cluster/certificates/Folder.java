@@ -12,7 +12,7 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 
-/** Where an authority and its nodes have their files: NAME.pem with a certificate and NAME.key with its key. */
+/** The directory that holds the files of a CA and its nodes: a certificate in NAME.pem and its key in NAME.key. */
 record Folder(Path path) {
     static final String AUTHORITY = "authority";
 
@@ -25,21 +25,19 @@ record Folder(Path path) {
     }
 
     /**
-     * Writes both files, or none.
+     * Writes both files or neither.
      *
-     * @return whether the file system keeps the key from others
+     * @return whether the file system restricts the key to its owner
      */
     boolean write(String name, Credentials made) throws IOException {
         if (Files.exists(path) && !Files.isDirectory(path)) {
-            throw new UsageException(path + " is no folder, but a file: name another one");
+            throw new UsageException(path + " is a file, not a folder: choose another path");
         }
         Files.createDirectories(path);
         try {
             return writeBoth(name, made);
         } catch (FileAlreadyExistsException e) {
-            throw new UsageException(e.getFile() + " is there already, and is not overwritten: name another "
-                    + (name.equals(AUTHORITY) ? "folder" : "node or folder")
-                    + ", or move what is there away if no node needs it any more");
+            throw new UsageException(e.getFile() + " already exists and was not overwritten: choose another " + (name.equals(AUTHORITY) ? "folder" : "node name or folder") + ", or move the existing files away if no node needs them");
         }
     }
 
@@ -54,7 +52,7 @@ record Folder(Path path) {
         return isPrivate;
     }
 
-    /** Says that a key is not as safe as it should be, if so. */
+    /** Prints a warning if other users can read the key. */
     static void warn(boolean isPrivate, Path key, PrintStream out) {
         if (!isPrivate) {
             out.println("Others can read " + key + ": its file system keeps nothing from anybody. Move it to one that"
@@ -62,17 +60,15 @@ record Folder(Path path) {
         }
     }
 
-    /** The authority whose files are here. */
+    /** Loads the CA from this directory. */
     CertificateAuthority authority() throws IOException {
         if (!Files.exists(certificate(AUTHORITY)) || !Files.exists(key(AUTHORITY))) {
-            throw new UsageException("there is no authority in " + path + ", which would be " + AUTHORITY + ".pem and "
-                    + AUTHORITY + ".key: make one with `casty-certificates ca --folder " + path + "`");
+            throw new UsageException("no certificate authority found in " + path + " (expected " + AUTHORITY + ".pem and " + AUTHORITY + ".key): create one with `casty-certificates ca --folder " + path + "`");
         }
         try {
             return CertificateAuthority.of(read());
         } catch (GeneralSecurityException | IllegalArgumentException e) {
-            throw new UsageException(certificate(AUTHORITY) + " and " + key(AUTHORITY)
-                    + " are not what `casty-certificates ca` has made: " + e.getMessage());
+            throw new UsageException(certificate(AUTHORITY) + " and " + key(AUTHORITY) + " were not created by `casty-certificates ca`: " + e.getMessage());
         }
     }
 

@@ -2,7 +2,7 @@ package dev.casty.cluster.certificates;
 
 import java.io.PrintStream;
 
-/** What the program says about itself. */
+/** The usage text of {@code casty-certificates}. */
 final class Help {
     private static final String ALL = """
         casty-certificates makes certificates by which the nodes of a cluster know each other (ClusterTls). They are for

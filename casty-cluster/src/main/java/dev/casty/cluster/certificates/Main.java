@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The program. Its exit status is 0 if the files were made, 2 if they could not be. */
+/** The entry point of the {@code casty-certificates} tool. It exits with status 0 on success and 2 on failure. */
 public final class Main {
     static final int DONE = 0;
     static final int FAILED = 2;
@@ -35,7 +35,7 @@ public final class Main {
         } catch (UsageException e) {
             return failed(e.getMessage());
         } catch (IOException e) {
-            return failed("the files can't be made: " + e);
+            return failed("the files can't be created: " + e);
         }
     }
 

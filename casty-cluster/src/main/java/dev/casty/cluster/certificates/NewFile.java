@@ -15,7 +15,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/** Files that come into being whole, or not at all, and never in the place of others. */
+/** Creates files without ever overwriting one, and deletes a file again if writing it fails. */
 final class NewFile {
     private static final Set<PosixFilePermission> OWNER =
             EnumSet.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
@@ -23,9 +23,9 @@ final class NewFile {
     private NewFile() {}
 
     /**
-     * Writes a file.
+     * Creates a file.
      *
-     * @throws FileAlreadyExistsException if there is one, which is left as it is
+     * @throws FileAlreadyExistsException if it exists, in which case it is left unchanged
      */
     static void write(Path file, String content) throws IOException {
         Files.createFile(file);
@@ -33,10 +33,10 @@ final class NewFile {
     }
 
     /**
-     * Writes a file that nobody but its owner can read, from its first byte on.
+     * Creates a file that only its owner can read, restricting access before any content is written.
      *
-     * @return false if the file system does not keep it from others
-     * @throws FileAlreadyExistsException if there is one, which is left as it is
+     * @return false if the file system can't restrict access
+     * @throws FileAlreadyExistsException if it exists, in which case it is left unchanged
      */
     static boolean writePrivate(Path file, String content) throws IOException {
         boolean isPrivate = isPosix(file) ? createPosix(file) : createOther(file);
@@ -48,13 +48,13 @@ final class NewFile {
         return Files.getFileAttributeView(file, PosixFileAttributeView.class) != null;
     }
 
-    /** Some file systems take permissions and forget them, such as FAT. */
+    /** Reads the permissions back, because some file systems, such as FAT, silently ignore them. */
     private static boolean createPosix(Path file) throws IOException {
         Files.createFile(file, PosixFilePermissions.asFileAttribute(OWNER));
         return OWNER.containsAll(Files.getPosixFilePermissions(file));
     }
 
-    /** As on Windows: a list says who may do what. */
+    /** Uses an access control list, as on Windows. */
     private static boolean createOther(Path file) throws IOException {
         Files.createFile(file);
         var list = Files.getFileAttributeView(file, AclFileAttributeView.class);

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Makes the certificate and the key of a node. */
+/** The {@code node} command, which issues a node's certificate and key and writes their files. */
 record NodeCommand(Folder folder, String name, List<HostName> hosts, Duration validFor) implements Command {
     static final String SHAPE = "node --folder DIR --name NAME --host HOSTS [--days N]";
     static final int DEFAULT_DAYS = 365;
@@ -18,16 +18,14 @@ record NodeCommand(Folder folder, String name, List<HostName> hosts, Duration va
 
     NodeCommand {
         if (!FILE_NAME.matcher(name).matches() || name.length() > CertificateAuthority.MAX_NAME) {
-            throw new UsageException("a node's name becomes the name of files: at most " + CertificateAuthority.MAX_NAME
-                    + " letters, digits, '-', '.' and '_', such as node-1, not '" + name + "'");
+            throw new UsageException("--name is used for file names and must have at most " + CertificateAuthority.MAX_NAME + " letters, digits, '-', '.' and '_', such as node-1, but was '" + name + "'");
         }
         if (name.equalsIgnoreCase(Folder.AUTHORITY)) {
-            throw new UsageException("the files of the authority are called '" + Folder.AUTHORITY
-                    + "': give the node another name, such as node-1");
+            throw new UsageException("the name '" + Folder.AUTHORITY + "' is reserved for the CA's files: give the node another name, such as node-1");
         }
     }
 
-    /** The hosts that a list with commas names. */
+    /** Parses a comma-separated list of hosts. */
     static List<HostName> hosts(String list) {
         return Stream.of(list.split(",", -1))
                 .map(each -> HostName.parse(each.strip()))
@@ -39,9 +37,7 @@ record NodeCommand(Folder folder, String name, List<HostName> hosts, Duration va
         var authority = folder.authority();
         var validity = Validity.fromNow(validFor).noLongerThan(authority.validity());
         if (validity.isOver()) {
-            throw new UsageException("the authority in " + folder.certificate(Folder.AUTHORITY) + " was good until "
-                    + validity.lastDay() + ": make another one in another folder, and let nodes trust both while they"
-                    + " change over (one file can hold several certificates)");
+            throw new UsageException("the CA in " + folder.certificate(Folder.AUTHORITY) + " expired on " + validity.lastDay() + ": create a new one in another folder, and let nodes trust both during the" + " rotation (one file can hold several certificates)");
         }
         boolean isPrivate = folder.write(name, authority.issue(name, hosts, validity));
         print(validity, out);

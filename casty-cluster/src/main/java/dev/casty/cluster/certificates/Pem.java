@@ -2,7 +2,7 @@ package dev.casty.cluster.certificates;
 
 import java.util.Base64;
 
-/** Bytes as text between two lines that say what they are (RFC 7468). */
+/** Encodes and decodes the PEM text format (RFC 7468). */
 final class Pem {
     static final String KEY = "PRIVATE KEY";
 
@@ -16,14 +16,14 @@ final class Pem {
     }
 
     /**
-     * Reads what {@link #write} gives.
+     * Decodes the output of {@link #write}.
      *
-     * @throws IllegalArgumentException if the text is something else
+     * @throws IllegalArgumentException if the text has any other form
      */
     static byte[] read(String kind, String text) {
         var found = text.replace("\r", "");
         if (!found.startsWith(begin(kind)) || !found.endsWith(end(kind))) {
-            throw new IllegalArgumentException("no " + kind + " in PEM");
+            throw new IllegalArgumentException("expected a " + kind + " in PEM format");
         }
         var lines =
                 found.substring(begin(kind).length(), found.length() - end(kind).length());

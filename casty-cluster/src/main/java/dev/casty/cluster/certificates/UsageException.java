@@ -1,6 +1,6 @@
 package dev.casty.cluster.certificates;
 
-/** The arguments ask for something that can't be done. The message says what can. */
+/** Thrown when the arguments of {@code casty-certificates} can't be acted on. The message explains what to change. */
 final class UsageException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -7,9 +7,9 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 
-/** When a certificate is good, both ends included, in whole seconds. */
+/** A certificate's validity period, in whole seconds and including both ends. */
 public record Validity(Instant from, Instant to) {
-    /** How far the clock of another node may be behind this one's. */
+    /** Certificates are backdated by this much, to allow for clock skew between nodes. */
     private static final Duration CLOCKS_APART = Duration.ofHours(1);
 
     public Validity {
@@ -36,7 +36,7 @@ public record Validity(Instant from, Instant to) {
         return to.isBefore(Instant.now());
     }
 
-    /** The day on which it ends, in UTC. */
+    /** Returns the expiry date in UTC. */
     LocalDate lastDay() {
         return LocalDate.ofInstant(to, ZoneOffset.UTC);
     }

@@ -1,7 +1,6 @@
 /**
- * The program {@code casty-certificates}: an authority and certificates of nodes, for development and tests. {@link
- * dev.casty.cluster.certificates.CertificateAuthority} makes them, {@link dev.casty.cluster.certificates.Folder} keeps them. Nothing but the JDK is
- * needed, so that the jar alone runs.
+ * The {@code casty-certificates} tool, which creates a certificate authority and node certificates for development and
+ * tests. It depends only on the JDK, so that the jar runs on its own.
  */
 @NullMarked
 package dev.casty.cluster.certificates;

@@ -10,16 +10,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Tells other nodes where an actor is that could begin anywhere: its homes, and, when it is not here any more, the nodes that have asked for it.
- *
- * <p>On the loop.
+ * Sends the registration of an unbound actor to the nodes that need it: its home nodes and, once the actor leaves this
+ * node, the nodes that looked it up. Confined to the event loop.
  */
 final class Announcements {
     private final Peer self;
     private final Homes homes;
     private final MembershipView view;
     private final PeerLinks links;
-    /** Of actors that run here: which nodes send to them. */
+    /** For each local actor, the nodes that send to it. */
     private final Map<String, List<Peer>> askers = new HashMap<>();
 
     Announcements(Peer self, Homes homes, MembershipView view, PeerLinks links) {
@@ -29,7 +28,7 @@ final class Announcements {
         this.links = links;
     }
 
-    /** A node has asked for an actor that runs here, and will send to it. */
+    /** Records that a node has looked up a local actor and will send to it. */
     void asked(Registration registration, Peer by) {
         var known = askers.getOrDefault(registration.name(), List.of());
         if (!known.contains(by)) {
@@ -40,7 +39,7 @@ final class Announcements {
         }
     }
 
-    /** An actor is not here any more. */
+    /** Notifies those nodes that the actor is no longer here. */
     void tellAskers(Registration registration) {
         var told = askers.remove(registration.name());
         if (told != null) {

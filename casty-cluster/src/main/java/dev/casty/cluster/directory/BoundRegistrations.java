@@ -20,20 +20,20 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Which actors are bound to which node, as the journal of this one remembers it: so none begins blank elsewhere because all nodes have ended, and
- * the one with its state is not back yet.
+ * Persists in this node's journal which durable actors are bound to which node. After a full cluster restart, this
+ * keeps an actor from starting empty elsewhere while the node with its state is still down.
  *
- * <p>Names are divided into shares, each with a key of the journal. What changes is appended; a share is written whole when its changes have
- * become as large as itself. On the loop.
+ * <p>Names are hashed into buckets, each with its own journal key. Changes are appended, and a bucket is rewritten as a
+ * snapshot once its changes outgrow it. Confined to the event loop.
  */
 final class BoundRegistrations {
-    /** What the keys of shares begin with. */
+    /** The prefix of the buckets' journal keys. */
     static final String PREFIX = "bound:/";
-    /** So many that a share of ten million names can still be written at once. */
+    /** Enough that a bucket still fits in one entry with ten million names. */
     static final int SHARES = 256;
 
     private static final int MIN_BYTES_BETWEEN_SNAPSHOTS = 16 * 1024;
-    /** So long after the journal has refused an entry. */
+    /** The delay before retrying a failed write. */
     private static final long RETRY_NANOS = 1_000_000_000;
 
     private final OpenJournal journal;
@@ -46,7 +46,7 @@ final class BoundRegistrations {
     private static final class Share {
         private final String key;
         private final Map<String, Registration> registrations = new HashMap<>();
-        /** Those that are not in the journal as they are here. */
+        /** The registrations that have not been written yet. */
         private final Map<String, Registration> changed = new HashMap<>();
 
         private long records;
@@ -67,10 +67,10 @@ final class BoundRegistrations {
     }
 
     /**
-     * What a journal remembers. Blocks while it reads that.
+     * Recovers the registrations from a journal. Blocks while reading.
      *
-     * @param loop on which everything else happens
-     * @param isKnown whether a name is still to be remembered of which nothing is left
+     * @param loop the event loop for all later work
+     * @param isKnown whether the directory still knows a name, in which case its tombstone is kept
      */
     static BoundRegistrations open(OpenJournal journal, Loop loop, Peer self, Predicate<String> isKnown) {
         var bindings = new BoundRegistrations(journal, loop, self, isKnown);
@@ -81,7 +81,7 @@ final class BoundRegistrations {
                 bindings.recover(share, moved);
             }
         }
-        // The states are in this journal, wherever the node was when it wrote them.
+        // The states are in this journal, even if the node had another address when it wrote them.
         moved.forEach(each -> bindings.remember(each.next(self, each.state())));
         return bindings;
     }
@@ -109,7 +109,6 @@ final class BoundRegistrations {
                 .forEach(moved::add);
     }
 
-    /** The number of the share to which a name belongs. */
     static int shareOf(String name) {
         return Math.floorMod(StableHash.of(name), SHARES);
     }
@@ -118,7 +117,6 @@ final class BoundRegistrations {
         return registration.host().address().equals(self.address());
     }
 
-    /** All that is remembered. */
     List<Registration> all() {
         return shares.stream()
                 .map(each -> each.registrations.values())
@@ -126,7 +124,7 @@ final class BoundRegistrations {
                 .toList();
     }
 
-    /** Something new has been heard of an actor. */
+    /** Persists a new registration, if its actor is bound. */
     void remember(Registration registration) {
         var name = registration.name();
         var share = shares.get(shareOf(name));
@@ -140,7 +138,9 @@ final class BoundRegistrations {
         }
     }
 
-    /** One entry of a share at a time: what changes meanwhile goes together, and the journal is never so full that the loop would wait. */
+    /**
+     * Keeps one write per bucket in flight. That batches changes, and never fills the journal enough to block the loop.
+     */
     private void write(Share share) {
         share.isWriting = true;
         var out = Unpooled.buffer();
@@ -180,7 +180,9 @@ final class BoundRegistrations {
         }
     }
 
-    /** After a refused entry only the journal knows how many it has. One that can't be read takes no more. */
+    /**
+     * Rereads the sequence number, which is uncertain after a failed write. If that fails, the bucket stays unwritten.
+     */
     private void tryAgain(Share share) {
         var unused = journal.readAsync(share.key).whenComplete((stored, failure) -> {
             if (stored != null) {

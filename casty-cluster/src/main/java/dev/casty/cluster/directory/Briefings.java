@@ -9,19 +9,17 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Which members have told this node everything that it is to know of actors. Before it has been told, it must not say that an actor is nowhere, and make a
- * second one.
- *
- * <p>On the loop.
+ * Tracks which members have handed their directory entries over to this node. Until that is complete, the node must not
+ * conclude that an actor doesn't exist, or it could create a duplicate. Confined to the event loop.
  */
 final class Briefings {
-    /** Where so many nodes fail within so short a time, nobody may be left who has told the next home of a name. */
+    /** If all home nodes of a name may have failed within this time, its new home may not have the entry yet. */
     private static final long LOSS_NANOS = 3_000_000_000L;
 
     private final MembershipView view;
     private final Loop loop;
     private final Set<Peer> received = new HashSet<>();
-    /** When the last members were lost; as many as a name has homes. */
+    /** The times of the most recent member failures, as many as a name has home nodes. */
     private final Deque<Long> losses = new ArrayDeque<>();
 
     private boolean informed;
@@ -31,12 +29,12 @@ final class Briefings {
         this.loop = loop;
     }
 
-    /** A member has told this node everything. False if it had already: it has taken this one for gone meanwhile. */
+    /** Records a member's completed handoff. Returns false on a repeat, which means it had declared this node dead. */
     boolean receive(Peer from) {
         return received.add(from);
     }
 
-    /** A process is taken for gone. */
+    /** Called when a peer is declared dead. */
     void failed(Peer peer) {
         if (received.remove(peer)) {
             losses.add(loop.nanoTime());
@@ -46,14 +44,14 @@ final class Briefings {
         }
     }
 
-    /** Whether this node knows of all actors of which it is to know. */
+    /** Returns whether this node has all the entries that it is responsible for. */
     boolean isInformed() {
         var others = view.others();
         if (others.isEmpty()) {
             return true;
         }
         if (!informed) {
-            // One may be missing: what it knows another home of the name knows, too.
+            // One member may be missing, because each of its entries is also on another home node.
             long told = others.stream().filter(received::contains).count();
             informed = told >= Math.max(1, others.size() - 1);
         }

@@ -5,18 +5,18 @@ import dev.casty.cluster.routing.EncodedSpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What many registrations have in common: sessions differ by name, and hardly by how they are made or on which node they are. So these parts are in memory once
- * and not for each actor. Where two share a place the later one has it; that costs memory and nothing else.
+ * Saves memory by sharing equal specs and hosts between registrations, which often differ only in their names. The
+ * cache is direct-mapped: a collision evicts the older value, which only costs memory.
  */
 final class CommonParts {
     private static final int PLACES = 256;
-    /** Longer specs are hardly the same. */
+    /** Larger specs are rarely equal. */
     private static final int MAX_BYTES = 512;
 
     private final @Nullable EncodedSpec[] specs = new EncodedSpec[PLACES];
     private final @Nullable Peer[] hosts = new Peer[PLACES];
 
-    /** The same registration, with parts that were there before if there are any. */
+    /** Returns an equal registration that uses cached instances where possible. */
     Registration share(Registration registration) {
         return new Registration(
                 registration.name(),

@@ -5,14 +5,14 @@ import dev.casty.cluster.wire.Primitives;
 import io.netty.buffer.ByteBuf;
 
 /**
- * What a node says of all that it knows, so that another one can tell where that differs from what it knows itself.
+ * A summary of one node's directory, exchanged during anti-entropy to find the buckets that differ.
  *
- * @param latest the greatest version that it has heard of
- * @param sums a number for each share of the names
- * @param all whether actors count that could begin anywhere, or only those that are bound to their node
- * @param isBriefing whether it has just told the other node all that that one is to know
- * @param asks whether it has to be told nothing, because it asks for everything itself
- * @param isPrevious whether it is of the previous version, which says nothing after the sums and knows of no homes
+ * @param latest the highest registration version that the sender has seen
+ * @param sums a checksum for each bucket of names
+ * @param all whether the checksums cover all actors, or only those bound to a node
+ * @param isBriefing whether this digest completes a handoff of entries to the receiver
+ * @param asks whether the sender requests entries itself, so that the receiver needn't push them
+ * @param isPrevious whether the sender runs the previous version, which sends no flags and has no home nodes
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 record Comparison(long latest, long[] sums, boolean all, boolean isBriefing, boolean asks, boolean isPrevious) {
@@ -32,7 +32,7 @@ record Comparison(long latest, long[] sums, boolean all, boolean isBriefing, boo
         long latest = Primitives.readNumber(in);
         var sums = new long[Directory.SHARES];
         if (in.readableBytes() < sums.length * Long.BYTES) {
-            throw new MalformedException("expected " + sums.length + " sums");
+            throw new MalformedException("expected " + sums.length + " checksums");
         }
         for (int share = 0; share < sums.length; share++) {
             sums[share] = in.readLong();

@@ -8,39 +8,40 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Where clustered actors are, as far as this node is to know: see {@link Homes}. The newest registration of a name counts. A pure core, for the loop.
+ * This node's table of the locations of unreplicated clustered actors, in which the newest registration of a name wins.
+ * {@link Homes} decides which entries a node holds.
  *
- * <p>That an actor has stopped is forgotten after a while, and nothing may follow from who forgets first. So it makes no difference in sums;
- * an old one is not believed again; and new names begin with versions that are greater than all that were heard of.
+ * <p>The tombstone of a stopped actor expires, and the order in which nodes drop it must not matter. Tombstones are
+ * therefore excluded from checksums, expired ones are not accepted again, and a new name starts above every version
+ * seen so far. Confined to the event loop.
  */
 public final class Directory {
-    /** Into so many shares names are divided; two nodes compare the sums of their shares, and exchange what differs. */
+    /** The number of hash buckets. Two nodes compare a checksum per bucket and exchange those that differ. */
     static final int SHARES = 64;
-    /** How many that have stopped are remembered, however short the time. */
+    /** The limit of tombstones, regardless of their age. */
     static final int MAX_GONE = 100_000;
 
-    /** With so much less than there was, tables are made anew: they never shrink by themselves. */
+    /** The maps are rebuilt after shrinking by this factor, because they never release capacity. */
     private static final int SPARSE = 8;
 
     private Map<String, Registration> registrations = new HashMap<>();
     private final CommonParts common = new CommonParts();
     private final long[] sums = new long[SHARES];
-    /** The same, of those alone that are bound to their node. */
+    /** The checksums over bound actors only. */
     private final long[] boundSums = new long[SHARES];
-    /** Those that have stopped and left nothing, and since when that is known; the oldest first. */
+    /** The tombstones and when each was recorded, oldest first. */
     private LinkedHashMap<String, Long> gone = new LinkedHashMap<>();
-    /** How many names there were since the tables are as large as they are. */
+    /** The largest size since the maps were last rebuilt. */
     private int most;
 
     private long latest;
     private long forgotten;
 
-    /** What is known of a name. */
     Optional<Registration> find(String name) {
         return Optional.ofNullable(registrations.get(name));
     }
 
-    /** Takes a registration in, at this time. Whether it is news. */
+    /** Stores a registration unless it is outdated. Returns whether it was stored. */
     boolean merge(Registration registration, long now) {
         var name = registration.name();
         var known = registrations.get(name);
@@ -59,7 +60,7 @@ public final class Directory {
         return true;
     }
 
-    /** Takes note of one that others are to know. False if what is known here is newer. */
+    /** Notes a registration that other nodes hold, dropping the local entry. Returns false if that entry is newer. */
     boolean pass(Registration registration) {
         heardOf(registration.version());
         var known = registrations.get(registration.name());
@@ -70,7 +71,6 @@ public final class Directory {
         return true;
     }
 
-    /** Forgets what is known of a name. */
     void remove(String name) {
         var known = registrations.remove(name);
         if (known != null) {
@@ -87,7 +87,7 @@ public final class Directory {
         }
     }
 
-    /** Forgets those that have stopped so long ago. */
+    /** Drops the tombstones that are older than the given age. */
     void forget(long nanos, long now) {
         most = Math.max(most, registrations.size());
         forgetOldest(nanos, now);
@@ -112,17 +112,16 @@ public final class Directory {
         }
     }
 
-    /** Whether something of this version, or of a later one, has stopped and was forgotten. */
+    /** Returns whether a tombstone with this or a later version has expired. */
     boolean hasForgotten(long version) {
         return version <= forgotten;
     }
 
-    /** There is a registration of this version somewhere. */
     void heardOf(long version) {
         latest = Math.max(latest, version);
     }
 
-    /** The greatest version that was heard of. */
+    /** Returns the highest version seen. */
     long latest() {
         return latest;
     }
@@ -132,15 +131,15 @@ public final class Directory {
     }
 
     /**
-     * A number for each share: equal if what is known of it is.
+     * Returns a checksum for each bucket.
      *
-     * @param all whether actors count that could begin anywhere
+     * @param all whether to include actors that are not bound to a node
      */
     long[] sums(boolean all) {
         return (all ? sums : boundSums).clone();
     }
 
-    /** All of the shares in which these sums differ from the own ones. */
+    /** Returns the registrations in the buckets whose checksums differ from the given ones. */
     List<Registration> differingFrom(long[] others, boolean all) {
         var own = all ? sums : boundSums;
         return registrations.values().stream()
@@ -149,12 +148,11 @@ public final class Directory {
                 .toList();
     }
 
-    /** All names of which something is known. */
     List<String> names() {
         return List.copyOf(registrations.keySet());
     }
 
-    /** How many names are known, with those that have stopped. */
+    /** Returns the number of entries, including tombstones. */
     int size() {
         return registrations.size();
     }

@@ -7,7 +7,10 @@ import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.transport.Loop;
 import io.netty.buffer.ByteBuf;
 
-/** How two nodes find out what one of them knows of actors and the other one does not: when they meet, and now and then. On the loop. */
+/**
+ * Reconciles the directories of two nodes by exchanging digests, when they meet and periodically afterwards. Confined
+ * to the event loop.
+ */
 public final class DirectoryComparisons {
     private final Directory directory;
     private final Homes homes;
@@ -18,11 +21,6 @@ public final class DirectoryComparisons {
     private final long compareNanos;
     private volatile boolean synced;
 
-    /**
-     * Of one node.
-     *
-     * @param compareNanos how often it compares what it knows with another one
-     */
     DirectoryComparisons(
             Directory directory,
             Homes homes,
@@ -49,12 +47,12 @@ public final class DirectoryComparisons {
         loop.schedule(compareNanos, this::compareNow);
     }
 
-    /** Asks a node for what it knows and this one does not. */
+    /** Requests the entries that a peer has and this node lacks. */
     public void compareWith(Peer peer) {
         say(links.to(peer), ItemKind.COMPARE, homes.isForAll(), false);
     }
 
-    /** The same, of a node that has just been told everything that it is to know. */
+    /** Like {@link #compareWith}, but also tells the peer that the handoff to it is complete. */
     void endBriefing(Peer peer) {
         say(links.to(peer), ItemKind.COMPARE, homes.isForAll(), true);
     }
@@ -65,8 +63,8 @@ public final class DirectoryComparisons {
     }
 
     /**
-     * A node compares: it is told what it may not know, and asked for the rest. Whether it is to be told everything, because it has taken this one for
-     * gone, and this one has not noticed.
+     * Answers a peer's digest with the entries that differ and this node's digest. Returns whether the peer needs a new
+     * handoff, because it had declared this node dead without this node noticing.
      */
     boolean compare(PeerLink from, ByteBuf item) {
         var theirs = heard(from, item);
@@ -75,14 +73,14 @@ public final class DirectoryComparisons {
         return theirs.isBriefing() && !briefings.receive(from.peer());
     }
 
-    /** It has told all; now it is told. */
+    /** Handles the end of a peer's response by sending the entries that the peer lacks. */
     public void compared(PeerLink from, ByteBuf item) {
         var theirs = heard(from, item);
         if (!theirs.asks()) {
             gossip.tell(from, directory.differingFrom(theirs.sums(), theirs.all()));
         }
         if (theirs.isPrevious()) {
-            briefings.receive(from.peer()); // it tells everybody everything
+            briefings.receive(from.peer()); // the previous version replicates every entry to every node
         }
         synced = true;
     }
@@ -94,7 +92,7 @@ public final class DirectoryComparisons {
         return theirs;
     }
 
-    /** Whether this node has once heard all that another one knew. Any thread. */
+    /** Returns whether this node has completed at least one exchange. Thread-safe. */
     public boolean isSynced() {
         return synced;
     }

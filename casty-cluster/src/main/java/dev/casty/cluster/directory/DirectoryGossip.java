@@ -15,13 +15,12 @@ import java.util.Random;
 import java.util.random.RandomGenerator;
 
 /**
- * How nodes tell each other what all are to know: who hears something new tells it to a few others, and now and then two nodes compare what they know. On
- * the loop.
+ * Spreads the registrations that every node must know, by forwarding new ones to a few random members. Confined to the
+ * event loop.
  */
 public final class DirectoryGossip {
-    /** News of so long a time go together. */
+    /** How long updates are collected into one batch. */
     private static final long GATHER_NANOS = 20_000_000;
-    /** How many news go at a time. */
     private static final int MOST_NEWS = 1000;
 
     private final PeerLinks links;
@@ -29,16 +28,11 @@ public final class DirectoryGossip {
     private final Loop loop;
     private final RandomGenerator random;
     private final int fanout;
-    /** What is to be passed on, and was not before. */
+    /** The updates that have not been forwarded yet. */
     private final Map<String, Registration> news = new LinkedHashMap<>();
 
     private boolean gathering;
 
-    /**
-     * Of one node.
-     *
-     * @param fanout to how many nodes news is told at once
-     */
     DirectoryGossip(PeerLinks links, MembershipView view, Loop loop, RandomGenerator random, int fanout) {
         this.links = links;
         this.view = view;
@@ -47,7 +41,7 @@ public final class DirectoryGossip {
         this.fanout = fanout;
     }
 
-    /** Something was not known before. */
+    /** Queues a new registration for gossip. */
     void pass(Registration registration) {
         news.put(registration.name(), registration);
         if (!gathering) {
@@ -79,7 +73,6 @@ public final class DirectoryGossip {
         }
     }
 
-    /** Some of the other members, by chance. */
     List<Peer> some(int most) {
         var others = new ArrayList<>(view.others());
         Collections.shuffle(others, Random.from(random));

@@ -15,7 +15,7 @@ import dev.casty.spi.Addresses;
 import io.netty.buffer.ByteBuf;
 import java.util.random.RandomGenerator;
 
-/** All that stands behind clustered actors without replicas on one node, put together. */
+/** Creates and wires one node's components for locating and hosting unreplicated clustered actors. */
 public final class DirectoryServices {
     private final RegisteredCells cells;
     private final Registrations registrations;
@@ -24,11 +24,11 @@ public final class DirectoryServices {
     private final HomeSearch search;
 
     /**
-     * Of one node.
+     * Creates the components.
      *
-     * @param addresses how refs in specs are written
-     * @param fanout to how many nodes news is told at once
-     * @param compareNanos how often two nodes compare what they know
+     * @param addresses serializes the refs in specs
+     * @param fanout the number of nodes to which each update is gossiped
+     * @param compareNanos the anti-entropy interval
      */
     public DirectoryServices(
             Peer self,
@@ -58,34 +58,29 @@ public final class DirectoryServices {
                 self, directory, registrations, cells, briefings, view, links, scopes, loop, addresses, limits);
     }
 
-    /** The actors that run here. */
     public RegisteredCells cells() {
         return cells;
     }
 
-    /** Where actors are. */
     public Registrations registrations() {
         return registrations;
     }
 
-    /** How nodes compare what they know. */
     public DirectoryComparisons comparisons() {
         return comparisons;
     }
 
-    /** What follows when nodes come and go. */
     public HomeMoves moves() {
         return moves;
     }
 
-    /** A node compares what it knows with what this one does. */
+    /** Handles a peer's anti-entropy request. */
     public void compare(PeerLink from, ByteBuf item) {
         if (comparisons.compare(from, item)) {
             moves.appeared(from.peer());
         }
     }
 
-    /** What finds actors. */
     public HomeSearch search() {
         return search;
     }

@@ -11,10 +11,10 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * What follows for names when nodes come and go. The homes of some are others then: all nodes that know of such a name tell its new homes, and those that are
- * none any more forget it. Names are looked through in slices, so that the loop is not held up where there are millions.
+ * Transfers directory entries to their new home nodes when members join or fail.
  *
- * <p>On the loop.
+ * <p>Every node that holds an entry sends it to the new homes, and drops it if it is no longer responsible. Names are
+ * processed in slices, so that millions of them don't stall the event loop, to which this class is confined.
  */
 public final class HomeMoves {
     private static final int SLICE = 500;
@@ -26,19 +26,14 @@ public final class HomeMoves {
     private final MembershipView view;
     private final Loop loop;
     private final Consumer<Peer> told;
-    /** As it was when all names were looked through the last time. */
+    /** The ring as of the last completed pass. */
     private HashRing before = new HashRing();
-    /** Those that know nothing yet of what this node has to tell. */
+    /** The members that have not received a handoff from this node yet. */
     private final Set<Peer> appeared = new HashSet<>();
 
     private boolean running;
     private boolean changed;
 
-    /**
-     * Of one node.
-     *
-     * @param told called with a member that has just been told everything
-     */
     HomeMoves(
             Directory directory,
             Homes homes,
@@ -56,13 +51,13 @@ public final class HomeMoves {
         this.told = told;
     }
 
-    /** A process is a member, again or for the first time. */
+    /** Called when a peer joins or recovers. */
     public void appeared(Peer peer) {
         appeared.add(peer);
         goOn();
     }
 
-    /** A process is taken for gone. */
+    /** Called when a peer is declared dead. */
     public void failed(Peer peer) {
         appeared.remove(peer);
         briefings.failed(peer);
@@ -80,8 +75,7 @@ public final class HomeMoves {
 
     private void begin() {
         changed = false;
-        // One that was started anew is told when its former process is taken for gone: until then that is the home of
-        // its names.
+        // A restarted node waits until its old process is declared dead, because that is still the home of its names.
         var news = appeared.stream()
                 .filter(each -> each.equals(view.liveAt(each.address())))
                 .collect(Collectors.toUnmodifiableSet());
@@ -112,7 +106,7 @@ public final class HomeMoves {
             }
         }
         if (news.contains(registration.host())) {
-            // It knows whether the actor is still there.
+            // The host knows whether the actor still exists.
             announcements.tell(registration.host(), registration);
         }
         if (!homes.isForThisNode(registration)) {

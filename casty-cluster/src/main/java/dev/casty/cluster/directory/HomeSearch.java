@@ -30,19 +30,19 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds clustered actors without replicas, and has them made. Each name has a home, the node to which it belongs by the ring; the
- * home alone makes an actor that is nowhere, so that two who spawn it at once get the same one. It stays where it was made for as long as
- * that node lives, also when the ring changes; who asks the home is told where that is. See {@code OwnerSearch} for actors with replicas.
+ * Locates unreplicated clustered actors through the directory, and creates them if they don't exist.
  *
- * <p>On the loop.
+ * <p>Only the first home node of a name on the ring may create its actor, so concurrent spawns get the same one. The
+ * actor stays where it was created for as long as that node lives, even if the ring changes. {@code OwnerSearch} is the
+ * counterpart for replicated actors. Confined to the event loop.
  */
 public final class HomeSearch implements ActorSearch {
-    /** How long somebody is looked for before those who wait are told. */
+    /** How long a lookup is retried before its waiting messages fail. */
     private static final long PATIENCE_NANOS = 10_000_000_000L;
 
     private static final int NO_SPEC = 0;
     private static final int SPEC = 1;
-    /** The actor is to be where it is asked for. */
+    /** The actor must be created on the requesting node. */
     private static final int SPEC_FOR_ASKER = 2;
 
     private static final int FOUND = 1;
@@ -59,12 +59,7 @@ public final class HomeSearch implements ActorSearch {
     private final ScopeCheck scopes;
     private final SearchTable<Peer> searches;
 
-    /**
-     * Of one node.
-     *
-     * @param addresses how refs in specs are written
-     */
-    @SuppressWarnings("this-escape") // nobody is looked for before the node has begun
+    @SuppressWarnings("this-escape") // no lookup runs before the node has started
     HomeSearch(
             Peer self,
             Directory directory,
@@ -88,7 +83,7 @@ public final class HomeSearch implements ActorSearch {
         searches = new SearchTable<>(loop, addresses, limits, PATIENCE_NANOS, this::locate);
     }
 
-    // ---- for those who send from here
+    // ---- lookups for local senders
 
     @Override
     public void locate(NamedTarget target) {
@@ -123,8 +118,8 @@ public final class HomeSearch implements ActorSearch {
             }
         } else {
             var link = links.to(registration.host());
-            // Before the first message: it may not have heard of it.
-            // Older versions ignore the spec of a spawn that follows the registration.
+            // Precedes the first message, in case the host hasn't received the registration yet. Older versions ignore
+            // the spec that follows it.
             link.say(out -> {
                 registration.write(out.writeByte(ItemKind.REGISTERED));
                 if (spawn != null) {
@@ -140,7 +135,7 @@ public final class HomeSearch implements ActorSearch {
             searches.lose(
                     target,
                     () -> new NodeUnreachableException(
-                            "nobody could say where " + target.path() + " is: its home does not answer"));
+                            "could not locate " + target.path() + ": its home node in the directory is not responding"));
         }
     }
 
@@ -160,7 +155,7 @@ public final class HomeSearch implements ActorSearch {
                 () -> locateAgain(target));
     }
 
-    /** A home has answered. */
+    /** Handles a home node's response. */
     public void located(PeerLink from, ByteBuf item) {
         var search = searches.answered(Primitives.readNumber(item), from.peer());
         if (search == null) {
@@ -177,7 +172,7 @@ public final class HomeSearch implements ActorSearch {
         }
     }
 
-    /** The actor of this name, or one below it, wants to be woken: it begins if its state is here. */
+    /** Wakes the named actor or one of its descendants for a reminder, if its state is on this node. */
     public void wake(String name, List<String> below) {
         directory.find(name).filter(each -> !each.isGone()).ifPresent(known -> {
             var wanted = new Wanted(known.encoded(), null, self);
@@ -191,14 +186,14 @@ public final class HomeSearch implements ActorSearch {
         });
     }
 
-    /** A process is taken for gone. */
+    /** Retries the lookups that were sent to a peer that has been declared dead. */
     public void failed(Peer peer) {
         searches.failed(peer).forEach(each -> locateAgain(each.target()));
     }
 
-    // ---- for this node and others
+    // ---- resolving names for this node and others
 
-    /** Another node asks where an actor is. */
+    /** Handles a lookup request from another node. */
     public void locate(PeerLink from, ByteBuf item) {
         long number = Primitives.readNumber(item);
         var name = Primitives.readText(item, ActorAddress.MAX_NAME_BYTES);
@@ -218,14 +213,14 @@ public final class HomeSearch implements ActorSearch {
                         case Refused refused ->
                             FailureCodec.write(
                                     out.writeByte(REFUSED), refused.why().get());
-                        // The two don't have the same members in mind.
+                        // The two nodes disagree about the membership.
                         case AskHome home -> out.writeByte(NOT_HOME);
                         case Later later -> out.writeByte(NOT_HOME);
                     }
                 }));
     }
 
-    /** What is known of a name, or has to be done to know it. */
+    /** The result of a local lookup: either an answer or the next step. */
     private sealed interface Known {}
 
     private record Found(Registration registration) implements Known {}
@@ -234,19 +229,19 @@ public final class HomeSearch implements ActorSearch {
 
     private record AskHome(Peer home) implements Known {}
 
-    /** Nobody knows now; soon somebody will. */
+    /** The answer is not known yet, so the lookup must be retried. */
     private record Later() implements Known {}
 
     /**
-     * An actor that somebody wants, also if it has to be made.
+     * A request to create the actor if it doesn't exist.
      *
-     * @param encoded how
-     * @param spec the same, if whoever wants it is here
-     * @param host where it is to be, if this node may decide
+     * @param encoded the serialized spec
+     * @param spec the original spec, if the request is local
+     * @param host where to create the actor, if the decision is this node's
      */
     private record Wanted(EncodedSpec encoded, @Nullable ActorSpec<?> spec, Peer host) {}
 
-    /** What is known of a name, now or when others have been asked. */
+    /** Resolves a name, asynchronously if the journal or other nodes must be checked first. */
     private void lookUp(String name, String type, @Nullable Wanted wanted, Consumer<Known> then) {
         var other = wanted == null ? null : boundToOtherClass(name, type);
         var host = other == null ? null : hostOf(other);
@@ -278,7 +273,7 @@ public final class HomeSearch implements ActorSearch {
                 .orElse(null);
     }
 
-    /** Whether nobody has the name, and this node makes the actor. */
+    /** Returns whether the name is free and this node is responsible for creating its actor. */
     private boolean beginsHere(String name) {
         var registered = directory.find(name).orElse(null);
         return (registered == null || registered.isGone()) && briefings.isInformed() && self.equals(view.homeOf(name));
@@ -297,15 +292,13 @@ public final class HomeSearch implements ActorSearch {
             }
             if (host == null && registered.encoded().bound()) {
                 return new Refused(() -> new OwnerUnavailableException(ActorPaths.pathOf(name)
-                        + " has its state in the journal of "
-                        + registered.host().address() + ", which is away; it goes on there when that node is back. Ask"
-                        + " again then, or give the actor replicas"));
+                        + " has its state in the journal of " + registered.host().address() + ", which is unavailable; the actor resumes when that node is back." + " Retry then, or give the actor replicas"));
             }
         }
         return atHome(name, registered, wanted);
     }
 
-    /** The process that runs it, or could: that of its registration, or, if it is bound, another one of the same node. */
+    /** Returns the live process that hosts the actor, which for a bound actor may be a restart of its node, or null. */
     private @Nullable Peer hostOf(Registration registration) {
         var host = registration.host();
         if (view.isLive(host)) {
@@ -317,7 +310,7 @@ public final class HomeSearch implements ActorSearch {
     private Registration activeAt(Registration registered, Peer host, @Nullable Wanted wanted) {
         boolean isThere = registered.state() == Registration.State.ACTIVE
                 && registered.host().equals(host);
-        // What is known may be of an earlier run, whose program had other arguments.
+        // The registration may be from an earlier run that used different arguments.
         var encoded =
                 wanted == null ? registered.encoded() : registered.encoded().replacedBy(wanted.encoded());
         boolean isToBeginHere = host.equals(self) && !cells.has(registered.name());
@@ -329,7 +322,7 @@ public final class HomeSearch implements ActorSearch {
         return next;
     }
 
-    /** Only the home makes an actor, and only the home says that there is none. */
+    /** Only the home node may create an actor or report that it doesn't exist. */
     private Known atHome(String name, @Nullable Registration registered, @Nullable Wanted wanted) {
         var home = view.homeOf(name);
         if (home == null || registrations.isDoubtful(name)) {
@@ -347,7 +340,7 @@ public final class HomeSearch implements ActorSearch {
                 : wanted;
         if (made == null) {
             return new Refused(() -> new ActorStoppedException(
-                    "there is no actor " + ActorPaths.pathOf(name) + " now: it has stopped, or nobody has spawned it",
+                    "there is no actor " + ActorPaths.pathOf(name) + ": it has stopped or was never spawned",
                     null));
         }
         long version = (registered == null ? directory.latest() : registered.version()) + 1;
@@ -358,7 +351,7 @@ public final class HomeSearch implements ActorSearch {
                 cells.spawn(registration, made.spec());
             }
         } catch (UnknownTypeException e) {
-            // Nobody else shall be sent here for it.
+            // Withdraw the registration, so that no other caller is directed here.
             registrations.decide(registration.next(self, Registration.State.GONE));
             return new Refused(() -> e);
         }

@@ -7,15 +7,16 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Which nodes know where an actor without replicas is. Its host does, and its homes do: the first nodes behind its name on the ring. Of an actor that is bound to
- * its node all know, so that none begins it blank while that node is away.
+ * Determines which nodes hold the directory entry of an unreplicated clustered actor.
  *
- * <p>Nodes of the previous version take it that all know everything. So that is how it is while one of them is a member.
+ * <p>These are its host and its home nodes, the first nodes after its name on the hash ring. The entry of a bound
+ * actor, whose state is in one node's journal, is held by all nodes, so that none starts it empty while that node is
+ * down. The previous version expects all nodes to hold all entries, so they do while such a node is a member.
  *
- * <p>On the loop.
+ * <p>Confined to the event loop.
  */
 final class Homes {
-    /** So many know of each name: one of them may die, and another one join at the same time. */
+    /** The number of home nodes per name, which tolerates one failure and one join at the same time. */
     static final int COUNT = 3;
 
     private final Peer self;
@@ -27,29 +28,29 @@ final class Homes {
         this.view = view;
     }
 
-    /** The live homes of a name. The first one makes the actor. */
+    /** Returns the live home nodes of a name. The first one creates the actor. */
     List<Peer> of(String name) {
         return view.preferenceOf(name, COUNT);
     }
 
-    /** Whether all nodes know everything. */
+    /** Returns whether all nodes must hold all entries. */
     boolean isForAll() {
         return !previousVersion.isEmpty();
     }
 
-    /** Whether all nodes are to know of it. */
+    /** Returns whether all nodes must hold this entry. */
     boolean isForAll(Registration registration) {
         return registration.encoded().bound() || isForAll();
     }
 
-    /** Whether this node is to know of it. */
+    /** Returns whether this node must hold this entry. */
     boolean isForThisNode(Registration registration) {
         return isForAll(registration)
                 || registration.host().equals(self)
                 || of(registration.name()).contains(self);
     }
 
-    /** A member has shown of which version it is. */
+    /** Records whether a member runs the previous version. */
     void speaksAs(Peer peer, boolean isPrevious) {
         if (!isPrevious) {
             previousVersion.remove(peer);
@@ -58,7 +59,7 @@ final class Homes {
         }
     }
 
-    /** A process is taken for gone. */
+    /** Called when a peer is declared dead. */
     void failed(Peer peer) {
         previousVersion.remove(peer);
     }

@@ -16,26 +16,29 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** How the actors are made that are bound to a node, as its journal remembers it while no node has it open. See {@link BoundRegistrations}. */
+/**
+ * Reads and adds the registrations of node-bound actors in a journal that no node has open, for offline tools. The
+ * format is that of {@link BoundRegistrations}.
+ */
 public final class JournaledBindings {
-    /** No node has such an address: whoever opens the journal takes the actors for its own. */
+    /** A placeholder host. The node that opens the journal adopts these actors. */
     private static final Peer FORMER = new Peer(new NodeAddress("copied", 1), 1);
 
     private final Map<String, Binding> bindings = new HashMap<>();
     private final Map<Integer, ByteBuf> written = new TreeMap<>();
 
     /**
-     * What is remembered of an actor.
+     * The stored registration of an actor.
      *
-     * @param version grows with each change
+     * @param version increases with each change
      * @param isHere whether its state is in this journal
      */
     public record Binding(EncodedSpec encoded, long version, boolean isHere) {}
 
-    /** Of a journal that has none yet. */
+    /** Creates an empty set, for a new journal. */
     public JournaledBindings() {}
 
-    /** Those of a journal. */
+    /** Reads the registrations of a journal. */
     public JournaledBindings(Function<String, Stored> journal) {
         for (int share = 0; share < BoundRegistrations.SHARES; share++) {
             for (var entry : journal.apply(BoundRegistrations.PREFIX + share).entries()) {
@@ -49,12 +52,12 @@ public final class JournaledBindings {
         }
     }
 
-    /** What is remembered of the actor of this name; null if nothing is. */
+    /** Returns the stored registration for a name, or null. */
     public @Nullable Binding find(String name) {
         return bindings.get(name);
     }
 
-    /** Its state is in this journal from now on. */
+    /** Registers an actor whose state is in this journal. */
     public void add(String name, EncodedSpec encoded) {
         var bound = new EncodedSpec(encoded.type(), encoded.bytes(), true);
         var registration = new Registration(name, bound, FORMER, 1, Registration.State.ACTIVE);
@@ -62,7 +65,7 @@ public final class JournaledBindings {
                 .writeBoolean(true));
     }
 
-    /** Tells the entries of the journal in which those are that were added. */
+    /** Emits the journal entries for the added actors. */
     public void write(BiConsumer<String, Entry> entry) {
         written.forEach((share, bytes) -> entry.accept(
                 BoundRegistrations.PREFIX + share, new Entry(Entry.Kind.SNAPSHOT, ByteBufUtil.getBytes(bytes))));

@@ -26,10 +26,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The clustered actors without replicas that run on this node, as their registrations say. One that is to run here and does not begins with the next
- * message. See {@code ReplicatedCells} for those with replicas.
- *
- * <p>On the loop.
+ * Hosts the unreplicated clustered actors that the directory assigns to this node, and activates them on demand.
+ * {@code ReplicatedCells} is the counterpart for replicated actors. Confined to the event loop.
  */
 public final class RegisteredCells implements HostedActors {
     private final Peer self;
@@ -40,7 +38,6 @@ public final class RegisteredCells implements HostedActors {
     private final HostedSystem events;
     private final Map<String, Running> cells = new HashMap<>();
 
-    /** Of one node. */
     public RegisteredCells(
             Peer self,
             Directory directory,
@@ -56,15 +53,15 @@ public final class RegisteredCells implements HostedActors {
         this.events = events;
     }
 
-    /** An actor that runs here, and the version of the registration under which it does. */
+    /** A local actor and the version of the registration under which it runs. */
     private record Running(HostedActor cell, long version) {}
 
-    /** Whether there is one of this name, also if it has left memory. */
+    /** Returns whether this node has an actor with this name, even a passivated one. */
     boolean has(String name) {
         return cells.containsKey(name);
     }
 
-    /** The actor of this name that runs here, or is to; null if it is elsewhere or nowhere, or can't be made. */
+    /** Returns the named actor, activating it if necessary, or null if it is not here or can't be created. */
     @Override
     public @Nullable HostedActor hosted(String name) {
         var registration = directory.find(name).orElse(null);
@@ -116,8 +113,8 @@ public final class RegisteredCells implements HostedActors {
         try {
             return register(registration, create.apply(path));
         } catch (CodecException | IllegalArgumentException | IllegalStateException e) {
-            // The class is not known here, say, or there is no journal for its state.
-            throw new UnknownTypeException(path + " can't be made on " + self.address() + ": " + e.getMessage());
+            // For example, the class is unknown here, or there is no journal for its state.
+            throw new UnknownTypeException(path + " can't be created on " + self.address() + ": " + e.getMessage());
         }
     }
 
@@ -128,23 +125,23 @@ public final class RegisteredCells implements HostedActors {
         if (!idle.isZero()) {
             var target = targets.target(registration.name(), cell.actorType());
             cell.passivateAfter(idle, target);
-            // What came in the moment in which it left goes before what comes now.
+            // Messages that arrived while it was being passivated go before new ones.
             handovers.began(cell, target);
         }
         return cell;
     }
 
-    /** Something is said of an actor that overrides what was known, and so the registration under which it runs here. */
+    /** Stops the local actor if a newer registration has superseded its own. */
     void replaced(Registration by) {
         var running = cells.get(by.name());
         if (running != null && !(by.host().equals(self) && by.state() == Registration.State.ACTIVE)) {
-            // It was made twice, on two sides of a partition, and the other one stays.
+            // It was created on both sides of a partition, and the other instance wins.
             cells.remove(by.name());
             running.cell().requestStop();
         }
     }
 
-    /** An actor that ran here has stopped. The registration under which it did; null if that does not count any more. */
+    /** Removes a stopped actor. Returns its registration, or null if that has been superseded. */
     @Nullable
     Registration stopped(HostedActor cell) {
         var name = ActorPaths.nameOf(cell);
@@ -159,7 +156,7 @@ public final class RegisteredCells implements HostedActors {
                 .orElse(null);
     }
 
-    /** Nothing does: who sends to such an actor looks for it anew. */
+    /** Returns null, because senders locate an unreplicated actor again instead. */
     @Override
     public @Nullable Forwarder forwarder(String name) {
         return null;
@@ -176,21 +173,20 @@ public final class RegisteredCells implements HostedActors {
         return absence(name);
     }
 
-    /** Why there is no actor of this name here. */
+    /** Returns the reason why the named actor is not here. */
     AskException absence(String name) {
         var registration = directory.find(name).orElse(null);
         if (registration != null && registration.state() != Registration.State.ACTIVE) {
             return new ActorStoppedException(ActorPaths.pathOf(name) + " has stopped", null);
         }
         if (registration != null && registration.host().equals(self) && !has(name)) {
-            // It is to run here, and could not be made: once more, for the reason.
+            // It belongs here but couldn't be created. Try again to obtain the reason.
             try {
                 reactivate(registration);
             } catch (UnknownTypeException e) {
                 return e;
             }
         }
-        return new OwnerUnavailableException(ActorPaths.pathOf(name) + " is not on " + self.address()
-                + " any more. Nobody has handled the message: ask again");
+        return new OwnerUnavailableException(ActorPaths.pathOf(name) + " is no longer on " + self.address() + ". The message was not handled, so it is safe to retry");
     }
 }

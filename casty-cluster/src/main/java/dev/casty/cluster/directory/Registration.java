@@ -17,48 +17,46 @@ import io.netty.buffer.ByteBuf;
 import java.util.List;
 
 /**
- * Where a clustered actor is, as all nodes are told.
+ * A versioned directory entry that records where an unreplicated clustered actor is.
  *
- * @param name its name
- * @param encoded how it is made
- * @param host the process that runs it; of a bound one the node whose journal holds its state
- * @param version grows with each change; of two the greater one counts
- * @param state whether it runs
+ * @param name the actor's name
+ * @param encoded its serialized spec
+ * @param host the process that runs it; for a bound actor, the node whose journal holds its state
+ * @param version increases with each change, and the higher version wins
+ * @param state whether it is running
  */
 public record Registration(String name, EncodedSpec encoded, Peer host, long version, State state) {
     private static final List<State> STATES = List.of(State.ACTIVE, State.STOPPED, State.GONE);
 
-    /** Whether it runs. */
     enum State {
         ACTIVE,
-        /** It has stopped; its state is in the host's journal, so it will begin there again and nowhere else. */
+        /** Stopped with its state in the host's journal, so it can be reactivated only there. */
         STOPPED,
-        /** It has stopped and left nothing. */
+        /** Stopped without state. The entry is a tombstone. */
         GONE
     }
 
-    /** Whether this is to be believed rather than the other one: it is newer, or, made at the same time, of the smaller uid. */
+    /** Returns whether this entry supersedes another: the higher version wins, and then the lower host uid. */
     boolean overrides(Registration other) {
         return version > other.version || version == other.version && host.uid() < other.host.uid();
     }
 
-    /** Whether nothing is left of it. */
     boolean isGone() {
         return state == State.GONE;
     }
 
-    /** Made in another way. */
+    /** Returns a copy with another spec. */
     Registration with(EncodedSpec changed) {
         return new Registration(name, changed, host, version, state);
     }
 
-    /** Changed, and newer. */
+    /** Returns the next version, with the given host and state. */
     Registration next(Peer newHost, State newState) {
         var kept = newState == State.GONE ? encoded.withoutArguments() : encoded;
         return new Registration(name, kept, newHost, version + 1, newState);
     }
 
-    /** For telling two sets of registrations apart; 0 if nothing is left of it, which is as if it had never been. */
+    /** Returns this entry's contribution to a checksum. A tombstone contributes 0, like an absent entry. */
     long hash() {
         return isGone()
                 ? 0
@@ -78,7 +76,7 @@ public record Registration(String name, EncodedSpec encoded, Peer host, long ver
         var name = readText(in, ActorAddress.MAX_NAME_BYTES);
         int state = readByte(in);
         if (state >= STATES.size()) {
-            throw new MalformedException("there is no state " + state + " of a registration");
+            throw new MalformedException("unknown state " + state + " in a registration");
         }
         long version = readNumber(in);
         var host = readPeer(in);

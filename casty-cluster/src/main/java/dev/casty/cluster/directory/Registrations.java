@@ -19,14 +19,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where clustered actors are said to be, by other nodes and by this one, and what follows from that here: who is to know of it is told, and it is written down
- * if the actor is bound to its node; an actor that runs here while another one of its name counts is stopped; and what is sent from here goes to the new
- * place. What is known is in the {@link Directory}.
+ * Applies local and remote registrations to the {@link Directory} and carries out their consequences.
  *
- * <p>On the loop.
+ * <p>It notifies the nodes that need the entry, persists the entries of bound actors, stops a local actor that has been
+ * superseded, and redirects local senders to the new host. Confined to the event loop.
  */
 public final class Registrations {
-    /** So long an actor is not made anew that others say to be on a node which is gone, as this one sees it: they may know better. */
+    /** How long an actor is not recreated after a peer reports it on a node that seems dead from here. */
     private static final long DOUBT_NANOS = 3_000_000_000L;
 
     private final Peer self;
@@ -38,14 +37,13 @@ public final class Registrations {
     private final Announcements announcements;
     private final RegisteredCells cells;
     private final NamedTargets targets;
-    /** Names that were said to be on nodes that are gone, and when. */
+    /** The names reported on seemingly dead nodes, and when. */
     private final Map<String, Long> doubtful = new HashMap<>();
     /** Null without a journal. */
     private @Nullable BoundRegistrations bindings;
 
     private @Nullable OpenJournal journal;
 
-    /** Of one node. */
     Registrations(
             Peer self,
             Loop loop,
@@ -67,7 +65,7 @@ public final class Registrations {
         this.targets = targets;
     }
 
-    /** Begins with what a journal remembers. Blocks; once, before all else. */
+    /** Recovers the registrations in a journal. Blocks, and must be called once, before any other method. */
     public void recall(OpenJournal journal) {
         var known = BoundRegistrations.open(
                 journal, loop, self, name -> directory.find(name).isPresent());
@@ -76,7 +74,7 @@ public final class Registrations {
         this.journal = journal;
     }
 
-    /** Another node says where an actor is. */
+    /** Handles a registration sent by another node. */
     public void hear(PeerLink from, ByteBuf item) {
         var heard = Registration.read(item);
         if (isOver(heard)) {
@@ -92,7 +90,7 @@ public final class Registrations {
         }
     }
 
-    /** A spawn has found a durable actor of this node. It replaces one that is deleted, or was reactivated with another spec. */
+    /** Handles a spawn of a durable local actor, replacing it if it was deleted or reactivated with another spec. */
     void spawned(String name, EncodedSpec wanted, @Nullable ActorSpec<?> given) {
         var registration = directory.find(name).filter(this::isHere).orElse(null);
         if (registration == null || cells.serves(registration, wanted)) {
@@ -129,11 +127,14 @@ public final class Registrations {
         try {
             cells.spawn(registration, given);
         } catch (UnknownTypeException e) {
-            // The first message tries again, and its sender is told why.
+            // The first message retries, and its sender gets the failure.
         }
     }
 
-    /** Who still takes an actor to be here is told. One that has begun elsewhere since has a greater version than this, and stays. */
+    /**
+     * Tells nodes with a stale entry that the actor is gone. A newer instance elsewhere has a higher version, so it is
+     * unaffected.
+     */
     private void sayOver(Peer from, Registration heard) {
         var over = heard.next(self, Registration.State.GONE);
         announcements.tell(from, over);
@@ -145,7 +146,7 @@ public final class Registrations {
         }
     }
 
-    /** Where two nodes don't know of each other's actors, one of them is told, and stops its own. */
+    /** Resolves conflicting registrations by notifying the losing side, which stops its actor. */
     private void reconcile(Peer from, Registration heard, Registration known) {
         if (known.overrides(heard)) {
             announcements.tell(from, known);
@@ -161,21 +162,21 @@ public final class Registrations {
                 && registration.host().equals(self);
     }
 
-    /** Whether it is said to run in this process, which has let it run, and has forgotten since that it has stopped. */
+    /** Returns whether the entry names this process as host of an actor whose tombstone has already expired here. */
     private boolean isOver(Registration registration) {
         return isHere(registration)
                 && directory.find(registration.name()).isEmpty()
                 && (!registration.encoded().bound() || directory.hasForgotten(registration.version()));
     }
 
-    /** This node has decided where an actor is. */
+    /** Applies and publishes a registration created by this node. */
     void decide(Registration registration) {
         if (hear(registration) && !registration.encoded().bound()) {
             announcements.tellHomes(registration);
         }
     }
 
-    /** This node has decided where an actor is, or has been told. Whether that counts. */
+    /** Applies a local or remote registration. Returns false if it is outdated. */
     boolean hear(Registration registration) {
         if (!(homes.isForThisNode(registration)
                 ? directory.merge(registration, loop.nanoTime())
@@ -200,7 +201,7 @@ public final class Registrations {
         return true;
     }
 
-    /** While a partition heals, one side may hear where an actor is before it hears that this node is there again. */
+    /** While a partition heals, a registration can arrive before the news that its host is alive. */
     private void noteDoubt(Registration registration) {
         if (view.isLive(registration.host())) {
             doubtful.remove(registration.name());
@@ -209,7 +210,7 @@ public final class Registrations {
         }
     }
 
-    /** Whether others may know better where an actor is. */
+    /** Returns whether the actor may be alive on a node that seems dead from here. */
     boolean isDoubtful(String name) {
         Long since = doubtful.get(name);
         if (since != null && loop.nanoTime() - since > DOUBT_NANOS) {
@@ -218,7 +219,7 @@ public final class Registrations {
         return doubtful.containsKey(name);
     }
 
-    /** An actor that ran here has stopped. One that has left a tombstone stays registered, so that deliveries reach that. */
+    /** Handles a stopped local actor. One that left a tombstone stays registered, so that deliveries reach it. */
     public void stopped(HostedActor cell, boolean leavesState) {
         var registration = cells.stopped(cell);
         if (registration != null && !cell.hasPassivated() && !cell.leavesTombstone()) {
@@ -230,16 +231,16 @@ public final class Registrations {
         }
     }
 
-    /** Of how many actors something is known. */
+    /** Returns the number of directory entries. */
     public int size() {
         return directory.size();
     }
 
     /**
-     * Forgets what was only for a while. Now and then.
+     * Expires tombstones and doubts. Called periodically.
      *
-     * @param spreadNanos how long it takes at most until all members have heard of something
-     * @param returnNanos how long a member that has failed may come back, with what it knew then
+     * @param spreadNanos the longest time an update takes to reach all members
+     * @param returnNanos how long a failed member may still return with stale entries
      */
     public void forgetOld(long spreadNanos, long returnNanos) {
         long now = loop.nanoTime();

@@ -1,6 +1,7 @@
 /**
- * Where clustered actors without replicas are. The {@link dev.casty.cluster.directory.Homes} of a name know, and those that have asked; the first home makes the
- * actor if it is nowhere. Of actors that are bound to their node all know, by gossip.
+ * The distributed directory that locates unreplicated clustered actors. An entry is held by the name's
+ * {@linkplain dev.casty.cluster.directory.Homes home nodes}, the first of which creates the actor; entries of actors
+ * that are bound to a node are gossiped to all nodes.
  */
 @NullMarked
 package dev.casty.cluster.directory;

@@ -14,18 +14,20 @@ import io.netty.buffer.ByteBuf;
 import java.util.List;
 
 /**
- * Why asks fail, the same for askers on each node. On the way to another node the cause stands behind its name and its text, which
- * are all that a node reads whose program doesn't know the exception. Any thread.
+ * Serializes ask failures, and normalizes them so that local and remote callers see the same cause.
+ *
+ * <p>On the wire, the serialized cause follows its class name and message. A node that doesn't know the exception class
+ * reads only those two. Thread-safe.
  */
 public final class AskFailures {
     private final FailureAttributes attributes;
     private final Causes causes;
 
     /**
-     * Of one node.
+     * Creates an instance that uses the installed {@link FailureDescriber} services.
      *
-     * @param actors whose exceptions can travel
-     * @param addresses how refs in exceptions are written
+     * @param actors the actor types whose exceptions can be serialized
+     * @param addresses serializes the refs in exceptions
      */
     public AskFailures(TypeIndex actors, Surroundings addresses) {
         this(actors, addresses, FailureAttributes.installedDescribers());
@@ -36,7 +38,7 @@ public final class AskFailures {
         causes = new Causes(actors, addresses, attributes);
     }
 
-    /** What an asker finds in the place of this exception, wherever it is. */
+    /** Returns the failure as callers see it on every node. */
     public AskException asSeenAnywhere(AskException why) {
         var cause = why.getCause();
         if (cause == null || !isOfActor(why)) {
@@ -46,7 +48,7 @@ public final class AskFailures {
         return seen == cause ? why : withCause(why, seen);
     }
 
-    /** Whether the cause is what the actor has thrown, or given as a reply. */
+    /** Returns whether the cause was thrown by the actor or sent as its reply. */
     private static boolean isOfActor(AskException why) {
         return why instanceof ActorFailedException || why instanceof ActorStoppedException;
     }
@@ -58,7 +60,7 @@ public final class AskFailures {
                 : new ActorFailedException(text, cause);
     }
 
-    /** Writes one that is {@linkplain #asSeenAnywhere seen anywhere}, for an asker on another node. */
+    /** Writes a {@linkplain #asSeenAnywhere portable} failure. */
     public void write(ByteBuf out, AskException seen) {
         FailureCodec.write(out, seen);
         var cause = seen.getCause();
@@ -69,7 +71,7 @@ public final class AskFailures {
         }
     }
 
-    /** Reads it, with a {@link RemoteFailure} as the cause. */
+    /** Reads a failure, always representing its cause as a {@link RemoteFailure}. */
     public Failure readNamed(ByteBuf in) {
         var named = FailureCodec.read(in);
         if (!in.isReadable() || !(named.toException().getCause() instanceof RemoteFailure plain)) {
@@ -84,7 +86,7 @@ public final class AskFailures {
         }
     }
 
-    /** Reads it. */
+    /** Reads a failure, reconstructing its cause if this node knows the class. */
     public Failure read(ByteBuf in) {
         var named = FailureCodec.read(in);
         if (!in.isReadable()) {

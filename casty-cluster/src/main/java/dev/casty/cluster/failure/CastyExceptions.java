@@ -27,7 +27,7 @@ import dev.casty.journal.JournalFullException;
 import dev.casty.spi.ExceptionType;
 import java.util.List;
 
-/** The exceptions of Casty. A handler fails with one when an actor that it has asked fails, say. */
+/** The codecs for Casty's own exceptions, which a handler may throw when, for example, one of its asks fails. */
 final class CastyExceptions {
     private CastyExceptions() {}
 

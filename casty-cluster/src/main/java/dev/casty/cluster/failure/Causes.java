@@ -14,14 +14,16 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Exceptions as every node sees them. Whether one travels is found out by trying: it is written and made again, and if the copy differs,
- * a {@link RemoteFailure} takes its place, here as elsewhere. Any thread.
+ * Serializes exceptions with their cause chains, replacing those that can't be serialized with a {@link RemoteFailure}.
+ *
+ * <p>An exception counts as serializable if it survives a round trip unchanged. Local callers get the replacement too,
+ * so that behavior doesn't depend on location. Thread-safe.
  */
 final class Causes {
-    /** How many causes a chain has at most. The last one is told by name. */
+    /** The maximum length of a cause chain. An exception in the last position is always replaced. */
     private static final int MAX_CHAIN = 8;
 
-    /** An exception with more in it is told by name. */
+    /** A larger exception is replaced. */
     private static final int MAX_BYTES = 65_536;
 
     private static final int PARTS = 3;
@@ -36,7 +38,7 @@ final class Causes {
         this.addresses = addresses;
     }
 
-    /** What an asker finds in the place of this exception, wherever it is. */
+    /** Returns the exception as callers see it on every node. */
     Throwable seenAnywhere(Throwable thrown) {
         return seen(thrown, MAX_CHAIN);
     }
@@ -69,7 +71,7 @@ final class Causes {
         return failure;
     }
 
-    /** What another node would make of it; null if that were something else. */
+    /** Returns the result of a serialization round trip, or null if it differs from the original. */
     private @Nullable Throwable copy(ExceptionType<?> type, Throwable thrown, @Nullable Throwable cause) {
         try {
             var bytes = Unpooled.buffer();
@@ -84,12 +86,12 @@ final class Causes {
         } catch (VirtualMachineError e) {
             throw e;
         } catch (RuntimeException
-                | Error e) { // of its accessors, of its constructor, or because a field can't be written
+                | Error e) { // An accessor or the constructor threw, or a field is not serializable.
             return null;
         }
     }
 
-    @SuppressWarnings("unchecked") // the type is that of the exception's class
+    @SuppressWarnings("unchecked") // the type was looked up by the exception's class
     private static <E extends Throwable> void writeOwn(Packer out, ExceptionType<E> type, Throwable exception) {
         type.codec().write(out, (E) exception);
     }
@@ -102,7 +104,7 @@ final class Causes {
         return made;
     }
 
-    /** Writes one that is {@linkplain #seenAnywhere seen anywhere}. */
+    /** Writes a {@linkplain #seenAnywhere portable} exception. */
     void write(ByteBuf out, Throwable seen) {
         write(new Packer(out, addresses), seen);
     }
@@ -125,33 +127,33 @@ final class Causes {
     }
 
     /**
-     * Reads one.
+     * Reads an exception.
      *
-     * @throws CodecException if it can't be made here: this program doesn't know it, or has another version of it
+     * @throws CodecException if this application doesn't know its class, or has an incompatible version of it
      */
     Throwable read(ByteBuf in) {
         try {
             return read(new Unpacker(in, addresses));
         } catch (CodecException e) {
             throw e;
-        } catch (RuntimeException e) { // of a constructor
-            throw new CodecException("an exception can't be made again: " + e, e);
+        } catch (RuntimeException e) { // Thrown by the exception's constructor.
+            throw new CodecException("an exception can't be deserialized: " + e, e);
         }
     }
 
     private Throwable read(Unpacker in) {
         if (in.unpackArrayHeader() != PARTS) {
-            throw in.failure("expected an exception, with its name and its cause");
+            throw in.failure("expected an exception with its name and cause");
         }
         in.enter();
         var name = in.unpackString();
         var type = types.named(name);
         if (type == null) {
-            throw in.failure("there is no exception \"" + name + "\" here");
+            throw in.failure("unknown exception type \"" + name + "\"");
         }
         var cause = in.tryNil() ? null : read(in);
         var made = readOwn(in, type, cause);
-        // Of the thread that reads. Where it was thrown, the actor's node has logged.
+        // The trace would show the decoding thread. The actor's node has logged the original one.
         made.setStackTrace(new StackTraceElement[0]);
         in.leave();
         return made;

@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The exceptions that can travel: those of the JDK, those of Casty, and those that the program's actors are known to throw. Any thread. */
+/**
+ * The registry of serializable exception types: those of the JDK, those of Casty, and those that the application's
+ * actors are known to throw. Thread-safe.
+ */
 final class ExceptionTypes {
     private final TypeIndex actors;
     private volatile Known known;
@@ -18,12 +21,12 @@ final class ExceptionTypes {
     }
 
     /**
-     * What was found.
+     * A snapshot of the registry.
      *
-     * @param actors in how many actors
+     * @param actors the number of actor types that it covers
      */
     private record Known(int actors, Map<Class<?>, ExceptionType<?>> byClass, Map<String, ExceptionType<?>> byName) {
-        /** If two actors have different codecs for one exception, each node takes that of the same actor. */
+        /** Visits actors in sorted order, so that all nodes choose the same codec if an exception has several. */
         static Known of(TypeIndex index) {
             var all = new Known(index.size(), new HashMap<>(), new HashMap<>());
             JdkExceptions.all().forEach(all::add);
@@ -42,7 +45,7 @@ final class ExceptionTypes {
         }
     }
 
-    /** Some actors are known only once somebody has asked for them by name. */
+    /** Rebuilds the snapshot if necessary, because some actor types are loaded only when first looked up by name. */
     private Known known() {
         var all = known;
         if (all.actors != actors.size()) {
@@ -52,13 +55,13 @@ final class ExceptionTypes {
         return all;
     }
 
-    /** How exceptions of this class travel, and of no subclass; null if they don't. */
+    /** Returns the type for exactly this class, or null if it is not serializable. */
     @Nullable
     ExceptionType<?> of(Class<?> type) {
         return known().byClass.get(type);
     }
 
-    /** The exception that is called so; null if there is none here. */
+    /** Returns the type with this stable name, or null if it is unknown. */
     @Nullable
     ExceptionType<?> named(String name) {
         return known().byName.get(name);

@@ -50,8 +50,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The exceptions of the JDK that programs throw and meet. Written by hand, because nothing tells which texts and numbers a
- * class of the JDK is made of.
+ * The codecs for common JDK exceptions. They are written out explicitly, because the constructor arguments of a JDK
+ * class can't be derived automatically.
  */
 final class JdkExceptions {
     private JdkExceptions() {}
@@ -155,7 +155,7 @@ final class JdkExceptions {
                         (in, cause) -> new InvalidPathException(in.text(), in.text(), in.number())));
     }
 
-    /** The constructor of an exception about a file, or about two. */
+    /** The constructor of a {@link FileSystemException}. */
     private interface AboutFiles<E> {
         E make(@Nullable String file, @Nullable String other, @Nullable String reason);
     }

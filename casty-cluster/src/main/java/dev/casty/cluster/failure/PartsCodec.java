@@ -12,16 +12,16 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes an exception as the texts and numbers that its constructor takes.
+ * Serializes an exception as the strings and integers that its constructor takes.
  *
- * @param count how many they are
- * @param parts takes the exception apart
- * @param constructor makes it again
+ * @param count the number of arguments
+ * @param parts extracts the arguments from an exception
+ * @param constructor recreates the exception
  */
 record PartsCodec<E extends Throwable>(
         int count, Function<E, List<@Nullable Object>> parts, BiFunction<Parts, @Nullable Throwable, E> constructor)
         implements ExceptionCodec<E> {
-    /** What has been written, one after the other. */
+    /** Reads the serialized arguments in order. */
     record Parts(Unpacker in) {
         @Nullable
         String text() {
@@ -33,18 +33,18 @@ record PartsCodec<E extends Throwable>(
         }
     }
 
-    /** An exception whose constructor takes a message and a cause. */
-    @SuppressWarnings("NullAway") // there may be none of either, whatever the constructor says
+    /** Describes an exception whose constructor takes a message and a cause. */
+    @SuppressWarnings("NullAway") // either may be null, regardless of the constructor's annotations
     static <E extends Throwable> ExceptionType<E> caused(Class<E> type, BiFunction<String, Throwable, E> constructor) {
         return made(type, 1, each -> parts(each.getMessage()), (in, cause) -> constructor.apply(in.text(), cause));
     }
 
-    /** An exception whose constructor takes a message alone. */
+    /** Describes an exception whose constructor takes only a message. */
     static <E extends Throwable> ExceptionType<E> plain(Class<E> type, Function<String, E> constructor) {
         return caused(type, (message, cause) -> constructor.apply(message));
     }
 
-    /** An exception whose constructor takes anything else. */
+    /** Describes an exception with any other constructor. */
     static <E extends Throwable> ExceptionType<E> made(
             Class<E> type,
             int count,
@@ -53,7 +53,7 @@ record PartsCodec<E extends Throwable>(
         return new ExceptionType<>(type, type.getName(), new PartsCodec<>(count, parts, constructor));
     }
 
-    /** Texts, which may be null, and numbers. */
+    /** Lists arguments, each an integer or a nullable string. */
     static List<@Nullable Object> parts(@Nullable Object... all) {
         return Arrays.asList(all);
     }
@@ -73,7 +73,7 @@ record PartsCodec<E extends Throwable>(
     @Override
     public E read(Unpacker in, @Nullable Throwable cause) {
         if (in.unpackArrayHeader() != count) {
-            throw in.failure("expected an exception of " + count + " parts");
+            throw in.failure("expected an exception with " + count + " arguments");
         }
         return constructor.apply(new Parts(in), cause);
     }

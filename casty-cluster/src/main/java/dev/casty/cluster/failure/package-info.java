@@ -1,6 +1,6 @@
 /**
- * What an asker finds as the cause of a failed ask: the same on each node, also on the actor's. An exception travels if its class is known to
- * the program or to the JDK, and is a {@link dev.casty.cluster.RemoteFailure} everywhere if not.
+ * Serialization of the causes of failed asks, which look the same on every node, including the actor's own. An
+ * exception is reconstructed if its class has a codec, and becomes a {@link dev.casty.cluster.RemoteFailure} otherwise.
  */
 @NullMarked
 package dev.casty.cluster.failure;

@@ -5,34 +5,32 @@ import dev.casty.cluster.wire.Primitives;
 import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
 
-/** Whom of a node an item is for. */
+/** Identifies the actor on a remote node that an item is addressed to, by export number or by name. */
 public sealed interface ActorAddress {
-    /** How long the name of a clustered actor may be in UTF-8. */
+    /** The maximum length of a clustered actor's name in UTF-8. */
     int MAX_NAME_BYTES = 4 * 255;
 
-    /** An actor that the node has told others of, by the number that it gave it. */
+    /** An actor whose ref was sent to other nodes, identified by the number that its node assigned. */
     record Exported(long number) implements ActorAddress {
-        /** Refuses what would be written as a name. */
+        /** Rejects 0, which marks a name on the wire. */
         public Exported {
             if (number < 1) {
                 throw new IllegalArgumentException(
-                        "an actor that is known by a number has one from 1 on, not " + number);
+                        "number must be at least 1, but was " + number);
             }
         }
     }
 
-    /** A clustered actor. */
+    /** A clustered actor, identified by its name. */
     final class Named implements ActorAddress {
         private final String name;
         private final byte[] utf8;
 
-        /** With this name. */
         public Named(String name) {
             this.name = name;
             utf8 = name.getBytes(StandardCharsets.UTF_8);
         }
 
-        /** The name. */
         public String name() {
             return name;
         }
@@ -57,7 +55,7 @@ public sealed interface ActorAddress {
         }
     }
 
-    /** Writes it: the number, which is never 0; or 0 and the name. */
+    /** Writes either the number, or 0 followed by the name. */
     default void write(ByteBuf out) {
         switch (this) {
             case Exported(long number) -> Primitives.writeNumber(out, number);
@@ -69,23 +67,21 @@ public sealed interface ActorAddress {
         }
     }
 
-    /** Reads one. */
     static ActorAddress read(ByteBuf in) {
         long number = Primitives.readNumber(in);
         return number != 0 ? new Exported(number) : readName(in);
     }
 
-    /** Reads one, of which the buffer has the array; with a name that has come before if it has. */
+    /** Reads an address from an array-backed buffer, reusing a cached name if possible. */
     static ActorAddress read(ByteBuf in, RecentNames recent) {
         long number = Primitives.readNumber(in);
         return number != 0 ? new Exported(number) : recent.read(in);
     }
 
-    /** Reads the name of an actor. */
     static Named readName(ByteBuf in) {
         var name = Primitives.readText(in, MAX_NAME_BYTES);
         if (name.isEmpty()) {
-            throw new MalformedException("expected the name of an actor");
+            throw new MalformedException("expected an actor name");
         }
         return new Named(name);
     }

@@ -12,9 +12,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The actors of one other process whose mailboxes are full and let senders wait: so those of this node wait here. */
+/** Blocks local senders while the blocking mailbox of an actor on one peer is full. */
 public final class Backpressure {
-    /** After so long without a word it is asked for one. */
+    /** How often a blocked sender asks the peer whether it may resume. */
     private static final long ASK_NANOS = 1_000_000_000;
 
     private final Loop loop;
@@ -39,8 +39,8 @@ public final class Backpressure {
     }
 
     /**
-     * Waits until something may be sent to an actor. False if it need not be sent any more, because it is an ask and its time is over. Any thread; the
-     * loop, which must not wait, may always send.
+     * Waits until the actor accepts messages. Returns false if the element is an ask that has timed out meanwhile. Any
+     * thread may call this; the event loop is never blocked.
      *
      * @throws MailboxFullException if the thread is interrupted
      */
@@ -55,8 +55,7 @@ public final class Backpressure {
             }
             if (Thread.currentThread().isInterrupted()) {
                 var message = element instanceof PendingAsk ask ? ask.message() : element;
-                throw new MailboxFullException(to.path() + " has no room for " + Wording.name(message)
-                        + "; the sender was interrupted while it waited for room");
+                throw new MailboxFullException(to.path() + " has no room for " + Wording.name(message) + "; the sender was interrupted while waiting for mailbox capacity");
             }
             park(hold, Math.min(left, ASK_NANOS));
             askAgain(hold, actor);
@@ -81,14 +80,13 @@ public final class Backpressure {
         }
     }
 
-    // ---- on the loop
+    // ---- event loop only
 
-    /** Nothing is to be sent to this actor. */
+    /** Pauses sending to an actor. */
     public void hold(ActorAddress actor) {
         holds.computeIfAbsent(actor, any -> new Hold(loop.nanoTime()));
     }
 
-    /** There is room again. */
     public void goOn(ActorAddress actor) {
         var hold = holds.remove(actor);
         if (hold != null) {
@@ -96,7 +94,7 @@ public final class Backpressure {
         }
     }
 
-    /** That process is gone, or this one ends. */
+    /** Releases all senders, because the peer is dead or this node is stopping. */
     void clear() {
         holds.keySet().forEach(this::goOn);
     }

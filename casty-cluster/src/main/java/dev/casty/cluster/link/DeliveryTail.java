@@ -8,21 +8,23 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What stands behind a message that its sender delivers until it is handled; behind that there may be a type. Versions that know no deliveries read no further than the
- * message, and take it for an ask.
+ * The trailer that marks an ask as a reliable delivery and carries its sequence numbers.
+ *
+ * <p>It follows the message and precedes any {@link TypeExchange} trailer. Versions without deliveries stop reading
+ * after the message, and treat it as a plain ask.
  */
 public final class DeliveryTail {
-    /** With what it ends. Nothing else ends so by chance. */
+    /** Ends the trailer, and is long enough not to occur by accident. */
     private static final long SIGN = 0x4341_5354_597e_d31fL;
 
     private static final int BYTES = 4 * Long.BYTES;
 
-    /** The tail has a fixed size, so the generation travels among the texts, where earlier versions ignore it. */
+    /** The trailer has a fixed size, so the generation is sent as a header, which earlier versions ignore. */
     private static final String GENERATION = "casty-gen";
 
     private DeliveryTail() {}
 
-    /** Returns the texts to send with an ask, including the sender's journal generation if it is a delivery. */
+    /** Returns the headers to send with an ask, including the sender's journal generation if it is a delivery. */
     public static Map<String, String> texts(Map<String, String> others, @Nullable DeliveryNumber delivery) {
         if (delivery == null || delivery.generation() < 0) {
             return others;
@@ -42,7 +44,7 @@ public final class DeliveryTail {
         }
     }
 
-    /** Null if the message with which the payload begins is an ask. */
+    /** Returns the delivery number that follows the payload's message, or null for a plain ask. */
     public static @Nullable DeliveryNumber read(ByteBuf payload) {
         if (payload.readableBytes() < BYTES) {
             return null;
@@ -59,7 +61,7 @@ public final class DeliveryTail {
         return isAt(end, value) ? numberAt(end, value, generationOf(payload)) : null;
     }
 
-    /** What stands behind the message, and behind this if it is there. */
+    /** Returns the bytes after the message and after this trailer, if present. */
     static ByteBuf rest(ByteBuf payload) {
         var value = payload.slice();
         int end = endOfValue(value);

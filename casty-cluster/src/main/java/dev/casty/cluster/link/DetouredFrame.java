@@ -6,21 +6,21 @@ import io.netty.buffer.Unpooled;
 import java.util.Optional;
 
 /**
- * What stands before a frame that goes by way of another node. It looks like the head of a frame for some other process, so that nodes of earlier versions, which
- * pass nothing on, drop it.
+ * The header of a frame that is relayed through a third node. It looks like a session header addressed to another
+ * process, so earlier versions, which don't relay, drop the frame.
  *
- * @param isForRelay whether it is to be passed on; else it has been
- * @param uid the process that it is for; if it has been passed on, the one from which it comes
+ * @param isForRelay true on the hop to the relay, false on the hop from it
+ * @param uid the destination process on the first hop, and the source process on the second
  */
 record DetouredFrame(boolean isForRelay, long uid) {
-    /** Is no process: uids are chosen by chance. */
+    /** Takes the place of the destination uid. Uids are random, so a collision is negligible. */
     private static final long MARK = 0x6465_746f_7572_2e31L;
 
     private static final long FOR_RELAY = 1;
     private static final long PASSED_ON = 2;
     private static final int BYTES = 5 * Long.BYTES;
 
-    /** With the frame behind it, which is not read, and whose reference it takes over. */
+    /** Prepends this header to a frame, taking ownership of the frame. */
     ByteBuf with(ByteBuf frame) {
         var head = frame.alloc()
                 .buffer(BYTES, BYTES)
@@ -32,7 +32,7 @@ record DetouredFrame(boolean isForRelay, long uid) {
         return Unpooled.wrappedUnmodifiableBuffer(head, frame);
     }
 
-    /** Reads one; the frame is what is left. Empty, and nothing is read, if the frame has come straight. */
+    /** Consumes the header, or returns empty without reading anything if the frame arrived directly. */
     static Optional<DetouredFrame> read(ByteBuf in) {
         if (in.readableBytes() < BYTES || in.getLong(in.readerIndex()) != MARK) {
             return Optional.empty();
@@ -43,7 +43,7 @@ record DetouredFrame(boolean isForRelay, long uid) {
         long uid = in.readLong();
         in.skipBytes(Long.BYTES);
         if (kind != FOR_RELAY && kind != PASSED_ON) {
-            throw new MalformedException("there is no detour of the kind " + kind);
+            throw new MalformedException("unknown kind of relayed frame: " + kind);
         }
         return Optional.of(new DetouredFrame(kind == FOR_RELAY, uid));
     }

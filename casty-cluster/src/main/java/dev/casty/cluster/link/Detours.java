@@ -12,35 +12,34 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way to a process that this node does not reach, while another node does: frames go both straight and by way of that one. Sessions put them into their
- * order, and take each once, whichever way it came.
+ * Routes frames through a third node when a peer is unreachable directly but reachable from that node.
  *
- * <p>A frame is passed on once, straight to the process that it is for, and is not read on the way. It waits in a lane of its own, so the relay's own messages
- * have room; what finds none is dropped, and its sender sends it again.
+ * <p>Frames are then sent both directly and through the relay, and the session orders and deduplicates them. A relay
+ * forwards a frame over one hop without decoding it. It uses a separate lane, so that its own messages aren't crowded
+ * out; if that lane is full, the frame is dropped and the sender retransmits it.
  *
- * <p>On the loop.
+ * <p>Confined to the event loop.
  */
 public final class Detours {
-    /** For so long after a frame has come that way, answers go that way, too: the other side may have noticed first. */
+    /** How long replies use the relay that a frame came through, since the peer may notice a broken link first. */
     private static final long ANSWER_NANOS = 5_000_000_000L;
 
     private final Transport transport;
     private final MembershipView view;
-    /** Of which processes frames were not acknowledged in time, and nothing since that went straight. */
+    /** Peers whose acknowledgements timed out, and that have not been reached directly since. */
     private final Set<Peer> stalled = new HashSet<>();
 
     private final Map<Peer, Passed> passed = new HashMap<>();
 
-    /** By whom a frame was passed on, and when. */
+    /** The relay through which a peer's last relayed frame arrived, and when. */
     private record Passed(Peer by, long at) {}
 
-    /** Those of one node. */
     public Detours(Transport transport, MembershipView view) {
         this.transport = transport;
         this.view = view;
     }
 
-    /** Sends a frame, and releases it. */
+    /** Sends and releases a frame. */
     void send(Peer to, ByteBuf frame) {
         var relay = relayTo(to);
         if (relay != null) {
@@ -61,7 +60,7 @@ public final class Detours {
         return stalled.contains(to) ? view.relayTo(to) : null;
     }
 
-    /** A process does not acknowledge what was sent to it. */
+    /** Called when a peer fails to acknowledge frames in time. */
     void stalled(Peer peer) {
         if (view.isLive(peer)) {
             stalled.add(peer);
@@ -69,23 +68,24 @@ public final class Detours {
         }
     }
 
-    /** A process has acknowledged something. If nobody has to help any more to reach it, that came of what went straight. */
+    /** Called when a peer acknowledges data. If probes no longer need a relay, the direct path has recovered. */
     void acknowledged(Peer peer) {
         if (stalled.contains(peer) && view.relayTo(peer) == null) {
             stalled.remove(peer);
         }
     }
 
-    /** A process is taken for gone. */
+    /** Called when a peer is declared dead. */
     void failed(Peer peer) {
         stalled.remove(peer);
         passed.remove(peer);
     }
 
     /**
-     * From which process a frame comes that has arrived, with that frame left to be read; null if it was for another one, and is on its way there.
+     * Strips any relay header and returns the frame's original sender. Returns null if the frame was forwarded to
+     * another node or dropped.
      *
-     * @param from who has sent it, to this node
+     * @param from the immediate sender
      */
     public @Nullable Peer arrived(Peer from, ByteBuf frame) {
         var detour = DetouredFrame.read(frame).orElse(null);

@@ -1,86 +1,88 @@
 package dev.casty.cluster.link;
 
-/** The first byte of an item: what it is. */
+/**
+ * The type codes of items, the protocol messages that nodes exchange over a {@link PeerLink}. The code is an item's
+ * first byte.
+ */
 public final class ItemKind {
     public static final int TELL = 1;
     public static final int ASK = 2;
     /** The reply to an ask. */
     public static final int REPLY = 3;
-    /** There is no reply to an ask, and why. */
+    /** The failure of an ask. */
     public static final int FAILURE = 4;
-    /** For an asker whose {@code ReplyTo} has travelled. */
+    /** A reply sent through a {@code ReplyTo} that was passed to another node. */
     public static final int TO_ASKER = 5;
-    /** No reply for such an asker. */
+    /** A failure sent through such a {@code ReplyTo}. */
     public static final int FAIL_ASKER = 6;
-    /** Stop an actor. */
+    /** Stops an actor. */
     public static final int STOP = 7;
-    /** Tell when an actor has stopped. */
+    /** Starts watching an actor for termination. */
     public static final int WATCH = 8;
-    /** Not any more. */
     public static final int UNWATCH = 9;
-    /** An actor that is watched has stopped. */
+    /** A watched actor has stopped. */
     public static final int STOPPED = 10;
-    /** Where is the actor of this name? */
+    /** Asks the directory where a named actor is. */
     public static final int LOCATE = 11;
-    /** There. */
+    /** The response to {@link #LOCATE}. */
     public static final int LOCATED = 12;
-    /** Where the actor of this name is, for who needs to know before a message comes. */
+    /** Announces a directory entry. */
     public static final int REGISTERED = 13;
-    /** No actor of this name is here. */
+    /** The named actor is not on the sending node. */
     public static final int NOT_HERE = 14;
 
-    /** What do you know of actors that I don't? */
+    /** Starts a directory anti-entropy exchange with the sender's digest. */
     public static final int COMPARE = 15;
-    /** That was all; and what do you know? */
+    /** Ends the response to {@link #COMPARE} with the responder's digest. */
     public static final int COMPARED = 16;
 
-    /** Does that actor, over whomever it waits for, wait for this one? */
+    /** A deadlock detection probe, which follows a chain of blocked asks. */
     public static final int PROBE = 17;
 
-    /** Which store the sender has. */
+    /** Announces the sender's storage id. */
     public static final int STORE = 18;
-    /** Something about copies. */
+    /** A message of the replication protocol. */
     public static final int REPLICATION = 19;
-    /** Let a replicated actor run, if its shard is yours. */
+    /** Asks a shard's owner to activate a replicated actor. */
     public static final int ACTIVATE = 20;
-    /** It runs, or why it doesn't. */
+    /** The result of {@link #ACTIVATE}. */
     public static final int ACTIVATED = 21;
-    /** Nobody owns that shard any more: take it. */
+    /** Asks the receiver to take over an unowned shard. */
     public static final int TAKE = 22;
 
-    /** No replicated actor is here any more. */
+    /** The sender is leaving and no longer hosts replicated actors. */
     public static final int LEAVING = 23;
 
-    /** Something about the version of a copy that nobody has to agree on. */
+    /** A message about the version of a replica that is written without a quorum. */
     public static final int VERSION = 24;
 
-    /** Tell when all that was sent to an actor before this has been handled. */
+    /** Requests a notification once an actor has handled all earlier messages. */
     public static final int BARRIER = 25;
-    /** It has. */
+    /** The response to {@link #BARRIER}. */
     public static final int REACHED = 26;
 
-    /** The mailbox of that actor is full: let those wait who send to it. */
+    /** An actor's mailbox is full, so its senders must wait. */
     public static final int HOLD = 27;
-    /** There is room again. */
+    /** Ends a {@link #HOLD}. */
     public static final int GO_ON = 28;
-    /** Is there? */
+    /** Asks whether a {@link #HOLD} still applies. */
     public static final int MAY_GO_ON = 29;
 
-    /** Do you keep a state of an actor of this name in another scope? */
+    /** Asks whether the receiver stores an actor of the same name in another scope. */
     public static final int OTHER_SCOPE = 40;
-    /** Its path; empty if not. */
+    /** The response to {@link #OTHER_SCOPE}: that actor's path, or an empty string. */
     public static final int IN_OTHER_SCOPE = 41;
 
-    /** A question of a program that looks into nodes. */
+    /** A request from an inspection tool. */
     public static final int INQUIRE = 42;
-    /** The answer. */
+    /** The response to {@link #INQUIRE}. */
     public static final int INQUIRY_ANSWERED = 43;
 
     private ItemKind() {}
 
     /**
-     * Whether the peer may wait for this item without a timeout, and would not request it again. That includes replies,
-     * because an attempt of a delivery has no timeout.
+     * Returns whether the peer may wait for this item without a timeout and would not request it again. That includes
+     * replies, because a delivery attempt has no timeout.
      */
     static boolean isAwaited(int kind) {
         return kind == STOPPED || kind == REACHED || kind == REPLY || kind == FAILURE;

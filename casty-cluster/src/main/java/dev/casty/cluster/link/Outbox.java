@@ -8,8 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was said to a peer and waits for the loop: items one behind the other, each with its length before it, in batches. Whoever
- * says something copies it in and goes on; one call of the loop takes all that has gathered meanwhile.
+ * Batches the items that any thread sends to a peer until the event loop takes them. Items are copied in with a length
+ * prefix, so one loop task handles everything that has accumulated.
  */
 final class Outbox {
     private static final int FIRST_BYTES = 1024;
@@ -19,7 +19,7 @@ final class Outbox {
     private final ByteBufAllocator buffers;
     private final List<ByteBuf> full = new ArrayList<>();
     private @Nullable ByteBuf open;
-    /** As large as the last batch was: it grows by copies. */
+    /** The size of the last batch, used for the next one because growing a buffer copies it. */
     private int usual = FIRST_BYTES;
 
     private boolean announced;
@@ -30,7 +30,7 @@ final class Outbox {
         this.buffers = buffers;
     }
 
-    /** Adds a copy of an item. Whether the loop is to be told that there is something. */
+    /** Appends a copy of an item. Returns whether the caller must schedule a flush. */
     synchronized boolean add(ByteBuf item) {
         if (closed) {
             return false;
@@ -53,7 +53,7 @@ final class Outbox {
         return news;
     }
 
-    /** Takes all that there is: the batches are the caller's then. The loop is to be told again of what comes next. */
+    /** Removes all batches and transfers their ownership to the caller. The next item requests a flush again. */
     synchronized List<ByteBuf> take() {
         announced = false;
         var last = open;
@@ -73,13 +73,12 @@ final class Outbox {
         return all;
     }
 
-    /** Gives back what it has, and keeps nothing that is added from now on. */
+    /** Releases all batches and discards any later items. */
     synchronized void close() {
         closed = true;
         take().forEach(ByteBuf::release);
     }
 
-    /** How many bytes wait for the loop. */
     long bytes() {
         return bytes;
     }

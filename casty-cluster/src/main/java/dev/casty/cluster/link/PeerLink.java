@@ -18,15 +18,17 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way to one other process and back. Any thread may say something; the loop does the rest. While the cluster takes the process
- * for gone nothing is said to it, and what was on its way is given up.
+ * A reliable, ordered channel for exchanging items with one peer process.
+ *
+ * <p>Any thread may send; everything else runs on the event loop. While the peer is declared dead, nothing is sent to
+ * it, and items in flight are abandoned.
  */
 public final class PeerLink implements Session.Effects {
-    /** How many bytes may wait for that process before who sends more has to wait. */
+    /** The unacknowledged bytes above which senders block. */
     private static final long MAX_BACKLOG = 8 * 1024 * 1024;
-    /** A part of a stream: so small that what is more urgent needn't wait for it. */
+    /** The size of a stream chunk, small enough not to delay more urgent frames. */
     private static final int PART_BYTES = 64 * 1024;
-    /** A sender that waits looks this often whether the process is gone. */
+    /** How often a blocked sender checks whether the peer is dead. */
     private static final long ROOM_CHECK_NANOS = 100_000_000;
 
     private final PeerLinks links;
@@ -38,7 +40,7 @@ public final class PeerLink implements Session.Effects {
     private final Backpressure backpressure;
     private final TypeExchange types = new TypeExchange();
     private final Queue<Thread> waiting = new ConcurrentLinkedQueue<>();
-    /** What could not be said, and must be if the process is not gone after all. */
+    /** Unsent items that the peer will still be waiting for if it turns out to be alive. */
     private final Queue<ByteBuf> owed = new ConcurrentLinkedQueue<>();
 
     private volatile long inFlight;
@@ -59,24 +61,21 @@ public final class PeerLink implements Session.Effects {
         session = Session.first(peer.uid(), links.nextSession(), this);
     }
 
-    /** The other process. */
     public Peer peer() {
         return peer;
     }
 
-    /** The actors there to which nothing is to be sent now. */
     public Backpressure backpressure() {
         return backpressure;
     }
 
-    /** What both nodes know of each other's types. */
     public TypeExchange types() {
         return types;
     }
 
-    // ---- saying something: any thread
+    // ---- sending, from any thread
 
-    /** As {@link #say(ByteBuf)}, of an item that is written now. */
+    /** Serializes an item and sends it like {@link #say(ByteBuf)}. */
     public boolean say(Consumer<ByteBuf> writing) {
         var item = ScratchBuffer.take();
         try {
@@ -87,19 +86,19 @@ public final class PeerLink implements Session.Effects {
         }
     }
 
-    /** As {@link #say(Consumer)}, of an item that ends with a value of this type. */
+    /** Sends an item that ends with a value of the given type. */
     public boolean say(SentType type, Consumer<ByteBuf> writing) {
         return say(type, Map.of(), writing);
     }
 
-    /** As {@link #say(SentType, Consumer)}, with texts for those who listen on the other side. */
+    /** Sends such an item with headers for the peer's message listeners. */
     public boolean say(SentType type, Map<String, String> texts, Consumer<ByteBuf> writing) {
         return texts.isEmpty() && types.isTold(type) ? say(writing) : types.say(type, texts, writing, this::say);
     }
 
     /**
-     * Says an item, which is copied. Waits while too much is on its way. False if the process is taken for gone; what it waits for is said all the same if
-     * it is not.
+     * Sends a copy of an item, blocking while the backlog is too large. Returns false if the peer is declared dead; an
+     * item that the peer waits for is then sent if it recovers.
      */
     private boolean say(ByteBuf item) {
         if (reachable && backlog() > MAX_BACKLOG) {
@@ -121,11 +120,11 @@ public final class PeerLink implements Session.Effects {
         return ItemKind.isAwaited(item.getByte(item.readerIndex()));
     }
 
-    /** Keeps what the process waits for, and would not ask for again: only this side may be wrong about the other. */
+    /** Keeps an item that the peer waits for and won't request again, since it may not know it was declared dead. */
     private void owe(ByteBuf item) {
         owed.add(Unpooled.copiedBuffer(item));
         if (reachable) {
-            sayOwed(); // it has come back meanwhile
+            sayOwed(); // the peer has recovered meanwhile
         }
     }
 
@@ -141,7 +140,7 @@ public final class PeerLink implements Session.Effects {
 
     private void awaitRoom() {
         if (loop.isCurrent()) {
-            return; // what the loop itself says is the answer to what others have said
+            return; // the loop must not block, and it only responds to incoming items
         }
         var thread = Thread.currentThread();
         while (reachable && backlog() > MAX_BACKLOG && !thread.isInterrupted()) {
@@ -159,7 +158,7 @@ public final class PeerLink implements Session.Effects {
         }
     }
 
-    // ---- the rest: on the loop
+    // ---- event loop only
 
     private void flush() {
         long now = loop.nanoTime();
@@ -182,12 +181,11 @@ public final class PeerLink implements Session.Effects {
         session.send(batch, batch.readerIndex() == 0, now);
     }
 
-    /** A frame has come from there. */
     public void receive(ByteBuf frame) {
         receivedAt = loop.nanoTime();
         try {
             if (!session.receive(links.self().uid(), frame, receivedAt)) {
-                links.transport().reject(peer, "a frame without a head");
+                links.transport().reject(peer, "a frame has no valid session header");
             }
         } catch (MalformedException e) {
             reassembly.clear();
@@ -196,7 +194,7 @@ public final class PeerLink implements Session.Effects {
         arm();
     }
 
-    /** When the last frame came, by the clock of the loop: for what is in it. */
+    /** Returns the loop time at which the last frame arrived, which is the basis for the deadlines of its asks. */
     public long receivedAt() {
         return receivedAt;
     }
@@ -206,7 +204,7 @@ public final class PeerLink implements Session.Effects {
         arm();
     }
 
-    /** The process is taken for gone: what may not have arrived is given up. */
+    /** Abandons unacknowledged items, because the peer has been declared dead. */
     public void fail() {
         reachable = false;
         links.detours().failed(peer);
@@ -221,7 +219,7 @@ public final class PeerLink implements Session.Effects {
         backpressure.clear();
     }
 
-    /** It is not gone after all. */
+    /** Resumes sending, because the peer has turned out to be alive. */
     public void recover() {
         reachable = !links.hasEnded();
         if (reachable) {
@@ -229,7 +227,7 @@ public final class PeerLink implements Session.Effects {
         }
     }
 
-    /** This node ends: what was not said is given up, nobody is told, and who waits for room waits no more. */
+    /** Discards unsent items without reporting them and releases blocked senders, because this node is stopping. */
     void end() {
         reachable = false;
         owed.clear();
@@ -300,7 +298,7 @@ public final class PeerLink implements Session.Effects {
 
     @Override
     public void forgotten() {
-        // Not within a call of the session, which is over then.
+        // Deferred, because the listener replaces the session that is making this call.
         loop.execute(() -> links.listener().forgottenBy(this));
     }
 

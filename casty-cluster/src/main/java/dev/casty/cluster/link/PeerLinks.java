@@ -18,8 +18,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ways to other processes, by process. A way is kept while its process is a member, and as long as it may become one again. Later it is
- * known only to refs that somebody here still has, and goes with them.
+ * The registry of a node's {@link PeerLink} objects, one per peer process.
+ *
+ * <p>A link is retained while its peer is a member or may rejoin. After that it is held weakly, so it lives only as
+ * long as the local refs that use it.
  */
 public final class PeerLinks {
     private final Transport transport;
@@ -31,28 +33,27 @@ public final class PeerLinks {
     private final AtomicLong lastSession = new AtomicLong();
     private final Map<Peer, PeerLink> links = new ConcurrentHashMap<>();
     private final Map<Peer, WeakReference<PeerLink>> former = new ConcurrentHashMap<>();
-    /** Those that were strangers when it was looked the last time. */
+    /** The peers that the previous sweep found to be non-members. */
     private Set<Peer> strangers = Set.of();
 
     private volatile boolean ended;
 
-    /** What comes of what passes between processes. Called on the loop. */
+    /** A callback for the events of all links. It runs on the event loop. */
     public interface Listener {
-        /** An item has arrived; it can be read during the call. */
+        /** Called with an incoming item, which is valid only during the call. */
         void received(PeerLink from, ByteBuf item);
 
-        /** An item was given up, because its process is taken for gone. */
+        /** Called with an item that was abandoned because its peer was declared dead. */
         void lost(ByteBuf item);
 
-        /** A process that is a member has taken this one for gone, and has forgotten it since: the two begin anew. */
+        /** Called when a member has declared this node dead and then forgotten it, so both must start afresh. */
         void forgottenBy(PeerLink peer);
     }
 
     /**
-     * The ways from one process.
+     * Creates an empty registry.
      *
-     * @param local how threads wait for room
-     * @param maxItemBytes how large an item may be
+     * @param local parks and unparks blocked senders
      */
     public PeerLinks(
             Transport transport, Detours detours, Peer self, HostedSystem local, int maxItemBytes, Listener listener) {
@@ -64,7 +65,6 @@ public final class PeerLinks {
         this.listener = listener;
     }
 
-    // ---- what all of them share
 
     Transport transport() {
         return transport;
@@ -94,9 +94,8 @@ public final class PeerLinks {
         return lastSession.incrementAndGet();
     }
 
-    // ---- one for each process
 
-    /** The way to a process. Any thread. */
+    /** Returns the link to a peer, creating it if necessary. Thread-safe. */
     public PeerLink to(Peer peer) {
         var known = links.get(peer);
         return known == null ? links.computeIfAbsent(peer, this::recall) : known;
@@ -108,20 +107,21 @@ public final class PeerLinks {
         return link == null ? new PeerLink(this, peer) : link;
     }
 
-    /** The way to a process to which there is one. */
+    /** Returns the retained link to a peer, or null. */
     @Nullable
     public PeerLink known(Peer peer) {
         return links.get(peer);
     }
 
-    /** All that are kept. */
+    /** Returns all retained links. */
     public Collection<PeerLink> all() {
         return links.values();
     }
 
     /**
-     * Looks who is a stranger, and calls those {@code gone} that were it the last time, too: a ref to a new member may come before it is
-     * known that there is one. On the loop, now and then.
+     * Releases the links whose peers were non-members in two consecutive sweeps, and passes them to {@code gone}. One
+     * sweep is not enough, because a ref to a new member can arrive before the news of its joining. Called periodically
+     * on the event loop.
      */
     public void sweep(MembershipView view, Consumer<PeerLink> gone) {
         former.values().removeIf(each -> each.get() == null);
@@ -141,26 +141,25 @@ public final class PeerLinks {
         strangers = found;
     }
 
-    /** Nobody who could come back: unknown, forgotten, or with an address that is another process's now. */
+    /** Returns whether the peer can't rejoin: it is unknown or forgotten, or another process has its address. */
     private boolean isStranger(Peer peer, MembershipView view, Set<NodeAddress> addresses) {
         return !view.isLive(peer) && (addresses.contains(peer.address()) || !view.remembers(peer));
     }
 
     private void release(PeerLink link) {
-        // In this order: whoever looks for it meanwhile finds it in one place or the other.
+        // In this order, so that a concurrent lookup finds the link in one of the maps.
         former.put(link.peer(), new WeakReference<>(link));
         links.remove(link.peer());
     }
 
-    // ---- the end
 
-    /** Nothing is sent or received any more: who waits for room waits no longer. */
+    /** Stops all links and releases blocked senders. */
     public void end() {
         ended = true;
         links.values().forEach(PeerLink::end);
     }
 
-    /** Whether nothing can be sent any more. Any thread. */
+    /** Returns whether {@link #end} has been called. Thread-safe. */
     public boolean hasEnded() {
         return ended;
     }

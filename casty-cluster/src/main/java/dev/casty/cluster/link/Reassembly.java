@@ -7,18 +7,20 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes items again of the parts of a peer's stream, which are cut anywhere. For the loop. */
+/**
+ * Reassembles length-prefixed items from a peer's stream, whose chunks may split an item anywhere. Confined to the
+ * event loop.
+ */
 final class Reassembly {
     private static final int FIRST_BYTES = 4096;
-    /** A larger buffer is not kept. */
     private static final int MAX_KEPT_BYTES = 256 * 1024;
-    /** The most bytes that a length has. */
+    /** The maximum size of a length prefix. */
     private static final int LENGTH_BYTES = 5;
 
     private static final Logger LOG = LoggerFactory.getLogger(Reassembly.class);
 
     private final int maxItem;
-    /** On the heap: what is read out of it is read out of its array. */
+    /** A heap buffer, because decoders read its backing array. */
     private ByteBuf rest = Unpooled.buffer(FIRST_BYTES);
 
     Reassembly(int maxItem) {
@@ -26,8 +28,9 @@ final class Reassembly {
     }
 
     /**
-     * Takes a part in, and gives out the items that are whole now, each as all that can be read of a buffer during the call. One that can't be handled
-     * is logged, and those behind it are given out all the same; only after one that is malformed nothing can be understood.
+     * Appends a chunk and passes each complete item to the consumer, as the readable bytes of a buffer that is valid
+     * during the call. If handling an item fails, the failure is logged and later items are still delivered. Only a
+     * malformed item aborts the stream.
      */
     void add(ByteBuf part, Consumer<ByteBuf> items) {
         rest.writeBytes(part);
@@ -35,15 +38,15 @@ final class Reassembly {
         for (int length = nextLength(); length > 0; length = nextLength()) {
             int start = rest.readerIndex();
             int next = start + length;
-            // No slices: they cost more than what is in most items.
+            // Avoids a slice, which would cost more than decoding a typical item.
             rest.writerIndex(next);
             try {
                 items.accept(rest);
             } catch (MalformedException e) {
                 throw e;
             } catch (RuntimeException | LinkageError e) {
-                // The latter where a message's class can't be initialized.
-                LOG.error("an item of the kind {} that another node has sent was not handled", rest.getByte(start), e);
+                // A LinkageError occurs if a message class can't be initialized.
+                LOG.error("Failed to handle an item of kind {} from another node; it was dropped", rest.getByte(start), e);
             }
             rest.setIndex(next, end);
         }
@@ -54,7 +57,7 @@ final class Reassembly {
         }
     }
 
-    /** How long the item is that begins here; 0 if it is not whole yet. */
+    /** Reads the length of the next item, or returns 0 if the item is incomplete. */
     private int nextLength() {
         int start = rest.readerIndex();
         long length = 0;
@@ -66,7 +69,7 @@ final class Reassembly {
             }
         }
         if (rest.readerIndex() - start == LENGTH_BYTES) {
-            throw new MalformedException("expected the length of an item, in at most " + LENGTH_BYTES + " bytes");
+            throw new MalformedException("expected an item length of at most " + LENGTH_BYTES + " bytes");
         }
         rest.readerIndex(start);
         return 0;
@@ -83,12 +86,12 @@ final class Reassembly {
         return (int) length;
     }
 
-    /** Takes no more room than what has begun, because little will come. */
+    /** Shrinks the buffer to its content, when little further input is expected. */
     void shrink() {
         rest = Unpooled.buffer(rest.readableBytes()).writeBytes(rest);
     }
 
-    /** What was begun will not be ended. */
+    /** Discards any incomplete item. */
     void clear() {
         rest.clear();
     }

@@ -5,14 +5,15 @@ import io.netty.buffer.ByteBuf;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Names of actors that have come lately: for the next message to the same actor no string has to be made. For the loop. */
+/**
+ * A cache of recently decoded actor names, which avoids allocating a string per message. Confined to the event loop.
+ */
 public final class RecentNames {
-    /** A power of two. */
+    /** Must be a power of two. */
     private static final int PLACES = 512;
 
     private final ActorAddress.@Nullable Named[] recent = new ActorAddress.Named[PLACES];
 
-    /** Reads a name. */
     ActorAddress.Named read(ByteBuf in) {
         int start = in.readerIndex();
         int length = Primitives.readNumber(in, ActorAddress.MAX_NAME_BYTES);

@@ -3,10 +3,9 @@ package dev.casty.cluster.link;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 
-/** A thread's buffer in which an item is written before it goes into an {@link Outbox}. */
+/** A reusable per-thread buffer in which an item is serialized before it is copied to an {@link Outbox}. */
 final class ScratchBuffer {
     private static final int FIRST_BYTES = 512;
-    /** A larger one is not kept. */
     private static final int MAX_KEPT_BYTES = 64 * 1024;
 
     private static final ThreadLocal<ScratchBuffer> OF_THREAD = ThreadLocal.withInitial(ScratchBuffer::new);
@@ -16,7 +15,10 @@ final class ScratchBuffer {
 
     private ScratchBuffer() {}
 
-    /** An empty buffer, to be given back; another one if the thread's own is in use: a codec of the user's may send something. */
+    /**
+     * Returns an empty buffer, which the caller must release. Allocates a new one if the thread's buffer is in use,
+     * which happens when a user's codec sends a message.
+     */
     static ByteBuf take() {
         var own = OF_THREAD.get();
         if (own.taken) {
@@ -26,7 +28,6 @@ final class ScratchBuffer {
         return own.buffer.clear();
     }
 
-    /** It is free again. */
     static void giveBack(ByteBuf buffer) {
         var own = OF_THREAD.get();
         if (own.buffer == buffer) {

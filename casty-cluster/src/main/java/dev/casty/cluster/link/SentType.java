@@ -1,9 +1,9 @@
 package dev.casty.cluster.link;
 
 /**
- * A type whose values are sent from node to node.
+ * Describes a message or reply type whose values are sent between nodes.
  *
- * @param id by which both nodes know it
- * @param signature as what this node writes and reads its values
+ * @param id the identifier that both nodes use for it
+ * @param signature the structure with which this node serializes its values
  */
 public record SentType(long id, String signature) {}

@@ -14,34 +14,39 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * What two nodes tell each other of the types of which they send values: another version of the program must not take an {@code Instant} for a {@code Duration}.
+ * Exchanges type signatures with one peer, so that different application versions detect incompatible types instead of,
+ * for example, reading an {@code Instant} as a {@code Duration}.
  *
- * <p>Behind the first value of a type stand its number, its signature and a {@linkplain #MARK mark}. Versions that know nothing of that read the value
- * and look no further, and of what they send nothing is known. Texts for those who listen to messages stand between the two, if there are any.
+ * <p>The first value of each type is followed by a trailer: the type's id and signature, any headers for message
+ * listeners, and a {@linkplain #MARK marker}. Earlier versions ignore the trailer and send none, so their values are
+ * not checked.
  */
 public final class TypeExchange {
-    /** No value of MessagePack begins with it. One may end with it, and then nothing follows. */
+    /** No MessagePack value starts with this byte. A value may end with it, in which case the trailer is empty. */
     private static final int MARK = 0xc1;
-    /** Of more texts the others are left out. */
+    /** Further headers are ignored. */
     private static final int MAX_TEXTS = 64;
-    /** More of a stranger's signatures is not kept. */
+    /** Limits the total length of the signatures stored for a peer. */
     private static final int MAX_CHARS = 1 << 20;
 
-    /** Replaced when what was said may be lost: who was about to note something notes it where nobody looks. */
+    /** Replaced rather than cleared when items may be lost, so that a concurrent sender updates the obsolete set. */
     private volatile Set<SentType> told = ConcurrentHashMap.newKeySet();
-    /** What the other side has said of types whose values were not looked at yet, or can't be read. On the loop. */
+    /** The peer's signatures that are unchecked or incompatible. Confined to the event loop. */
     private final Map<Long, String> heard = new HashMap<>();
 
     private int heardChars;
 
     // ---- any thread
 
-    /** Whether nothing has to stand behind a value of this type. For each message, so it allocates nothing. */
+    /** Returns whether the type needs no trailer. Called for every message, so it must not allocate. */
     boolean isTold(SentType type) {
         return type.signature().equals(Signatures.UNKNOWN) || told.contains(type);
     }
 
-    /** Says an item that ends with a value of this type. Others may say more of the type before the other side knows it; then both tell it. */
+    /**
+     * Sends an item that ends with a value of the given type, adding a trailer if needed. Concurrent senders may each
+     * announce the same type, which is harmless.
+     */
     boolean say(
             SentType type, Map<String, String> texts, Consumer<ByteBuf> writing, Predicate<Consumer<ByteBuf>> link) {
         var known = told;
@@ -71,14 +76,14 @@ public final class TypeExchange {
         return said;
     }
 
-    /** What was said may not have arrived. */
+    /** Announces all types again, because earlier items may have been lost. */
     void restart() {
         told = ConcurrentHashMap.newKeySet();
     }
 
-    // ---- the loop
+    // ---- event loop only
 
-    /** Looks what stands behind a value, with which the rest of an item begins. */
+    /** Records the signature, if any, that follows the value at the buffer's reader index. */
     public void hear(ByteBuf value) {
         if (!hasType(value)) {
             return;
@@ -89,11 +94,11 @@ public final class TypeExchange {
                 keep(in.unpackLong(), in.unpackString());
             }
         } catch (CodecException e) {
-            // Who reads the value says what is wrong with it.
+            // The error is reported when the value itself is decoded.
         }
     }
 
-    /** The texts that stand behind the value with which the rest of an item begins, for those who listen here; empty if there are none. */
+    /** Returns the headers, if any, that follow the value at the buffer's reader index. */
     public static Map<String, String> texts(ByteBuf value) {
         if (!hasType(value)) {
             return Map.of();
@@ -110,12 +115,12 @@ public final class TypeExchange {
                 texts.put(in.unpackString(), in.unpackString());
             }
         } catch (CodecException e) {
-            // Only the mark was left. Nobody needs the texts to handle the message.
+            // The trailer held only the marker. The message can be handled without headers.
         }
         return texts;
     }
 
-    /** Whether there may be a type, or texts, behind a value. */
+    /** Returns whether the value may be followed by a trailer. */
     static boolean hasType(ByteBuf value) {
         return value.isReadable() && (value.getByte(value.writerIndex() - 1) & 0xff) == MARK;
     }
@@ -128,9 +133,9 @@ public final class TypeExchange {
     }
 
     /**
-     * Makes sure that values of this type, as the other side writes them, can be read here.
+     * Checks that this node can read the type as the peer writes it.
      *
-     * @throws CodecException naming what can't
+     * @throws CodecException naming the incompatibility
      */
     public void requireReadable(SentType type) {
         var written = heard.isEmpty() ? null : heard.get(type.id());

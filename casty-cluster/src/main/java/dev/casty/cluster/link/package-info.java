@@ -1,6 +1,6 @@
 /**
- * The ways to other processes: items in order and once, as long as both sides take each other for members. What is in an item is for later packages to
- * know; here are only its kind, and whom it is for.
+ * Links between node processes, which deliver items in order and without duplicates as long as both sides consider each
+ * other members. This package defines only an item's kind and recipient; higher layers define its content.
  */
 @NullMarked
 package dev.casty.cluster.link;

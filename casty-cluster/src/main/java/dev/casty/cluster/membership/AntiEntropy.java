@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * Makes up for what got lost: compares now and then what this node knows with what another does, and looks for those that it has
- * lost sight of, so that a partition heals by itself.
+ * Repairs membership state that gossip has missed, by periodically comparing it with a random member's. It also
+ * contacts failed members and seeds, so that partitions heal automatically.
  */
 final class AntiEntropy {
     private static final int PERIODS_BETWEEN_COMPARISONS = 10;
     private static final int PERIODS_BETWEEN_SEARCHES = 5;
-    /** How many rumors one message has at most. */
+    /** The maximum number of rumors per message. */
     static final int MAX_STATE = 500;
 
     private final Peer self;
@@ -39,7 +39,7 @@ final class AntiEntropy {
         seeds.forEach(each -> tell(each, Digests.ALL, Digests.ALL));
     }
 
-    /** Once a period. */
+    /** Runs once per protocol period. */
     void round() {
         periods++;
         var live = members.states().live();
@@ -59,17 +59,17 @@ final class AntiEntropy {
     private void lookForFailed() {
         members.states()
                 .someFailed()
-                // Where it was there may be another process now.
+                // Another process may have taken over the address.
                 .filter(each -> members.states().liveAt(each.address()).isEmpty())
                 .ifPresent(each -> compareWith(each, members.states().digests().whole()));
     }
 
-    /** Two halves that once found no common seed, or have forgotten each other, meet at one. */
+    /** Reunites two halves of a cluster that started separately or have forgotten each other. */
     private void lookForSeed() {
         if (!seeds.isEmpty()) {
             var seed = seeds.get(random.nextInt(seeds.size()));
             if (members.states().liveAt(seed).isEmpty()) {
-                // It may be a member by another name.
+                // The seed may already be a member under another name.
                 effects.send(seed, new Compare(self, members.states().digests().toCompare(), members.news()));
             }
         }

@@ -1,18 +1,12 @@
 package dev.casty.cluster.membership;
 
-/**
- * Something that has happened to a member, as this node sees it.
- *
- * @param kind what
- * @param peer to whom
- */
+/** A membership event as observed by this node: a peer has joined, left, failed or recovered. */
 public record Change(Kind kind, Peer peer) {
-    /** What can happen. */
     public enum Kind {
         JOINED,
         LEFT,
         FAILED,
-        /** It was taken for failed, and is not. */
+        /** The peer was declared dead but has turned out to be alive. */
         RECOVERED
     }
 }

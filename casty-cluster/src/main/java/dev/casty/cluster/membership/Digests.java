@@ -5,20 +5,19 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * What this node believes, in a few numbers: the same for all who take the same peers for alive, in the same incarnations. Each
- * peer belongs to one part of {@value #PARTS}, so that two nodes who differ in a few peers need not tell each other of all.
+ * An incremental checksum of the live members and their incarnations, used for anti-entropy. Peers are hashed into
+ * {@value #PARTS} buckets, so that two nodes exchange only the buckets that differ.
  */
 final class Digests {
     static final int PARTS = 64;
-    /** All parts, as a set of bits. */
+    /** The bit set of all buckets. */
     static final long ALL = -1;
-    /** Where there are so few, one number for all of them takes less than a number for each part. */
+    /** With up to this many members, a single checksum is cheaper than one per bucket. */
     private static final int FEW = 32;
 
     private final long[] sums = new long[PARTS];
     private int counted;
 
-    /** Which part a peer belongs to. */
     static int partOf(Peer peer) {
         return (int) (StableHash.mix(peer.uid()) & (PARTS - 1));
     }
@@ -42,17 +41,16 @@ final class Digests {
         return StableHash.numbered(StableHash.numbered(address, rumor.peer().uid()), rumor.incarnation());
     }
 
-    /** The sum of everything, or the sums of the parts. */
+    /** Returns the total for a small cluster, and otherwise the checksum of each bucket. */
     List<Long> toCompare() {
         return counted <= FEW ? whole() : Arrays.stream(sums).boxed().toList();
     }
 
-    /** The sum of everything. */
     List<Long> whole() {
         return List.of(Arrays.stream(sums).sum());
     }
 
-    /** In which parts another one believes something else, as a set of bits. */
+    /** Returns the bit set of the buckets in which another node's digest differs. */
     long differences(List<Long> others) {
         if (others.size() != PARTS) {
             return others.equals(whole()) ? 0 : ALL;

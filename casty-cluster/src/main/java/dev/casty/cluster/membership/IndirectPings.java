@@ -8,18 +8,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Pings for others, who hear nothing from a peer themselves (SWIM §3.1). */
+/** Handles ping requests by probing a peer on behalf of a member that can't reach it (SWIM §3.1). */
 final class IndirectPings {
-    /** How many are kept in mind. Who asks for more gets no answer from here. */
+    /** The limit of pending pings. Further requests are ignored. */
     private static final int MAX = 256;
-    /** Who pings for another says so when the answer is late, while that one still waits: at this part of its time. */
+    /** The fraction of the ping timeout after which a nack is sent, so that it arrives while the requester waits. */
     private static final double NACK_AFTER = 0.8;
 
     private final Peer self;
     private final SwimSettings settings;
     private final Effects effects;
     private final Members members;
-    /** By the number of the ping, the oldest first. */
+    /** Keyed by ping sequence number, oldest first. */
     private final Map<Long, RelayedPing> pings = new LinkedHashMap<>();
 
     private static final class RelayedPing {
@@ -40,7 +40,7 @@ final class IndirectPings {
         this.members = members;
     }
 
-    /** Somebody asks to ping another: here is a number for it. */
+    /** Pings the request's target with the given sequence number. */
     void run(PingRequest request, long number, long now) {
         if (pings.size() < MAX) {
             pings.put(number, new RelayedPing(request, now + (long) (settings.pingTimeoutNanos() * NACK_AFTER)));
@@ -49,7 +49,7 @@ final class IndirectPings {
         }
     }
 
-    /** The peer answers: who asked is told, also where that was told before that nothing is heard. */
+    /** Forwards the target's ack to the requester, even if a nack was already sent. */
     void answered(long number) {
         var ping = pings.remove(number);
         if (ping != null) {
@@ -58,14 +58,13 @@ final class IndirectPings {
         }
     }
 
-    /** There is nothing to wait for. */
+    /** Sends nacks immediately, because the target refused the connection. */
     void refused(Peer peer) {
         pings.values().stream()
                 .filter(each -> each.request.target().equals(peer))
                 .forEach(this::nack);
     }
 
-    /** What is due. */
     void tick(long now) {
         for (var each : List.copyOf(pings.entrySet())) {
             var ping = each.getValue();
@@ -86,7 +85,6 @@ final class IndirectPings {
         }
     }
 
-    /** When there is something to do next. */
     long nextDeadline() {
         return pings.values().stream()
                 .filter(each -> !each.nacked)
@@ -95,7 +93,7 @@ final class IndirectPings {
                 .orElse(Long.MAX_VALUE);
     }
 
-    /** The clock went on while this node did not. */
+    /** Postpones all deadlines after this node was paused. */
     void shift(long nanos) {
         pings.values().forEach(each -> each.nackAt += nanos);
     }

@@ -1,25 +1,25 @@
 package dev.casty.cluster.membership;
 
 /**
- * How much this node doubts itself (Lifeguard §IV.A): it may be its own slowness that makes others look dead. The more it
- * does, the more time it gives them.
+ * Lifeguard's local health multiplier (§IV.A), which lengthens probe timeouts when this node's own slowness may be
+ * making others look dead.
  */
 final class LocalHealth {
     private static final int MAX = 8;
 
     private int score;
 
-    /** A probe went well. */
+    /** Records a successful probe. */
     void better() {
         score = Math.max(0, score - 1);
     }
 
-    /** Something went wrong that may be its own fault. */
+    /** Records a failure that may be this node's own fault. */
     void worse(int by) {
         score = Math.min(MAX, score + by);
     }
 
-    /** A time that others have, scaled. */
+    /** Scales a timeout by the multiplier. */
     long scaled(long nanos) {
         return nanos * (score + 1);
     }

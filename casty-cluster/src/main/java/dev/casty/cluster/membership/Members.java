@@ -6,10 +6,11 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which rumors are believed (SWIM §4.2), what time suspects have left, and what is passed on. Says what changes.
+ * Applies SWIM's rules for updating the membership list (§4.2): merges rumors, refutes suspicions of this node, expires
+ * suspects and reports changes.
  */
 final class Members {
-    /** How many that are gone are remembered, whatever the settings say. */
+    /** The limit of remembered dead or departed members, regardless of the settings. */
     static final int MAX_GONE = 10_000;
 
     private final Peer self;
@@ -29,14 +30,14 @@ final class Members {
         rumors.add(first);
     }
 
-    /** What is believed. To be changed here alone. */
+    /** Returns the member states, which only this class may modify. */
     PeerStates states() {
         return states;
     }
 
-    // ---- hearing
+    // ---- incoming rumors
 
-    /** Takes a rumor in. Whether the one it is about should be asked. */
+    /** Merges a rumor. Returns whether the caller should ping its subject. */
     boolean hear(Rumor rumor, long now) {
         var known = states.of(rumor.peer());
         if (known == states.own()) {
@@ -48,7 +49,7 @@ final class Members {
             return false;
         }
         if (known != null && known.doubts(rumor, now)) {
-            // Who says so may have been on the other side of a partition: the one it is about shall object here, too.
+            // The accuser may have been across a partition, so give the peer a chance to refute it here too.
             believe(known, new Rumor(rumor.peer(), Status.SUSPECT, rumor.incarnation(), rumor.accuser()), now);
             return known.suspicion().ask(now);
         }
@@ -58,7 +59,7 @@ final class Members {
 
     private void believe(@Nullable PeerState known, Rumor rumor, long now) {
         if (known == null) {
-            // Of one that was never a member it does not matter that it is none any more.
+            // Ignore the failure or departure of a peer that was never a member.
             if (rumor.status().isLive()) {
                 add(rumor, now);
             }
@@ -69,7 +70,7 @@ final class Members {
         }
     }
 
-    /** It lives, whatever others say: the next incarnation begins. */
+    /** Refutes a suspicion or death of this node by starting a new incarnation. */
     private void hearOfSelf(Rumor rumor, long now) {
         var own = states.own().rumor();
         if (own.status() == Status.LEFT || rumor.status() == Status.ALIVE) {
@@ -79,12 +80,12 @@ final class Members {
             health.worse(1);
             say(Status.ALIVE, rumor.incarnation() + 1, now);
         } else {
-            // Somebody has missed that it objected.
+            // The sender has missed the refutation.
             rumors.add(own);
         }
     }
 
-    /** Where it was is this node now. It is not a member, and has not been one since this node began. */
+    /** Declares an earlier process at this node's address dead. */
     private void hearOfPredecessor(Rumor rumor) {
         if (rumor.status().isLive()) {
             rumors.add(new Rumor(rumor.peer(), Status.FAILED, rumor.incarnation(), self.uid()));
@@ -131,14 +132,12 @@ final class Members {
         effects.changed(new Change(kind, rumor.peer()));
     }
 
-    // ---- accusing
+    // ---- local verdicts
 
-    /** It did not answer. */
     void suspect(Peer peer, long now) {
         accuse(peer, Status.SUSPECT, now);
     }
 
-    /** It is gone, for sure. */
     void bury(Peer peer, long now) {
         accuse(peer, Status.FAILED, now);
     }
@@ -150,14 +149,13 @@ final class Members {
         }
     }
 
-    /** This node says good-bye. */
     void leave(long now) {
         say(Status.LEFT, states.own().rumor().incarnation(), now);
     }
 
-    // ---- time
+    // ---- timers
 
-    /** Whose time is over has failed. */
+    /** Declares suspects dead whose suspicion has expired. */
     void tick(long now) {
         for (var each : List.copyOf(states.suspects())) {
             if (each.suspicion().deadline() - now <= 0) {
@@ -166,7 +164,7 @@ final class Members {
         }
     }
 
-    /** Who failed long ago is forgotten. */
+    /** Forgets members that died or left long ago. */
     void forget(long now) {
         while (!states.gone().isEmpty()) {
             var oldest = states.gone().iterator().next();
@@ -177,19 +175,21 @@ final class Members {
         }
     }
 
-    /** When somebody's time is over, if nothing happens before. */
     long nextDeadline() {
         return states.nextDeadline();
     }
 
-    /** The clock went on while this node did not: nobody had a chance to say anything. */
+    /** Postpones all deadlines after this node was paused, since it couldn't receive refutations meanwhile. */
     void shift(long nanos) {
         states.suspects().forEach(each -> each.suspicion().shift(nanos));
     }
 
-    // ---- passing on
+    // ---- dissemination
 
-    /** Some news for a message to {@code to}; if it is taken for anything but alive, that comes first, so that it can object. */
+    /**
+     * Returns the rumors to piggyback on a message to a peer. If that peer is not considered alive, the rumor about it
+     * is always included, so that it can refute it.
+     */
     List<Rumor> newsFor(Peer to) {
         var news = news();
         var known = states.of(to);
@@ -202,7 +202,7 @@ final class Members {
         return first;
     }
 
-    /** Some news for somebody of whom nothing is known. */
+    /** Returns the rumors to piggyback on a message to an unknown peer. */
     List<Rumor> news() {
         return rumors.take(states.live().size() + 1);
     }

@@ -3,10 +3,10 @@ package dev.casty.cluster.membership;
 import dev.casty.cluster.NodeAddress;
 
 /**
- * One process that is, or was, a node. A process that takes the address of another is another peer.
+ * The identity of one node process. A process that restarts at the same address is a different peer.
  *
- * @param address where it can be reached
- * @param uid chosen by chance when the process starts
+ * @param address its advertised address
+ * @param uid chosen at random when the process starts
  */
 public record Peer(NodeAddress address, long uid) {
     @Override

@@ -3,20 +3,20 @@ package dev.casty.cluster.membership;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What is believed of one peer. */
+/** This node's membership record for one peer: its latest status, any suspicion, and its history of false positives. */
 final class PeerState {
-    /** So that one that has really failed is found out in a bounded time. */
+    /** Caps the doubling of the suspicion timeout, so that a real failure is detected in bounded time. */
     private static final int MAX_PATIENCE = 3;
-    /** For so many periods an error makes this node more patient. An hour, with periods of a second. */
+    /** The number of protocol periods after which one false positive is forgotten: an hour at 1 s per period. */
     private static final long PERIODS_TO_PARDON = 3_600;
 
     private Rumor rumor;
     private long since;
     private @Nullable Suspicion suspicion;
 
-    /** Who reaches it, where this node does not. */
+    /** A member that can reach the peer when this node can't. */
     private @Nullable Peer relay;
-    /** How often it was taken for failed, and was not. */
+    /** How often the peer was wrongly declared dead. */
     private int wrongs;
 
     private long wrongedAt;
@@ -36,7 +36,7 @@ final class PeerState {
         this.suspicion = suspicion;
     }
 
-    /** Whether this is a verdict that comes out of the blue, on one that had no time to object here. */
+    /** Returns whether a rumor declares the peer dead before it has had a chance to refute a suspicion here. */
     boolean doubts(Rumor verdict, long now) {
         if (verdict.status() != Status.FAILED || !isLive() || !verdict.overrides(rumor)) {
             return false;
@@ -44,7 +44,7 @@ final class PeerState {
         return suspicion == null || verdict.incarnation() != rumor.incarnation() || !suspicion.isRipe(now);
     }
 
-    /** Whether this is said by another accuser of a suspect, which is news. */
+    /** Records a rumor as a confirmation of the suspicion. Returns whether it came from a new accuser. */
     boolean isConfirmedBy(Rumor other) {
         return suspicion != null
                 && other.status() == Status.SUSPECT
@@ -56,13 +56,12 @@ final class PeerState {
         this.relay = relay;
     }
 
-    /** It was taken for failed, and is not. */
     void wronged(long now) {
         wrongs = Math.min(MAX_PATIENCE, wrongs + 1);
         wrongedAt = now;
     }
 
-    /** How many times the time that it has when it is suspected is doubled. */
+    /** Returns how many times the peer's suspicion timeout is doubled. */
     int patience(SwimSettings settings, long now) {
         long pardon = PERIODS_TO_PARDON * settings.periodNanos();
         while (wrongs > 0 && now - wrongedAt > pardon) {
@@ -88,17 +87,16 @@ final class PeerState {
         return rumor.status().isLive();
     }
 
-    /** Since when it is what it is. */
+    /** Returns the time of the last change. */
     long since() {
         return since;
     }
 
-    /** What time is left. Of a suspect. */
+    /** Returns the suspicion. The peer must be a suspect. */
     Suspicion suspicion() {
         return Objects.requireNonNull(suspicion);
     }
 
-    /** Who reaches it, where this node does not. */
     @Nullable
     Peer relay() {
         return relay;

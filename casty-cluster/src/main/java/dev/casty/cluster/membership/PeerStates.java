@@ -11,14 +11,14 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What is believed of all peers, and what is kept beside it, so that no message has to go through all of them. */
+/** The membership records of all known peers, with indexes by status so that handling a message needs no full scan. */
 final class PeerStates {
     private final RandomGenerator random;
     private final Map<Peer, PeerState> all = new LinkedHashMap<>();
     private final PeerState own;
     private final ProbeOrder live;
     private final Set<PeerState> suspects = new LinkedHashSet<>();
-    /** Those that have failed or left, in the order in which they did. */
+    /** Members that have failed or left, oldest first. */
     private final Set<PeerState> gone = new LinkedHashSet<>();
 
     private final Digests digests = new Digests();
@@ -31,9 +31,8 @@ final class PeerStates {
         digests.add(own);
     }
 
-    // ---- changing
 
-    /** Of one of whom nothing was believed. */
+    /** Adds a previously unknown peer. */
     PeerState add(Rumor rumor, long now) {
         var state = new PeerState(rumor, now);
         all.put(rumor.peer(), state);
@@ -67,25 +66,23 @@ final class PeerStates {
         }
     }
 
-    /** Forgets one that is gone. */
+    /** Forgets a member that has failed or left. */
     void remove(PeerState state) {
         all.remove(state.peer());
         gone.remove(state);
     }
 
-    // ---- asking
 
     @Nullable
     PeerState of(Peer peer) {
         return all.get(peer);
     }
 
-    /** What this node says of itself. */
     PeerState own() {
         return own;
     }
 
-    /** The others that live. */
+    /** Returns the live members other than this node. */
     ProbeOrder live() {
         return live;
     }
@@ -94,7 +91,6 @@ final class PeerStates {
         return suspects;
     }
 
-    /** Those that have failed or left, in the order in which they did. */
     Set<PeerState> gone() {
         return gone;
     }
@@ -109,22 +105,20 @@ final class PeerStates {
         return state != null && state.status() == Status.SUSPECT;
     }
 
-    /** The live ones at an address: more than one, where a process has taken the place of another and nobody noticed. */
+    /** Returns the live members at an address. There can be several after an unnoticed restart. */
     List<Peer> liveAt(NodeAddress address) {
         return live.some(Integer.MAX_VALUE, each -> each.address().equals(address));
     }
 
-    /** Who can reach a peer that this node can't. */
+    /** Returns a live member that can reach a peer that this node can't. */
     Optional<Peer> relayTo(Peer peer) {
         return Optional.ofNullable(of(peer)).map(PeerState::relay).filter(this::isLive);
     }
 
-    /** One of the suspects, by chance. */
     Optional<Peer> someSuspect() {
         return some(suspects.stream());
     }
 
-    /** One of those that have failed, by chance. */
     Optional<Peer> someFailed() {
         return some(gone.stream().filter(each -> each.status() == Status.FAILED));
     }
@@ -136,7 +130,7 @@ final class PeerStates {
                 : Optional.of(some.get(random.nextInt(some.size())).peer());
     }
 
-    /** When the time of the first suspect is over. */
+    /** Returns when the earliest suspicion expires. */
     long nextDeadline() {
         long next = Long.MAX_VALUE;
         for (var each : suspects) {
@@ -145,7 +139,7 @@ final class PeerStates {
         return next;
     }
 
-    /** Everything that is believed of peers of these parts. */
+    /** Returns the rumors about all peers in the given bit set of digest buckets. */
     List<Rumor> rumors(long parts) {
         return all.values().stream()
                 .map(PeerState::rumor)

@@ -10,14 +10,14 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
- * The others that live, in the order in which they are probed: each in turn, in an order that changes after each round, so that a
- * dead node is found within two rounds and not only probably (SWIM §4.3). Newcomers come in at a place by chance.
+ * The order in which live peers are probed: round-robin, reshuffled after each round, with new members inserted at
+ * random. This guarantees that a dead node is probed within two rounds (SWIM §4.3).
  *
- * <p>Nothing here takes longer where there are more of them, but for the shuffle once a round.
+ * <p>Adding, removing and advancing take constant time, apart from the shuffle once per round.
  */
 final class ProbeOrder {
     private final RandomGenerator random;
-    /** Those who had their turn in this round, then those who wait for it. */
+    /** The peers already probed in this round, followed by those still waiting. */
     private final List<Peer> peers = new ArrayList<>();
 
     private final Map<Peer, Integer> places = new HashMap<>();
@@ -27,24 +27,24 @@ final class ProbeOrder {
         this.random = random;
     }
 
-    /** Adds one that is not there. */
+    /** Adds a peer, which must be absent. */
     void add(Peer peer) {
         int last = peers.size();
         peers.add(peer);
         places.put(peer, last);
         int place = random.nextInt(last + 1);
         if (place < next) {
-            // Among those who had their turn: it has the first one in the next round.
+            // It landed among the peers already probed, so it waits for the next round.
             place = next++;
         }
         swap(place, last);
     }
 
-    /** Removes one that is there. */
+    /** Removes a peer, which must be present. */
     void remove(Peer peer) {
         int place = Objects.requireNonNull(places.remove(peer));
         if (place < next) {
-            // The gap moves to those who wait, and nobody has two turns or none.
+            // Move the gap into the waiting section, so that no peer is skipped or probed twice.
             next--;
             swap(place, next);
             place = next;
@@ -64,7 +64,6 @@ final class ProbeOrder {
         places.computeIfPresent(peer, (same, before) -> place);
     }
 
-    /** Whose turn it is. */
     Optional<Peer> next() {
         if (peers.isEmpty()) {
             return Optional.empty();
@@ -82,13 +81,13 @@ final class ProbeOrder {
         }
     }
 
-    /** At most so many of those of whom this is true, by chance. */
+    /** Returns up to {@code count} random peers that match the filter. */
     List<Peer> some(int count, Predicate<Peer> which) {
         var some = new ArrayList<Peer>();
         int size = peers.size();
         int first = size == 0 ? 0 : random.nextInt(size);
         for (int i = 0; i < size && some.size() < count; i++) {
-            // One after the other will do: who stands beside whom changes with each round.
+            // Consecutive peers are random enough, because the list is reshuffled every round.
             var peer = peers.get((first + i) % size);
             if (which.test(peer)) {
                 some.add(peer);

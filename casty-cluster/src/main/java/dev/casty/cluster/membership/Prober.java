@@ -10,8 +10,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Probes one peer a period (SWIM §3.1): a ping; without an answer in time, a few others are asked to ping it; without any
- * answer by the end of the period it is suspected.
+ * SWIM's failure detector (§3.1), which probes one peer per protocol period. If a direct ping times out, it asks a few
+ * members to ping indirectly; if there is no ack by the end of the period, the peer becomes a suspect.
  */
 final class Prober {
     private final Peer self;
@@ -23,19 +23,19 @@ final class Prober {
     private long numbers;
     private @Nullable Probe probe;
     private long nextPeriod;
-    /** Who is to be probed before its turn. */
+    /** A peer to probe out of turn. */
     private @Nullable Peer urgent;
 
     private boolean wasUrgent;
 
-    /** The probe of this period. */
+    /** The probe of the current period. */
     private static final class Probe {
         private final Peer target;
         private final long number;
         private long askOthersAt;
         private boolean answered;
         private boolean refused;
-        /** How many others were asked; -1 before. */
+        /** The number of ping requests sent, or -1 before the indirect phase. */
         private int asked = -1;
 
         private int nacks;
@@ -51,7 +51,7 @@ final class Prober {
         }
     }
 
-    /** Begins to probe at this time. */
+    /** Creates a prober whose first period starts at the given time. */
     Prober(Peer self, SwimSettings settings, Effects effects, Members members, LocalHealth health, long begin) {
         this.self = self;
         this.settings = settings;
@@ -61,7 +61,6 @@ final class Prober {
         nextPeriod = begin;
     }
 
-    /** What is due. */
     void tick(long now) {
         var current = probe;
         if (current != null && current.isToBeAskedOfOthers() && current.askOthersAt - now <= 0) {
@@ -82,7 +81,7 @@ final class Prober {
         if (ended.refused) {
             members.bury(ended.target, now);
         } else {
-            // Of those who were asked, who didn't even say that they try: it may be this node that nobody hears.
+            // Missing nacks suggest that the problem is on this node's side.
             health.worse(1 + Math.max(0, ended.asked - ended.nacks));
             members.suspect(ended.target, now);
         }
@@ -95,7 +94,7 @@ final class Prober {
         });
     }
 
-    /** Every other period belongs to those whose turn it is. */
+    /** Urgent probes get at most every other period, so that the regular order keeps advancing. */
     private Optional<Peer> nextTarget() {
         var asked = urgent;
         urgent = null;
@@ -103,7 +102,7 @@ final class Prober {
         return wasUrgent ? Optional.ofNullable(asked) : members.states().live().next();
     }
 
-    /** Somebody wants to know whether a peer is reached, and by whom. */
+    /** Probes a peer out of turn, to learn whether and through which member it is reachable. */
     void probeSoon(Peer peer) {
         urgent = peer;
     }
@@ -115,7 +114,7 @@ final class Prober {
                 effects.send(each.address(), new PingRequest(self, of.target, of.number, members.newsFor(each))));
     }
 
-    /** Who helped the last time, and others by chance: where links are broken for long, one that works is found and kept. */
+    /** Chooses the last successful relay plus random members, so that a working path is found and then kept. */
     private List<Peer> helpersFor(Peer target) {
         var helpers = new ArrayList<Peer>();
         members.states().relayTo(target).ifPresent(helpers::add);
@@ -142,19 +141,18 @@ final class Prober {
         }
     }
 
-    /** Asks a peer whether it is there, and tells it what is said of it. The number of the ping. */
+    /** Pings a peer and returns the ping's sequence number. */
     long ping(Peer peer) {
         long number = nextNumber();
         effects.send(peer.address(), new Ping(self, peer, number, members.newsFor(peer)));
         return number;
     }
 
-    /** For a ping of this node: each has its own. */
     long nextNumber() {
         return ++numbers;
     }
 
-    /** An answer to a ping, its own or one that another made for it. */
+    /** Handles an ack of a direct or indirect ping. */
     void answered(Ack ack) {
         var current = probe;
         if (current != null && ack.number() == current.number && !current.answered) {
@@ -171,7 +169,6 @@ final class Prober {
         }
     }
 
-    /** One who was asked hears nothing either. */
     void nacked(Nack nack) {
         var current = probe;
         if (current != null && nack.number() == current.number) {
@@ -180,8 +177,8 @@ final class Prober {
     }
 
     /**
-     * Nobody listens where it was: there is nothing to wait for. But it may be that others reach it, and they get the time that a healthy node gives: if this one doubts itself, that is for those who are
-     * silent.
+     * Handles a refused connection by skipping the direct ping timeout. Other members may still reach the peer, so they
+     * get one unscaled period: the local health multiplier is meant for silent peers only.
      */
     void refused(Peer peer, long now) {
         var current = probe;
@@ -198,7 +195,6 @@ final class Prober {
         }
     }
 
-    /** When there is something to do next. */
     long nextDeadline() {
         var current = probe;
         return current != null && current.isToBeAskedOfOthers()
@@ -206,7 +202,7 @@ final class Prober {
                 : nextPeriod;
     }
 
-    /** The clock went on while this node did not. */
+    /** Postpones all deadlines after this node was paused. */
     void shift(long nanos) {
         nextPeriod += nanos;
         if (probe != null) {

@@ -1,16 +1,15 @@
 package dev.casty.cluster.membership;
 
 /**
- * Something that is said of a peer, and spreads.
+ * A membership update about one peer, which is spread by gossip.
  *
- * @param peer of whom
- * @param status what
- * @param incarnation which of its incarnations that is said of: a peer that is slandered says that the next one is alive, and
- *     nobody but itself may begin one
- * @param accuser the uid of who was the first to say so; of a suspicion, independent accusers count more than one
+ * @param peer the subject
+ * @param status its claimed status
+ * @param incarnation the incarnation that the claim is about. Only the peer itself increments it, to refute a suspicion
+ * @param accuser the uid of the originator, used to count independent confirmations of a suspicion
  */
 public record Rumor(Peer peer, Status status, int incarnation, long accuser) {
-    /** Whether this is to be believed rather than what was said before. */
+    /** Returns whether this rumor supersedes an earlier one. */
     boolean overrides(Rumor before) {
         if (before.status == Status.LEFT) {
             return false;

@@ -5,21 +5,22 @@ import java.util.LinkedHashMap;
 import java.util.List;
 
 /**
- * What is to be passed on: the latest about each peer, as often as it takes until probably all have heard it (SWIM §4.1).
+ * SWIM's dissemination buffer (§4.1): holds the latest rumor per peer, and piggybacks it on messages until all members
+ * have probably received it.
  *
- * <p>The newest goes first, whatever waits. With those first that were told least, as SWIM has it, each rumor of a thousand that
- * come at once would be told once before any is told twice, and one that matters would creep from node to node. What does not get its
- * turn is made up for by {@link AntiEntropy}.
+ * <p>Unlike SWIM, which prefers the least-sent rumors, this sends the newest first. Otherwise a burst of a thousand
+ * rumors would each be sent once before any was sent twice, and an important one would spread slowly.
+ * {@link AntiEntropy} repairs whatever is left out.
  */
 final class Rumors {
-    /** So that a message is small whatever happens: some 40 bytes each. */
+    /** Keeps messages small; a rumor takes about 40 bytes. */
     static final int MOST = 8;
-    /** How many wait. Where it is more, others know of the oldest by now. */
+    /** Beyond this limit the oldest rumor is dropped, since others probably know it by then. */
     static final int MAX_WAITING = 2_000;
-    /** How many times the logarithm of the number of nodes one is passed on. */
+    /** A rumor is sent this many times the logarithm of the cluster size. */
     private static final int MULTIPLIER = 4;
 
-    /** The newest last. */
+    /** Newest last. */
     private final LinkedHashMap<Peer, Told> waiting = new LinkedHashMap<>();
 
     private static final class Told {
@@ -31,7 +32,7 @@ final class Rumors {
         }
     }
 
-    /** News: takes the place of what was said of that peer before. */
+    /** Adds a rumor, replacing any earlier one about the same peer. */
     void add(Rumor rumor) {
         waiting.remove(rumor.peer());
         waiting.putLast(rumor.peer(), new Told(rumor));
@@ -40,7 +41,7 @@ final class Rumors {
         }
     }
 
-    /** Some to go along with a message, among so many live nodes. */
+    /** Returns the rumors to piggyback on one message, given the number of live nodes. */
     List<Rumor> take(int nodes) {
         int often = MULTIPLIER * (int) Math.ceil(Math.log10(nodes + 1.0));
         var taken = new ArrayList<Rumor>();

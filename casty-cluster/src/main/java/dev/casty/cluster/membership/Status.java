@@ -1,16 +1,16 @@
 package dev.casty.cluster.membership;
 
-/** What is said of a peer. Of two that are said of the same incarnation the later constant counts. */
+/** A peer's status in SWIM. Within one incarnation, a later constant overrides an earlier one. */
 public enum Status {
     ALIVE,
-    /** It did not answer, and has some time left to say that it lives. */
+    /** The peer missed a probe, and has a limited time to refute the suspicion. */
     SUSPECT,
-    /** It did not say so. May come back: it was on the other side of a partition, or paused. */
+    /** The peer was declared dead. It may still return, if it was only partitioned or paused. */
     FAILED,
-    /** It said good-bye. It doesn't come back: a process that starts anew is another peer. */
+    /** The peer left gracefully. This is final, because a restarted process is a different peer. */
     LEFT;
 
-    /** Whether it is counted as a member: messages are sent to it. */
+    /** Returns whether the peer counts as a member, so that messages are sent to it. */
     public boolean isLive() {
         return this == ALIVE || this == SUSPECT;
     }

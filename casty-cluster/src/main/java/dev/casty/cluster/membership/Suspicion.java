@@ -4,13 +4,13 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * The time a suspected peer has left. It begins long and gets shorter with each independent accuser (Lifeguard §IV.B): if it
- * is this node that hears nothing, nobody else will accuse.
+ * The timeout after which a suspected peer is declared dead. It starts long and shrinks with each independent
+ * confirmation (Lifeguard §IV.B), because no other member will confirm if the fault is on this node.
  */
 final class Suspicion {
-    /** How much longer one accuser waits than many. */
+    /** The ratio of the unconfirmed timeout to the minimum timeout. */
     private static final int LONGEST = 6;
-    /** How many more accusers make it as short as it gets. */
+    /** The number of confirmations that reduce the timeout to its minimum. */
     private static final int ENOUGH = 3;
 
     private final long min;
@@ -24,15 +24,15 @@ final class Suspicion {
     private long askedAt;
 
     /**
-     * A suspicion that begins now.
+     * Starts a suspicion.
      *
-     * @param others how many live members there are beside this node and the suspect
-     * @param patience how many times its time is doubled
+     * @param others the number of live members besides this node and the suspect
+     * @param patience how many times the timeout is doubled
      */
     Suspicion(Rumor rumor, SwimSettings settings, int others, int patience, long now) {
         double nodes = Math.max(1, Math.log10(others + 2.0));
         min = (long) (settings.suspicionMultiplier() * nodes * settings.periodNanos()) << patience;
-        // Where there are too few to accuse, nobody waits for them.
+        // Don't wait for confirmations in a cluster that is too small to provide them.
         enough = others < ENOUGH ? 0 : ENOUGH;
         max = enough == 0 ? min : LONGEST * min;
         answerNanos = settings.pingTimeoutNanos();
@@ -40,7 +40,7 @@ final class Suspicion {
         confirm(rumor.accuser());
     }
 
-    /** Another accuser. Whether it is news, and others should hear of it. */
+    /** Records an accuser. Returns whether it shortened the timeout and should be gossiped. */
     boolean confirm(long accuser) {
         if (accusers.size() > enough || !accusers.add(accuser)) {
             return false;
@@ -50,12 +50,12 @@ final class Suspicion {
         return true;
     }
 
-    /** Whether it had, here, at least half of the time that it has at least, and was asked in vain. */
+    /** Returns whether half the minimum timeout has passed and the suspect has failed to answer a direct ping. */
     boolean isRipe(long now) {
         return now - begin >= min / 2 && asked && now - askedAt >= answerNanos;
     }
 
-    /** Whether the suspect is to be asked because others know more. Once. */
+    /** Records that the suspect is being pinged because another node declared it dead. Returns true only once. */
     boolean ask(long now) {
         if (asked) {
             return false;
@@ -65,12 +65,11 @@ final class Suspicion {
         return true;
     }
 
-    /** When the time is over. */
     long deadline() {
         return deadline;
     }
 
-    /** The clock went on while this node did not. */
+    /** Postpones the deadline after this node was paused. */
     void shift(long nanos) {
         begin += nanos;
         deadline += nanos;

@@ -15,19 +15,22 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node's part of SWIM (Das, Gupta and Motivala, "SWIM: Scalable Weakly-consistent Infection-style Process Group
- * Membership Protocol", DSN 2002) with Lifeguard's refinements (Dadgar, Phillips and Currey, "Lifeguard: Local Health
- * Awareness for More Accurate Failure Detection", DSN-W 2018).
+ * One node's state machine for the SWIM membership and failure detection protocol, with the Lifeguard extensions.
  *
- * <p>Each period it probes one member ({@link Prober}), and others for those who ask ({@link IndirectPings}); what it hears and suspects
- * is in {@link Members} and travels along with these messages. What got lost is made up for by {@link AntiEntropy}.
+ * <p>In each protocol period it probes one member ({@link Prober}), and it pings others on request
+ * ({@link IndirectPings}). Updates are merged by {@link Members} and piggybacked on these messages, and
+ * {@link AntiEntropy} repairs what gets lost.
  *
- * <p>Pure: it knows no clock, thread or socket. One thread at a time calls it, with nanoseconds of a monotonic clock.
+ * <p>It uses no clock, thread or socket, and is not thread-safe. Times are monotonic nanoseconds.
+ *
+ * <p>See Das, Gupta and Motivala, "SWIM: Scalable Weakly-consistent Infection-style Process Group Membership Protocol",
+ * DSN 2002; and Dadgar, Phillips and Currey, "Lifeguard: Local Health Awareness for More Accurate Failure Detection",
+ * DSN-W 2018.
  */
 public final class Swim {
-    /** To how many the good-bye is said at once. */
+    /** The maximum number of members that are notified of a leave per period. */
     private static final int MAX_GOOD_BYES = 64;
-    /** How many of all who suspect one tell it so each period, about. */
+    /** Roughly how many members notify a suspect per period. */
     private static final int WARNERS = 8;
 
     private final Peer self;
@@ -42,7 +45,6 @@ public final class Swim {
     private long last;
     private boolean left;
 
-    /** A node that is alone. */
     public Swim(Peer self, SwimSettings settings, RandomGenerator random, Effects effects, long now) {
         this.self = self;
         this.settings = settings;
@@ -51,21 +53,21 @@ public final class Swim {
         last = now;
         var health = new LocalHealth();
         members = new Members(self, settings, random, effects, health, now);
-        // Those who start together need not probe together.
+        // A random offset keeps nodes that start together from probing in lockstep.
         nextRound = now + random.nextLong(settings.periodNanos());
         prober = new Prober(self, settings, effects, members, health, nextRound);
         indirectPings = new IndirectPings(self, settings, effects, members);
         antiEntropy = new AntiEntropy(self, random, effects, members);
     }
 
-    /** Introduces itself to these nodes; again each period while it is alone. */
+    /** Contacts the seeds, and retries every period while this node is alone. */
     public void join(List<NodeAddress> addresses) {
         antiEntropy.join(addresses);
     }
 
     /**
-     * Says good-bye, and says it again each period. Afterwards it answers, but probes nobody. Who stops before it has run for two
-     * more periods may be taken for failed by those who were not reached.
+     * Announces that this node is leaving, and repeats that every period. The node still responds but stops probing. If
+     * it stops within two periods, members that missed the announcement may declare it dead.
      */
     public void leave(long now) {
         left = true;
@@ -81,9 +83,9 @@ public final class Swim {
                 .forEach(each -> effects.send(each.address(), goodBye));
     }
 
-    // ---- time
+    // ---- timers
 
-    /** Does what is due. To be called at {@link #nextDeadline}, or later. */
+    /** Runs the work that is due. Call it at or after {@link #nextDeadline}. */
     public void tick(long now) {
         wake(now);
         members.tick(now);
@@ -107,23 +109,20 @@ public final class Swim {
         }
     }
 
-    /**
-     * Tells a suspect what is said of it, so that it objects before its time is over (Lifeguard §IV.C). A few of all who could are
-     * enough.
-     */
+    /** Notifies a suspect so that it can refute in time (Lifeguard §IV.C). Only a few members need to do this. */
     private void warn(Peer suspect) {
         if (random.nextInt(members.states().live().size()) < WARNERS) {
             prober.warn(suspect);
         }
     }
 
-    /** What is long overdue was not done because this node did not run: it heard nobody, so nobody is to blame. */
+    /** Postpones long-overdue deadlines: this node was paused and couldn't receive, so no peer is to blame. */
     private void wake(long now) {
-        // A deadline may be past when it is set: one more accuser, and a suspect has no time left.
+        // A deadline can be in the past when it is set, if a confirmation shortens a suspicion.
         long late = now - Math.max(last, nextDeadline());
         last = now;
         if (late > settings.periodNanos()) {
-            // And some time for what has come meanwhile, and waits to be heard.
+            // Allow extra time for the messages that queued up during the pause.
             long shift = late + settings.pingTimeoutNanos();
             nextRound += shift;
             prober.shift(shift);
@@ -132,24 +131,23 @@ public final class Swim {
         }
     }
 
-    /** When {@link #tick} is to be called next. */
+    /** Returns when {@link #tick} is next due. */
     public long nextDeadline() {
         long others = Math.min(members.nextDeadline(), indirectPings.nextDeadline());
         return Math.min(nextRound, left ? others : Math.min(prober.nextDeadline(), others));
     }
 
-    // ---- the network
+    // ---- network events
 
-    /** A message has come. */
     public void receive(SwimMessage message, long now) {
         if (message.from().equals(self)) {
-            return; // a seed that is this node by another name
+            return; // a seed that is an alias of this node
         }
         wake(now);
         boolean wasAlone = members.states().live().size() == 0;
         message.rumors().forEach(each -> hear(each, now));
         if (members.states().of(message.from()) == null) {
-            // It speaks, so it lives; in which incarnation it will say itself.
+            // The sender is evidently alive. It will gossip its actual incarnation itself.
             hear(new Rumor(message.from(), Status.ALIVE, 0, message.from().uid()), now);
         }
         switch (message) {
@@ -172,7 +170,10 @@ public final class Swim {
         }
     }
 
-    /** It has joined. What it says to members means nothing to them before they know it, and gossip takes some periods to reach them all. */
+    /**
+     * Pings all members after joining. They ignore this node's items until they know it, and gossip would take several
+     * periods to reach them all.
+     */
     private void greetAll() {
         members.states().live().all().forEach(prober::ping);
     }
@@ -196,7 +197,7 @@ public final class Swim {
         }
     }
 
-    /** Nobody listens at an address. */
+    /** Handles a refused connection, which means that nothing is listening at the address. */
     public void refused(NodeAddress address, long now) {
         wake(now);
         for (var peer : members.states().liveAt(address)) {
@@ -208,27 +209,27 @@ public final class Swim {
         }
     }
 
-    /** Whether it is a member, or was one not too long ago. */
+    /** Returns whether the peer is a member, or was one recently. */
     public boolean remembers(Peer peer) {
         return members.states().of(peer) != null;
     }
 
-    /** Who reaches a member that this node does not; null if this node does, or nobody is known. */
+    /** Returns a member that reaches a peer that this node can't, or null if none is needed or known. */
     public @Nullable Peer relayTo(Peer peer) {
         return members.states().relayTo(peer).orElse(null);
     }
 
-    /** Has a member probed before its turn. */
+    /** Probes a member out of turn. */
     public void probeSoon(Peer peer) {
         prober.probeSoon(peer);
     }
 
-    /** Whether a member has failed that may come back, with what it knew then. */
+    /** Returns whether any failed member might still return with stale state. */
     public boolean mayAnyReturn() {
         return members.states().gone().stream().anyMatch(each -> each.status() == Status.FAILED);
     }
 
-    /** All live members, this node among them unless it has left. */
+    /** Returns all live members, including this node unless it has left. */
     public List<Peer> members() {
         var all = new ArrayList<>(members.states().live().all());
         if (!left) {

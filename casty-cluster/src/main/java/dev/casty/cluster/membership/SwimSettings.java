@@ -1,13 +1,14 @@
 package dev.casty.cluster.membership;
 
 /**
- * The knobs of SWIM, with the times in nanoseconds.
+ * The tuning parameters of the SWIM protocol.
  *
- * @param periodNanos how often a node probes another
- * @param pingTimeoutNanos how long it waits for an answer before it asks others to probe; less than a period
- * @param fanout how many others it asks
- * @param suspicionMultiplier how many periods a suspected node has to say that it lives, times the logarithm of the number of nodes
- * @param forgetNanos how long a node that has failed is looked for, and one that has left is remembered
+ * @param periodNanos the protocol period, in which a node probes one peer
+ * @param pingTimeoutNanos the wait for a direct ack before probing indirectly; less than a period
+ * @param fanout the number of members asked to probe indirectly
+ * @param suspicionMultiplier the minimum suspicion timeout in periods, which is multiplied by the logarithm of the
+ *     cluster size
+ * @param forgetNanos how long a failed node is still contacted, and a departed one remembered
  */
 public record SwimSettings(
         long periodNanos, long pingTimeoutNanos, int fanout, int suspicionMultiplier, long forgetNanos) {}

@@ -1,6 +1,6 @@
 /**
- * Who belongs to the cluster and looks alive: SWIM with Lifeguard's refinements, as a pure core. Time and messages go in,
- * messages and events come out; sockets and threads are elsewhere.
+ * Cluster membership and failure detection by SWIM with the Lifeguard extensions. It is a pure state machine: time and
+ * messages go in, messages and events come out, and sockets and threads are elsewhere.
  */
 @NullMarked
 package dev.casty.cluster.membership;

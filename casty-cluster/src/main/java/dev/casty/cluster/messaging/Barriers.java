@@ -10,24 +10,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Barriers that follow mail to other nodes. On the loop. */
+/**
+ * Sends barriers to other nodes and tracks them until they are reached. A barrier is reached once its actor has handled
+ * all earlier messages. Confined to the event loop.
+ */
 public final class Barriers {
-    /** To whom a barrier goes that follows all that was sent to a node: it is reached at once. */
+    /**
+     * The address for a barrier that only has to arrive at a node. It matches no actor, so it is reached on arrival.
+     */
     public static final ActorAddress NOBODY = new ActorAddress.Exported(Long.MAX_VALUE);
 
-    /** Any thread may look whether there are any. */
+    /** Concurrent, because any thread may call {@link #isEmpty}. */
     private final Map<Long, Sent> sent = new ConcurrentHashMap<>();
 
     private long last;
 
     private record Sent(PeerLink link, Barrier barrier) {}
 
-    /** Whether none is on its way. Any thread. */
+    /** Returns whether no barrier is outstanding. Thread-safe. */
     public boolean isEmpty() {
         return sent.isEmpty();
     }
 
-    /** Sends a barrier after what was sent to an actor there. False if the node is taken for gone. */
+    /** Sends a barrier behind the earlier messages to a remote actor. Returns false if its node is declared dead. */
     public boolean send(PeerLink link, ActorAddress to, Barrier barrier) {
         long number = ++last;
         sent.put(number, new Sent(link, barrier));
@@ -41,12 +46,12 @@ public final class Barriers {
         return said;
     }
 
-    /** A barrier has come from there: it is told when it is reached. */
+    /** Creates the local counterpart of an incoming barrier, which notifies the sender when it is reached. */
     public Barrier arrived(PeerLink from, long number) {
         return new Barrier(() -> from.say(out -> Primitives.writeNumber(out.writeByte(ItemKind.REACHED), number)));
     }
 
-    /** One that was sent is reached. */
+    /** Handles the notification that a sent barrier was reached. */
     public void reached(PeerLink from, ByteBuf item) {
         var known = sent.get(Primitives.readNumber(item));
         if (known != null && known.link() == from) {
@@ -55,7 +60,7 @@ public final class Barriers {
         }
     }
 
-    /** A node is taken for gone: nothing that was sent there comes any more. */
+    /** Releases the barriers sent to a node that was declared dead. */
     public void failed(PeerLink link) {
         var lost = sent.values().stream().filter(each -> each.link() == link).toList();
         sent.values().removeAll(List.copyOf(lost));

@@ -11,8 +11,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The actors and askers of this node that are known elsewhere, by numbers: those to whom a ref, or a {@code ReplyTo}, has
- * travelled. Any thread.
+ * Assigns numbers to the local actors and askers whose ref or {@code ReplyTo} was sent to another node, and resolves
+ * those numbers for incoming messages. Thread-safe.
  */
 public final class ExportTable {
     private static final int FIRST_SWEEP = 1024;
@@ -23,27 +23,27 @@ public final class ExportTable {
     private volatile int nextSweep = FIRST_SWEEP;
 
     /**
-     * An asker.
+     * An exported ask.
      *
-     * @param ask who waits
-     * @param protocol what may be sent to it
+     * @param ask the ask that awaits a reply
+     * @param protocol the replies that it accepts
      */
     public record Asker(PendingAsk ask, Protocol protocol) {}
 
-    /** Unlike a path, it equals no actor: each has a number of its own. */
+    /** Wraps a path so that it never equals an actor, because each needs its own number. */
     private record Kept(HostedPath actor) {}
 
-    /** The number of an actor; the same each time. */
+    /** Returns the actor's number, assigning one on first use. */
     public long export(HostedActor cell) {
         return number(cell, cell);
     }
 
-    /** The number of whoever has a path; the same each time. */
+    /** Returns the path's number, assigning one on first use. */
     public long export(HostedPath kept) {
         return number(new Kept(kept), kept);
     }
 
-    /** The number of an asker; the same each time. */
+    /** Returns the asker's number, assigning one on first use. */
     public long export(Asker asker) {
         return number(asker.ask(), asker);
     }
@@ -61,7 +61,7 @@ public final class ExportTable {
         });
     }
 
-    /** Nobody says when an actor has stopped or an asker has left; so they are looked for when there are twice as many. */
+    /** Removes stopped actors and finished asks whenever the table has doubled, since neither unregisters itself. */
     private void sweep() {
         if (numbers.size() >= nextSweep) {
             numbers.entrySet().removeIf(each -> {
@@ -84,13 +84,13 @@ public final class ExportTable {
         };
     }
 
-    /** The actor of this number, or the path of which a ref was kept in a state; null if there is none any more. */
+    /** Returns the actor with this number, or the path of a persisted ref, or null if it has been removed. */
     @Nullable
     public Target actor(long number) {
         return byNumber.get(number) instanceof Target actor ? actor : null;
     }
 
-    /** The asker of this number; null if it waits no more. */
+    /** Returns the asker with this number, or null if it has been removed. */
     @Nullable
     public Asker asker(long number) {
         return byNumber.get(number) instanceof Asker asker ? asker : null;

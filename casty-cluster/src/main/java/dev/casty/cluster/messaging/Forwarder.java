@@ -3,11 +3,13 @@ package dev.casty.cluster.messaging;
 import dev.casty.runtime.host.Participant;
 import dev.casty.spi.ActorType;
 
-/** Sends on what has come for an actor that is elsewhere, or has older messages. Called on the loop. */
+/**
+ * Forwards incoming messages for an actor that has moved, or that must first receive older messages. Called on the
+ * event loop.
+ */
 public interface Forwarder extends Participant {
-    /** The class of the actor. */
     ActorType<?, ?> type();
 
-    /** Sends on a message, an ask or a barrier. */
+    /** Forwards a message, an ask or a barrier. */
     void passOn(Object element);
 }

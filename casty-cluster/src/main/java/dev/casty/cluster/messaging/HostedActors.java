@@ -5,19 +5,22 @@ import dev.casty.cluster.link.PeerLink;
 import dev.casty.runtime.host.HostedActor;
 import org.jspecify.annotations.Nullable;
 
-/** The clustered actors that this node runs: those with replicas, or those without. Called on the loop. */
+/**
+ * Looks up the clustered actors that this node hosts, by name. Replicated and unreplicated actors have one
+ * implementation each. Called on the event loop.
+ */
 public interface HostedActors {
-    /** The actor of this name that runs here, or is to; null if there is none. */
+    /** Returns the actor with this name, activating it if it belongs here, or null. */
     @Nullable
     HostedActor hosted(String name);
 
-    /** What knows where messages are to go that came here in vain; null if nothing does. */
+    /** Returns the forwarder for messages to an actor that is not here, or null if they can't be forwarded. */
     @Nullable
     Forwarder forwarder(String name);
 
-    /** A message for an actor that is not here is sent on: its sender is told to look for the actor anew, unless that begins here again. */
+    /** Tells the sender of a forwarded message to locate the actor again, unless it is being reactivated here. */
     void notHere(PeerLink from, String name);
 
-    /** Why a message has come here in vain and can't be sent on. Its sender is told to look for the actor anew. */
+    /** Returns the failure for a message that can't be forwarded, and tells its sender to locate the actor again. */
     AskException absence(PeerLink from, String name);
 }

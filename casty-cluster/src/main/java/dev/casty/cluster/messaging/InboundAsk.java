@@ -11,13 +11,13 @@ import dev.casty.runtime.host.Wording;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who waits on another node for the reply to an ask that has come from there. The outcome is sent there.
+ * The local proxy for a caller on another node, which sends the outcome of an ask back to that node.
  *
- * @param replies what sends it
- * @param asker from where the ask has come
- * @param number by which the asker knows it
- * @param reply how the reply is written
- * @param deadline until when the asker waits, by the clock of the loop
+ * @param replies sends the outcome
+ * @param asker the link to the caller's node
+ * @param number the caller's correlation id
+ * @param reply the codec of the reply
+ * @param deadline when the ask times out, in event loop time
  */
 record InboundAsk(OutboundReplies replies, PeerLink asker, long number, SentCodec reply, long deadline)
         implements DistantAsker {
@@ -42,9 +42,8 @@ record InboundAsk(OutboundReplies replies, PeerLink asker, long number, SentCode
         } catch (VirtualMachineError e) {
             throw e;
         } catch (RuntimeException | Error e) {
-            // Too large, say, or an accessor of the reply's has thrown.
-            var text = ask.asked().path() + " answered " + Wording.name(ask.message())
-                    + " with what can't be sent to another node: "
+            // For example, the reply is too large or one of its accessors threw.
+            var text = ask.asked().path() + " answered " + Wording.name(ask.message()) + " with a reply that can't be sent to another node: "
                     + (e instanceof CodecException ? e.getMessage() : Wording.describe(e));
             refused(new ActorFailedException(text, e));
         }

@@ -6,21 +6,21 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 
 /**
- * A message or an ask, as it has arrived.
+ * A message or ask received from another node, with its payload still serialized.
  *
- * @param from who has sent it
- * @param askNumber by which the sender knows the ask; 0 for a message
- * @param deadline until when the asker waits, by the clock of the loop
- * @param to for whom it is
- * @param message the number of the message's class
- * @param payload the message; valid during the call with which it arrives
+ * @param from the link to the sender
+ * @param askNumber the sender's correlation id, or 0 for a one-way message
+ * @param deadline when the ask times out, in event loop time
+ * @param to the recipient
+ * @param message the id of the message class
+ * @param payload valid only during the call that delivers it
  */
 record InboundMessage(PeerLink from, long askNumber, long deadline, ActorAddress to, long message, ByteBuf payload) {
     boolean isAsk() {
         return askNumber != 0;
     }
 
-    /** The same, for later. */
+    /** Returns a copy that stays valid after the call. */
     InboundMessage kept() {
         return new InboundMessage(from, askNumber, deadline, to, message, Unpooled.copiedBuffer(payload));
     }

@@ -29,10 +29,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * Brings messages and asks from other nodes to their actors. One whose actor has a full mailbox waits in the {@link OverflowQueue}; one whose actor
- * has moved follows it.
+ * Deserializes messages and asks from other nodes and delivers them to local actors.
  *
- * <p>On the loop, so nothing here waits.
+ * <p>A message waits in the {@link OverflowQueue} if the mailbox is full, and is forwarded if the actor has moved. This
+ * class runs on the event loop and never blocks.
  */
 public final class InboundMessages {
     private final NodeAddress self;
@@ -42,13 +42,7 @@ public final class InboundMessages {
     private final OverflowQueue overflow;
     private final RecentNames recent = new RecentNames();
 
-    /**
-     * The way in.
-     *
-     * @param addresses how refs in messages are read
-     * @param replies what answers asks
-     */
-    @SuppressWarnings("this-escape") // nothing overflows before something has come
+    @SuppressWarnings("this-escape") // the overflow queue makes no calls before a message arrives
     public InboundMessages(NodeAddress self, LocalActors actors, Addresses addresses, OutboundReplies replies) {
         this.self = self;
         this.actors = actors;
@@ -57,12 +51,10 @@ public final class InboundMessages {
         overflow = new OverflowQueue(replies.loop(), this::deliver);
     }
 
-    /** A message has come. */
     public void tell(PeerLink from, ByteBuf item) {
         mail(new InboundMessage(from, 0, 0, ActorAddress.read(item, recent), readLong(item), item));
     }
 
-    /** An ask has come. */
     public void ask(PeerLink from, ByteBuf item) {
         mail(new InboundMessage(
                 from,
@@ -83,11 +75,14 @@ public final class InboundMessages {
             refuse(
                     mail,
                     new MailboxFullException(
-                            "no more can wait for " + mail.to() + " on " + self + ", whose mailbox is full"));
+                            "the mailbox of " + mail.to() + " on " + self + " is full, and so is the overflow queue"));
         }
     }
 
-    /** Whether it has been dealt with, for better or worse. If not, it has to wait for room, and that is told when there may be some. */
+    /**
+     * Delivers, forwards or rejects a message. Returns false if the mailbox is full, in which case the overflow queue
+     * is notified when there may be capacity.
+     */
     boolean deliver(InboundMessage mail) {
         var cell = actors.find(mail.to());
         if (cell != null && (!cell.isStopped() || cell.hasPassivated())) {
@@ -109,7 +104,7 @@ public final class InboundMessages {
         return true;
     }
 
-    /** The actor may have gone on elsewhere, or may have to begin here. */
+    /** Forwards a message to an actor that has moved, or that must first be activated here. */
     private void follow(InboundMessage mail, String name) {
         var hosted = actors.hosted(name);
         var target = hosted.forwarder(name);
@@ -128,7 +123,7 @@ public final class InboundMessages {
         });
     }
 
-    /** A barrier has come: it follows the messages before it. */
+    /** Routes an incoming barrier along the same path as the messages before it. */
     public void barrier(Barrier barrier, ActorAddress to) {
         var cell = actors.find(to);
         var elsewhere = to instanceof ActorAddress.Named named
@@ -146,7 +141,7 @@ public final class InboundMessages {
         }
     }
 
-    /** A sender that has waited for room asks whether it still has to. */
+    /** Handles a blocked sender's query whether it may resume. */
     public void mayGoOn(PeerLink from, ActorAddress actor) {
         overflow.asked(from, actor);
     }
@@ -165,9 +160,7 @@ public final class InboundMessages {
         if (number < 0) {
             refuse(
                     mail,
-                    new UnknownTypeException(to.path() + " on " + self
-                            + " does not know the message that was sent: that node has another version of the program,"
-                            + " with "
+                    new UnknownTypeException(to.path() + " on " + self + " does not know the message that was sent: that node runs another version of the application," + " which accepts "
                             + table));
             return true;
         }
@@ -194,7 +187,7 @@ public final class InboundMessages {
         return true;
     }
 
-    /** The message, or what those who listen have put around it. */
+    /** Returns the message, wrapped if a message listener is observing it. */
     private Object observe(InboundMessage mail, Participant to, Object message) {
         var watch = replies.local().listeners().messages();
         if (watch == null) {

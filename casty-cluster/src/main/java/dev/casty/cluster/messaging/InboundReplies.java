@@ -14,7 +14,10 @@ import dev.casty.runtime.host.HostedSystem;
 import dev.casty.spi.Addresses;
 import io.netty.buffer.ByteBuf;
 
-/** Brings replies from other nodes to those who wait for them. On the loop. */
+/**
+ * Deserializes replies and failures from other nodes and completes the local asks that await them. Confined to the
+ * event loop.
+ */
 public final class InboundReplies {
     private final PendingAsks pending;
     private final ExportTable exports;
@@ -22,14 +25,6 @@ public final class InboundReplies {
     private final HostedSystem events;
     private final AskFailures failures;
 
-    /**
-     * The way in.
-     *
-     * @param pending the asks of this node
-     * @param exports the askers whose {@code ReplyTo} has travelled
-     * @param addresses how refs in replies are read
-     * @param failures how failures are read
-     */
     public InboundReplies(
             PendingAsks pending, ExportTable exports, Addresses addresses, HostedSystem events, AskFailures failures) {
         this.pending = pending;
@@ -39,13 +34,12 @@ public final class InboundReplies {
         this.failures = failures;
     }
 
-    /** An ask is answered. */
     public void reply(PeerLink from, ByteBuf payload) {
         long number = readNumber(payload);
         from.types().hear(payload);
         var waiting = pending.remove(number, from.peer());
         if (waiting == null) {
-            return; // its asker has left, and has said so
+            return; // the ask has already completed, for example by timing out
         }
         var ask = waiting.ask();
         try {
@@ -55,12 +49,11 @@ public final class InboundReplies {
             var reply = new Unpacker(payload, addresses).unpackNullable(waiting.reply());
             ask.answer(reply);
         } catch (RuntimeException e) {
-            var text = ask.asked().path() + " answered, and the answer can't be read: " + e.getMessage();
+            var text = ask.asked().path() + " answered, but the reply can't be deserialized: " + e.getMessage();
             ask.fail(() -> new ActorFailedException(text, e));
         }
     }
 
-    /** An ask has no reply. */
     public void failure(PeerLink from, ByteBuf payload) {
         long number = readNumber(payload);
         var waiting = pending.remove(number, from.peer());
@@ -72,12 +65,12 @@ public final class InboundReplies {
             ask.fail(FailureTail.read(payload, failures::read));
             return;
         }
-        // Of an actor that is elsewhere by intention its askers expect a RemoteFailure.
+        // Callers of an actor that is pinned to a node expect a RemoteFailure.
         boolean isPinned = ask.asked() instanceof PinnedActor actor && actor.isPinned();
         ask.fail(isPinned ? failures.readNamed(payload) : failures.read(payload));
     }
 
-    /** A reply by way of a {@code ReplyTo} that has travelled. */
+    /** Handles a reply sent through a {@code ReplyTo} that was passed to another node. */
     public void toAsker(PeerLink from, ByteBuf payload) {
         long number = readNumber(payload);
         long message = readLong(payload);
@@ -98,14 +91,14 @@ public final class InboundReplies {
                 asker.ask().send(new Unpacker(payload, addresses).unpack(table.message(known)));
             } else {
                 asker.ask()
-                        .fail(new CodecException("the reply is of a class that is not known here; expected " + table));
+                        .fail(new CodecException("the reply's class is unknown on this node; expected " + table));
             }
         } catch (CodecException e) {
             asker.ask().fail(e);
         }
     }
 
-    /** The same, of an ask that has no reply. */
+    /** Handles a failure sent through such a {@code ReplyTo}. */
     public void failAsker(ByteBuf payload) {
         long number = readNumber(payload);
         var failure = failures.read(payload);

@@ -1,12 +1,12 @@
 package dev.casty.cluster.messaging;
 
 /**
- * The bounds that a node holds.
+ * The size limit for messages between nodes.
  *
- * @param maxMessageBytes how large a message may be when it is written
+ * @param maxMessageBytes the maximum size of a serialized message
  */
 public record Limits(int maxMessageBytes) {
-    /** What stands before a message: names, numbers. */
+    /** The allowance for an item's header, such as names and ids. */
     private static final int HEAD_BYTES = 4096;
 
     public int maxItemBytes() {

@@ -8,7 +8,7 @@ import dev.casty.runtime.host.Watchable;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the actors of this node for whom something comes from other nodes. On the loop. */
+/** Resolves the address in an incoming item to an actor on this node. Confined to the event loop. */
 public final class LocalActors {
     private final ExportTable exports;
     private final HostedActors registered;
@@ -16,11 +16,12 @@ public final class LocalActors {
     private final Function<HostedActor, @Nullable Forwarder> olderMail;
 
     /**
-     * Of one node.
+     * Creates a lookup over all kinds of local actors.
      *
-     * @param registered the clustered actors without replicas that it runs
-     * @param replicated those with replicas
-     * @param olderMail who has older messages for an actor, and takes what comes now; null if the actor may have it at once
+     * @param registered the unreplicated clustered actors
+     * @param replicated the replicated actors
+     * @param olderMail returns the forwarder that holds older messages for an actor and must also take new ones, or
+     *     null if they can be delivered directly
      */
     public LocalActors(
             ExportTable exports,
@@ -42,7 +43,7 @@ public final class LocalActors {
         return olderMail.apply(cell);
     }
 
-    /** The actor of an address; null if it does not run here. */
+    /** Returns the actor at an address, or null if it is not running here. */
     public @Nullable HostedActor find(ActorAddress address) {
         return switch (address) {
             case ActorAddress.Exported(long number) ->
@@ -55,7 +56,7 @@ public final class LocalActors {
         };
     }
 
-    /** Who has the path of which a ref was kept in a state, and given to another node. */
+    /** Returns the path at an address, if it was exported for a persisted ref. */
     @Nullable
     HostedPath kept(ActorAddress address) {
         return address instanceof ActorAddress.Exported(long number) && exports.actor(number) instanceof HostedPath kept
@@ -63,13 +64,12 @@ public final class LocalActors {
                 : null;
     }
 
-    /** As {@link #find}, also if it does not run and only its path is known. */
+    /** Like {@link #find}, but falls back to the path if the actor is not running. */
     public @Nullable Watchable findWatched(ActorAddress address) {
         var cell = find(address);
         return cell == null ? kept(address) : cell;
     }
 
-    /** Stops an actor. */
     public void stop(ActorAddress address) {
         var cell = find(address);
         var kept = kept(address);

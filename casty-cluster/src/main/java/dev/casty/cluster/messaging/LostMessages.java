@@ -11,29 +11,26 @@ import dev.casty.runtime.host.HostedSystem;
 import dev.casty.spi.Addresses;
 import io.netty.buffer.ByteBuf;
 
-/** Tells of messages that may not have arrived, because their node is taken for gone. Asks are told otherwise. */
+/**
+ * Publishes dead letters for one-way messages that were in flight when their node was declared dead. Asks fail through
+ * {@link PendingAsks} instead.
+ */
 public final class LostMessages {
     private final Addresses addresses;
     private final HostedSystem events;
 
-    /**
-     * Of one node.
-     *
-     * @param addresses how refs in messages are read
-     */
     public LostMessages(Addresses addresses, HostedSystem events) {
         this.addresses = addresses;
         this.events = events;
     }
 
-    /** An item that was given up. */
     public void lost(ByteBuf item) {
         if (readByte(item) == ItemKind.TELL) {
             var to = ActorAddress.read(item);
             events.publish(new SystemEvent.DeadLetter(
                     to.toString(),
                     message(readLong(item), item),
-                    "its node is taken for gone; it may have arrived or not"));
+                    "its node was declared dead; the message may or may not have arrived"));
         }
     }
 
@@ -45,7 +42,7 @@ public final class LostMessages {
         try {
             return new Unpacker(payload, addresses).unpack(codec);
         } catch (RuntimeException e) {
-            return "a message that can't be read again: " + e.getMessage();
+            return "a message that can't be deserialized: " + e.getMessage();
         }
     }
 }

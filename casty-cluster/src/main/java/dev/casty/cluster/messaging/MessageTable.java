@@ -14,7 +14,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** The messages of a protocol by the numbers under which they travel: hashes of their classes' stable names. */
+/**
+ * Maps the message classes of a protocol to their codecs and wire ids. An id is the hash of the class's stable name.
+ */
 public final class MessageTable {
     private static final Map<MessageCodecs, MessageTable> KNOWN = new ConcurrentHashMap<>();
     private static final Map<Long, Codec<Object>> CODECS = new ConcurrentHashMap<>();
@@ -33,19 +35,18 @@ public final class MessageTable {
             var name = codecs.stableName(number);
             ids[number] = StableHash.of(name);
             sent.add(new SentCodec(new SentType(ids[number], codecs.signature(number)), codecs.message(number)));
-            // Two actors may answer one message with two types.
+            // Actors may answer one message with different types. The hashed string is part of the wire protocol.
             long reply = StableHash.of(owner + " answers " + name);
             replies.add(new SentCodec(new SentType(reply, codecs.replySignature(number)), codecs.reply(number)));
             CODECS.put(ids[number], codecs.message(number));
         }
     }
 
-    /** The one of an actor. */
     public static MessageTable of(ActorType<?, ?> type) {
         return of(type.protocol(), type.stableName());
     }
 
-    /** The one of a protocol without replies. */
+    /** Returns the table of a protocol without replies. */
     public static MessageTable of(Protocol protocol) {
         return of(protocol, "");
     }
@@ -57,26 +58,26 @@ public final class MessageTable {
                 : known;
     }
 
-    /** The codec of a message that was in some table; null if it was in none. */
+    /** Returns the codec for an id from any table, or null if it is unknown. */
     static @Nullable Codec<Object> codec(long id) {
         return CODECS.get(id);
     }
 
-    /** The number of a message in the protocol; -1 if it has none. */
+    /** Returns the message's index in the protocol, or -1. */
     int numberOf(Object message) {
         return messages.indexOf(message.getClass());
     }
 
-    /** The number of a message in the protocol. */
+    /** Returns the message's index in the protocol, or throws if it has none. */
     int require(Object message) {
         int number = numberOf(message);
         if (number < 0) {
-            throw new CodecException("a " + message.getClass().getName() + " is not expected there; expected " + this);
+            throw new CodecException("the recipient does not accept " + message.getClass().getName() + "; expected " + this);
         }
         return number;
     }
 
-    /** The number of the message with this id; -1 if there is none. */
+    /** Returns the index of the message with this id, or -1. */
     int numberOf(long id) {
         for (int number = 0; number < ids.length; number++) {
             if (ids[number] == id) {

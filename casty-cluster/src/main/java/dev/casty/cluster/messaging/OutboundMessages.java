@@ -15,18 +15,12 @@ import dev.casty.spi.Addresses;
 import io.netty.buffer.ByteBuf;
 import java.util.concurrent.TimeUnit;
 
-/** Writes messages, asks and what else is for actors elsewhere, on the sender's thread. */
+/** Serializes messages and asks for remote actors and sends them, on the sender's thread. */
 public final class OutboundMessages {
     private final PendingAsks pending;
     private final Addresses addresses;
     private final Limits limits;
 
-    /**
-     * The way out.
-     *
-     * @param pending where asks wait for their replies
-     * @param addresses how refs in messages are written
-     */
     public OutboundMessages(PendingAsks pending, Addresses addresses, Limits limits) {
         this.pending = pending;
         this.addresses = addresses;
@@ -34,9 +28,9 @@ public final class OutboundMessages {
     }
 
     /**
-     * Sends a message. False if the node is taken for gone.
+     * Sends a message. Returns false if the node is declared dead.
      *
-     * @throws CodecException if the message can't be written
+     * @throws CodecException if the message can't be serialized
      */
     public boolean tell(PeerLink link, ActorAddress to, MessageTable table, Object element) {
         var message = ObservedMessage.plain(element);
@@ -48,7 +42,7 @@ public final class OutboundMessages {
         });
     }
 
-    /** Sends an ask, whose asker is told if that can't be done. False if the node is taken for gone. */
+    /** Sends an ask, or fails it if it can't be serialized. Returns false if the node is declared dead. */
     public boolean ask(PeerLink link, ActorAddress to, MessageTable table, PendingAsk ask) {
         int number = table.require(ask.message());
         long askNumber = pending.add(ask, link.peer(), to, table.reply(number));
@@ -73,7 +67,7 @@ public final class OutboundMessages {
         return said;
     }
 
-    /** How long the asker waits, for the other side, which need not begin with what nobody waits for. */
+    /** Returns the ask's remaining time, which lets the receiver skip asks that have timed out. */
     private static long millis(PendingAsk ask) {
         return Math.max(0, Math.min(Integer.MAX_VALUE, TimeUnit.NANOSECONDS.toMillis(ask.nanosLeft())));
     }
@@ -84,9 +78,7 @@ public final class OutboundMessages {
         table.message(number).write(new Packer(out, addresses), message);
         int size = out.writerIndex() - start;
         if (size > limits.maxMessageBytes()) {
-            throw new CodecException(Wording.name(message) + " takes " + size
-                    + " bytes; a message between nodes has at most "
-                    + limits.maxMessageBytes() + ": send a part of it, or raise maxMessageBytes on all nodes");
+            throw new CodecException(Wording.name(message) + " takes " + size + " bytes, but a message between nodes may have at most " + limits.maxMessageBytes() + ": split it, or raise maxMessageBytes on all nodes");
         }
     }
 }

@@ -15,7 +15,7 @@ import dev.casty.runtime.host.HostedSystem;
 import dev.casty.spi.Addresses;
 import org.jspecify.annotations.Nullable;
 
-/** Writes replies for askers on other nodes, and why there is none. Any thread. */
+/** Serializes replies and failures and sends them to callers on other nodes. Thread-safe. */
 public final class OutboundReplies {
     private final Loop loop;
     private final Addresses addresses;
@@ -23,12 +23,6 @@ public final class OutboundReplies {
     private final HostedSystem local;
     private final AskFailures failures;
 
-    /**
-     * Of one node.
-     *
-     * @param addresses how refs in replies are written
-     * @param failures how failures are written
-     */
     public OutboundReplies(Loop loop, Addresses addresses, Limits limits, HostedSystem local, AskFailures failures) {
         this.loop = loop;
         this.addresses = addresses;
@@ -46,9 +40,9 @@ public final class OutboundReplies {
     }
 
     /**
-     * Sends the reply to an ask that has come from there.
+     * Sends the reply to a remote ask.
      *
-     * @throws CodecException if it can't be written
+     * @throws CodecException if the reply can't be serialized or is too large
      */
     void reply(PeerLink asker, long number, SentCodec codec, @Nullable Object reply) {
         asker.say(codec.type(), out -> {
@@ -60,13 +54,12 @@ public final class OutboundReplies {
                 codec.write(packer, reply);
             }
             if (out.readableBytes() > limits.maxMessageBytes()) {
-                throw new CodecException("it takes " + out.readableBytes()
-                        + " bytes; a message between nodes has at most " + limits.maxMessageBytes());
+                throw new CodecException("it takes " + out.readableBytes() + " bytes, but a message between nodes may have at most " + limits.maxMessageBytes());
             }
         });
     }
 
-    /** Tells an asker that there is no reply. */
+    /** Fails a remote ask. */
     void refuse(PeerLink asker, long number, AskException failure) {
         fail(ItemKind.FAILURE, asker, number, failure);
     }
@@ -81,7 +74,10 @@ public final class OutboundReplies {
         });
     }
 
-    /** Sends a reply, or with null an acknowledgement, to an asker whose {@code ReplyTo} has travelled here. False if its node is taken for gone. */
+    /**
+     * Sends a reply, or an acknowledgement if it is null, through a remote {@code ReplyTo}. Returns false if the
+     * asker's node is declared dead.
+     */
     boolean replyTo(RemoteAsker asker, @Nullable Object reply) {
         var table = asker.table();
         if (reply == null) {
@@ -98,7 +94,7 @@ public final class OutboundReplies {
         });
     }
 
-    /** Tells such an asker that there is no reply. False if its node is taken for gone. */
+    /** Sends a failure through a remote {@code ReplyTo}. Returns false if the asker's node is declared dead. */
     boolean failTo(RemoteAsker asker, AskException failure) {
         return fail(ItemKind.FAIL_ASKER, asker.link(), asker.number(), failure);
     }

@@ -11,15 +11,15 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Mail from other nodes for actors whose mailboxes are full and let senders wait. It waits here, in order, and its senders are told to send
- * no more to that actor; what they have sent by then comes here, too. On the loop.
+ * Buffers messages from other nodes for actors whose blocking mailboxes are full, and tells the senders to pause.
+ * Messages that were already in flight are buffered too, in order. Confined to the event loop.
  */
 final class OverflowQueue {
-    /** How many bytes may wait here. Whoever sends more, although it was told not to, is refused. */
+    /** The total capacity. Further messages are rejected. */
     static final int MAX_BYTES = 64 * 1024 * 1024;
-    /** What mail takes beside its bytes, more or less. */
+    /** The approximate memory overhead per message. */
     private static final int OVERHEAD_BYTES = 128;
-    /** Who goes on sending for so long has missed that it is to wait. */
+    /** A sender that keeps sending for this long has missed the pause request, so it is repeated. */
     private static final long REMIND_NANOS = 1_000_000_000;
 
     private final Loop loop;
@@ -28,27 +28,27 @@ final class OverflowQueue {
     private long bytes;
 
     /**
-     * An empty one.
+     * Creates an empty queue.
      *
-     * @param delivery brings a message to its actor; false if there is no room
+     * @param delivery delivers a message to its actor, or returns false if the mailbox is full
      */
     OverflowQueue(Loop loop, Predicate<InboundMessage> delivery) {
         this.loop = loop;
         this.delivery = delivery;
     }
 
-    /** What waits for one actor, and when its senders were told. */
+    /** The buffered messages for one actor, and when each sender was told to pause. */
     private static final class Line {
         private final Deque<InboundMessage> mail = new ArrayDeque<>();
         private final Map<PeerLink, Long> told = new HashMap<>();
     }
 
-    /** Whether mail waits for this actor, so that what comes now has to wait behind it. */
+    /** Returns whether messages are buffered for the actor, in which case new ones must queue behind them. */
     boolean isBefore(ActorAddress actor) {
         return !lines.isEmpty() && lines.containsKey(actor);
     }
 
-    /** Lets mail wait. False if there is no room. */
+    /** Buffers a message. Returns false if the queue is full. */
     boolean add(InboundMessage mail) {
         int size = sizeOf(mail);
         if (bytes + size > MAX_BYTES) {
@@ -74,7 +74,7 @@ final class OverflowQueue {
         to.say(out -> actor.write(out.writeByte(kind)));
     }
 
-    /** There may be room in an actor's mailbox. Any thread. */
+    /** Signals that an actor's mailbox may have capacity. Thread-safe. */
     void hasRoom(ActorAddress actor) {
         loop.execute(() -> goOn(actor));
     }
@@ -96,7 +96,7 @@ final class OverflowQueue {
         line.told.keySet().forEach(each -> say(ItemKind.GO_ON, each, actor));
     }
 
-    /** A sender that has waited for a while asks whether it still has to: that it may go on can have been lost. */
+    /** Answers a blocked sender's query, in case the resume notification was lost. */
     void asked(PeerLink from, ActorAddress actor) {
         if (!isBefore(actor)) {
             say(ItemKind.GO_ON, from, actor);

@@ -15,37 +15,37 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The asks of this node whose replies come from others. Any thread, none waits.
+ * The table of this node's asks that await a reply from another node, keyed by correlation id.
  *
- * <p>Numbers are given out in turn, and the last digits of its number say where an ask lies. Where one lies already that still waits the
- * next number is taken; where many do, a larger table is. What lies in the smaller ones is found there. Who has stopped waiting does not say so,
- * and makes room when its place is needed.
+ * <p>Ids are sequential, and their low bits select a slot. If that slot holds a pending ask, the next id is tried;
+ * after repeated collisions a larger table is added, and the smaller ones remain searchable. An ask that times out is
+ * not removed, but its slot is reused on demand. Thread-safe, and lock-free except while growing.
  */
 public final class PendingAsks {
     private static final int FIRST_SIZE = 1024;
     private static final int LARGEST_SIZE = 1 << 24;
-    /** So many places in a row are taken, and the table is too small. */
+    /** The number of consecutive collisions after which the table grows. */
     private static final int TRIES = 8;
 
     private final AtomicLong lastNumber = new AtomicLong();
     private volatile Table newest = new Table(FIRST_SIZE, null);
     private volatile int age;
-    /** Who is to hear of the next ask that blocks; null while nobody wants to. */
+    /** The callback to run on the next blocking ask, or null. */
     private final AtomicReference<@Nullable Runnable> lookout = new AtomicReference<>();
 
     /**
-     * One that waits.
+     * A pending ask.
      *
-     * @param number by which the other side knows it
+     * @param number the correlation id
      * @param ask the ask
-     * @param peer who is to answer
-     * @param to who of it
-     * @param reply how the reply is read
-     * @param age how often {@link #grow} had been called
+     * @param peer the node that must reply
+     * @param to the actor that was asked
+     * @param reply the codec of the reply
+     * @param age the number of calls to {@link #grow} before it was added
      */
     public record Entry(long number, PendingAsk ask, Peer peer, ActorAddress to, Codec<Object> reply, int age) {}
 
-    /** Places, and those that were too few before. */
+    /** An array of slots, linked to its smaller predecessor. */
     private static final class Table {
         private final AtomicReferenceArray<@Nullable Entry> places;
         private final @Nullable Table smaller;
@@ -91,19 +91,19 @@ public final class PendingAsks {
         }
     }
 
-    /** The number of the newest. */
+    /** Returns the most recently assigned id. */
     public long last() {
         return lastNumber.get();
     }
 
-    /** Whether nobody waits who came before this number, or with it. */
+    /** Returns whether all asks up to and including this id have completed. */
     public boolean isAnswered(long last) {
         var waits = new boolean[1];
         newest.forEach(each -> waits[0] |= each.number <= last);
         return !waits[0];
     }
 
-    /** Adds one, and gives it a number. */
+    /** Adds an ask and returns its id. */
     long add(PendingAsk ask, Peer peer, ActorAddress to, Codec<Object> reply) {
         for (int tries = 0; ; tries++) {
             var table = newest;
@@ -129,14 +129,17 @@ public final class PendingAsks {
         }
     }
 
-    /** The one of this number, if its peer is the one who answers; it waits no more. */
+    /** Removes and returns an ask, or returns null if it is unknown or was sent to a different peer. */
     @Nullable
     public Entry remove(long number, Peer by) {
         var entry = entry(number);
         return entry != null && entry.peer.equals(by) && newest.remove(entry) ? entry : null;
     }
 
-    /** Those that have waited since the call before this one, but not since the one before that. For one thread. */
+    /**
+     * Advances the epoch and returns the asks that have been pending for one full epoch: those added between the two
+     * previous calls. Only one thread may call this.
+     */
     public Map<Long, Entry> grow() {
         int now = age + 1;
         age = now;
@@ -150,11 +153,11 @@ public final class PendingAsks {
     }
 
     /**
-     * Calls this once, when somebody waits and can do nothing else whom {@link #grow} has yet to return: at once if there is one. So nobody has to look while
-     * there is none. On any thread.
+     * Runs a callback once, as soon as there is a blocking ask that {@link #grow} has yet to return. This avoids
+     * polling while there is none. The callback may run immediately, and on any thread.
      */
     public void whenAnyBlocks(Runnable called) {
-        // In this order: whoever has come before, and found no lookout, is in the table.
+        // Set the callback before scanning, so that a concurrent ask either sees it or is found in the table.
         lookout.set(called);
         int now = age;
         var blocks = new boolean[1];
@@ -171,20 +174,20 @@ public final class PendingAsks {
         }
     }
 
-    /** The one of this number; null if it waits no more. */
+    /** Returns the entry with this id, or null. */
     @Nullable
     public Entry entry(long number) {
         return newest.get(number);
     }
 
-    /** The ask of this number; null if it waits no more. */
+    /** Returns the ask with this id, or null. */
     @Nullable
     public PendingAsk ask(long number) {
         var entry = entry(number);
         return entry == null ? null : entry.ask;
     }
 
-    /** It was not sent after all. */
+    /** Removes an ask that was not sent after all. */
     void forget(long number) {
         var entry = entry(number);
         if (entry != null) {
@@ -192,7 +195,7 @@ public final class PendingAsks {
         }
     }
 
-    /** All that this peer was to answer; they wait no more. */
+    /** Removes and returns all asks that were sent to a peer. */
     public List<PendingAsk> removeAllOf(Peer peer) {
         var removed = new ArrayList<PendingAsk>();
         newest.forEach(each -> {

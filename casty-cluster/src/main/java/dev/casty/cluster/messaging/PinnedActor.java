@@ -1,7 +1,7 @@
 package dev.casty.cluster.messaging;
 
-/** A clustered actor that may be pinned to its node, as those see it who ask it. */
+/** Tells whether the target of an ask is a clustered actor that is pinned to its node. */
 public interface PinnedActor {
-    /** Whether whoever spawned it here has pinned it. Any thread. */
+    /** Returns whether the local spawn pinned the actor. Thread-safe. */
     boolean isPinned();
 }

@@ -10,12 +10,12 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An asker on another node, whose {@link ReplyTo} has travelled here.
+ * A {@link ReplyTo} received from another node, which sends the reply back to the asker there.
  *
- * @param replies what writes to it
- * @param link where it is
- * @param number which one it is there
- * @param table what it waits for
+ * @param replies sends the reply
+ * @param link the link to the asker's node
+ * @param number the asker's export number on that node
+ * @param table the replies that the asker accepts
  */
 public record RemoteAsker(OutboundReplies replies, PeerLink link, long number, MessageTable table)
         implements ReplyTo<Object> {
@@ -38,12 +38,12 @@ public record RemoteAsker(OutboundReplies replies, PeerLink link, long number, M
         replies.deadLetter(reply, reason);
     }
 
-    /** A reply that waits until what its handler has changed is safe. */
+    /** A reply that is held until the handler's state changes are durable. */
     private record Sending(RemoteAsker to, Object reply, BooleanSupplier saying) implements Effect {
         @Override
         public void release() {
             if (!saying.getAsBoolean()) {
-                to.drop(reply, to.link + " is taken for gone");
+                to.drop(reply, to.link + " was declared dead");
             }
         }
 

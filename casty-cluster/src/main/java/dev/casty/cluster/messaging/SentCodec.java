@@ -5,7 +5,7 @@ import dev.casty.codec.Codec;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 
-/** The codec of a type, and what the other node has to know of that. */
+/** A codec paired with the type description that the receiving node uses to check compatibility. */
 record SentCodec(SentType type, Codec<Object> codec) implements Codec<Object> {
     @Override
     public void write(Packer out, Object value) {

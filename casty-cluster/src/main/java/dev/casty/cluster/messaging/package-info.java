@@ -1,6 +1,6 @@
 /**
- * Messages and asks between nodes, and their replies, as bytes: out on the sender's thread, in on the loop. Which actors there are on this node is asked
- * through {@link dev.casty.cluster.messaging.HostedActors}.
+ * Serialization and delivery of messages, asks and replies between nodes. Outbound work runs on the sender's thread and
+ * inbound work on the event loop, which finds actors through {@link dev.casty.cluster.messaging.HostedActors}.
  */
 @NullMarked
 package dev.casty.cluster.messaging;

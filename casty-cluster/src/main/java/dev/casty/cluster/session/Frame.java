@@ -5,26 +5,27 @@ import io.netty.buffer.Unpooled;
 import java.util.Optional;
 
 /**
- * The head of what travels: which part of which stream it is, and how much of the other direction's has arrived.
+ * The header of a session frame, with the chunk's sequence number and a cumulative acknowledgement for the opposite
+ * direction.
  *
- * @param to the uid of the process that is meant; another one at its address drops the frame
- * @param session which of the sender's sessions: a later one has the greater number
- * @param number counted from 1 within a session; 0 if there is no part, and the frame only acknowledges
- * @param acknowledgedSession of which session of the other side parts have arrived; 0 if of none
- * @param acknowledged the number of the last of them that came in order
+ * @param to the uid of the destination; another process at the same address drops the frame
+ * @param session the sender's session number, which increases with each new session
+ * @param number the chunk's sequence number, starting at 1 in each session; 0 for a pure acknowledgement
+ * @param acknowledgedSession the peer's session that is being acknowledged, or 0
+ * @param acknowledged the highest sequence number received in order
  */
 record Frame(long to, long session, long number, long acknowledgedSession, long acknowledged) {
     private static final int BYTES = 5 * Long.BYTES;
 
-    /** With a part behind it, whose reference it takes over. */
+    /** Prepends this header to a chunk, taking ownership of the chunk. */
     ByteBuf with(ByteBuf part) {
         var head = part.alloc().buffer(BYTES, BYTES);
         write(head);
-        // A slice, because what is before a buffer's reader index would go along.
+        // Slice it, because the wrapper would include the bytes before the reader index.
         return Unpooled.wrappedUnmodifiableBuffer(head, part.slice());
     }
 
-    /** Alone. */
+    /** Returns a frame that consists only of this header. */
     ByteBuf alone() {
         var head = Unpooled.buffer(BYTES, BYTES);
         write(head);
@@ -39,7 +40,7 @@ record Frame(long to, long session, long number, long acknowledgedSession, long 
                 .writeLong(acknowledged);
     }
 
-    /** Reads one; the part is what is left. Empty if that is none. */
+    /** Consumes a header, or returns empty if it is invalid. */
     static Optional<Frame> read(ByteBuf in) {
         if (in.readableBytes() < BYTES) {
             return Optional.empty();

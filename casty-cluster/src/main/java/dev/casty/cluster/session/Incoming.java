@@ -6,29 +6,28 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** How far the other side's stream has come. */
+/** The receiving half of a session, which detects duplicate chunks and buffers those that arrive out of order. */
 final class Incoming {
-    /** How many bytes of parts may wait for one that is missing; what is more has to be sent again. */
+    /** Limits the out-of-order buffer. Further chunks are dropped and must be retransmitted. */
     private static final int MAX_EARLY_BYTES = 1024 * 1024;
 
-    /** Parts that came before their turn, by their numbers. They are on the heap, so that nobody has to give them back. */
+    /** Out-of-order chunks by sequence number. They are heap copies, so they need no release. */
     private final Map<Long, ByteBuf> early = new HashMap<>();
 
     private int earlyBytes;
     private long session;
     private long last;
 
-    /** What to do with a part. */
+    /** How an incoming chunk relates to the stream. */
     enum Verdict {
-        /** It is the next one. */
+        /** The next chunk in order. */
         TAKE,
-        /** The first one of a new session: what was left of the one before will not come. */
+        /** The first chunk of a new session. The rest of the previous session will never arrive. */
         TAKE_ANEW,
-        /** It has been here. */
         KNOWN,
-        /** Something before it is missing. */
+        /** An earlier chunk is missing. */
         EARLY,
-        /** Of a session that is over. */
+        /** The chunk belongs to an ended session. */
         STALE
     }
 
@@ -59,7 +58,7 @@ final class Incoming {
         return Verdict.TAKE;
     }
 
-    /** Keeps a copy of an early part, if it is of this session and there is room. */
+    /** Buffers a copy of an out-of-order chunk, if it belongs to the current session and fits. */
     void keep(long ofSession, long number, ByteBuf part) {
         int size = part.readableBytes();
         if (ofSession == session && earlyBytes + size <= MAX_EARLY_BYTES && !early.containsKey(number)) {
@@ -68,7 +67,7 @@ final class Incoming {
         }
     }
 
-    /** The next part, if it has come already: it is taken with that. */
+    /** Removes and returns the next chunk in order, or null if it isn't buffered. */
     @Nullable
     ByteBuf next() {
         var next = early.isEmpty() ? null : early.remove(last + 1);

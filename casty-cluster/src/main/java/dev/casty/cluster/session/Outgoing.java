@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/** The parts of a stream that were sent and not acknowledged, and those that have to wait for that. */
+/** The sending half of a session: a sliding window of unacknowledged chunks, and the chunks waiting to enter it. */
 final class Outgoing {
-    /** How many bytes may be on their way. */
+    /** The maximum number of unacknowledged bytes. */
     private static final int WINDOW = 4 * 1024 * 1024;
 
     private final Deque<Part> sent = new ArrayDeque<>();
@@ -16,18 +16,20 @@ final class Outgoing {
     private long lastNumber;
     private long sentBytes;
 
-    /** What becomes a part; whether something begins where it begins. */
+    /** A chunk that has no sequence number yet. {@code startsItem} is true if it starts at an item boundary. */
     private record Piece(ByteBuf bytes, boolean begins) {}
 
-    /** A part on its way. */
+    /** A chunk in flight. */
     record Part(long number, ByteBuf bytes, boolean begins) {}
 
-    /** Adds a part, and takes its reference over. */
+    /** Queues a chunk and takes ownership of it. */
     void add(ByteBuf part, boolean begins) {
         waiting.add(new Piece(part, begins));
     }
 
-    /** The next part that may go, if there is one: it is on its way then. */
+    /**
+     * Moves the next chunk into the window and returns it, or returns an empty list if there is none or it doesn't fit.
+     */
     List<Part> next() {
         var first = waiting.peek();
         if (first == null || sentBytes > 0 && sentBytes + first.bytes().readableBytes() > WINDOW) {
@@ -40,7 +42,7 @@ final class Outgoing {
         return List.of(part);
     }
 
-    /** All that is on its way, the oldest first. */
+    /** Returns the chunks in flight, oldest first. */
     Iterable<Part> unacknowledged() {
         return sent;
     }
@@ -49,7 +51,7 @@ final class Outgoing {
         return !sent.isEmpty();
     }
 
-    /** Everything up to this number has arrived. How many bytes of it were not known to. */
+    /** Releases the chunks up to a sequence number, and returns the number of newly acknowledged bytes. */
     long acknowledge(long number) {
         long freed = 0;
         for (var first = sent.peek(); first != null && first.number() <= number; first = sent.peek()) {
@@ -61,7 +63,9 @@ final class Outgoing {
         return freed;
     }
 
-    /** Gives up what has not arrived for sure, in order, from where something begins; the references go to the caller. */
+    /**
+     * Removes all unacknowledged chunks and returns them in order, from the first item boundary. The caller owns them.
+     */
     List<ByteBuf> giveUp() {
         var all = new ArrayList<Piece>();
         sent.forEach(each -> all.add(new Piece(each.bytes(), each.begins())));

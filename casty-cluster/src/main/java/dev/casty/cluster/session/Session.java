@@ -4,23 +4,23 @@ import io.netty.buffer.ByteBuf;
 import java.util.List;
 
 /**
- * One node's end of the conversation with one other process. Its own stream is cut into parts with numbers; a part is kept until
- * the other side has acknowledged it, and sent again after a reconnect or when that takes too long. Of the other side's stream it
- * takes each part once, in order. So order holds and nothing comes twice, whatever the network does; if the other process dies, what
- * was not acknowledged may have arrived or not.
+ * One end of an ordered, duplicate-free byte stream to a peer process, on top of an unreliable transport.
  *
- * <p>For one thread. Times are nanoseconds of a monotonic clock.
+ * <p>Outgoing chunks are numbered and kept until they are acknowledged, and are retransmitted after a timeout or a
+ * reconnect. Incoming chunks are delivered once and in order. If the peer dies, unacknowledged chunks may or may not
+ * have arrived.
+ *
+ * <p>Not thread-safe. Times are monotonic nanoseconds.
  */
 public final class Session {
-    /** Without an acknowledgement for so long everything is sent again; twice as long each time. */
+    /** The initial retransmission timeout, which doubles with each retry. */
     private static final long FIRST_RETRY_NANOS = 250_000_000;
 
     private static final long LONGEST_RETRY_NANOS = 4_000_000_000L;
-    /** How long it waits for something to send along with an acknowledgement. */
+    /** How long an acknowledgement is delayed in the hope of piggybacking it. */
     private static final long ACKNOWLEDGE_NANOS = 20_000_000;
-    /** After so many bytes it does not wait. */
+    /** The number of received bytes that triggers an immediate acknowledgement. */
     private static final int ACKNOWLEDGE_BYTES = 256 * 1024;
-    /** Of no time. */
     private static final long NEVER = Long.MAX_VALUE;
 
     private final long to;
@@ -32,28 +32,26 @@ public final class Session {
     private long retryAt = NEVER;
     private long acknowledgeAt = NEVER;
     private long unacknowledgedBytes;
-    /** By which session of the other side something was acknowledged last; 0 if nothing was. */
+    /** The peer's latest session that has acknowledged data, or 0. */
     private long acknowledgedBy;
 
     private boolean forgotten;
 
-    /** What a session does to the world. */
+    /** The outputs of a session. */
     public interface Effects {
-        /** Sends a frame, and releases it. It may be lost. */
+        /** Sends and releases a frame, which may be lost. */
         void send(ByteBuf frame);
 
-        /** A part of the other side's stream. Valid during the call. */
+        /** Delivers a chunk of the peer's stream. It is valid only during the call. */
         void received(ByteBuf part);
 
-        /** The stream of the other side begins anew: what it had begun to say will not be ended. */
+        /** Reports that the peer has started a new session, so any incomplete item must be discarded. */
         void restarted();
 
-        /**
-         * The other side has forgotten this one, and what both have said: nothing arrives there any more in this session. Once.
-         */
+        /** Reports, once, that the peer has lost its state for this session, so nothing more can be delivered in it. */
         void forgotten();
 
-        /** So many bytes have arrived. */
+        /** Reports newly acknowledged bytes. */
         void acknowledged(long bytes);
     }
 
@@ -65,32 +63,34 @@ public final class Session {
     }
 
     /**
-     * With a process that was never spoken to.
+     * Creates the first session with a peer.
      *
-     * @param to its uid
-     * @param number greater than that of any session before, with whomever
+     * @param to the peer's uid
+     * @param number greater than the number of any earlier session of this process, with any peer
      */
     public static Session first(long to, long number, Effects effects) {
         return new Session(to, number, new Incoming(), effects);
     }
 
-    /** Gives up what was to be said, and begins anew; what the other side says goes on. The parts given up are the caller's. */
+    /**
+     * Abandons the outgoing stream and starts a new one, keeping the incoming stream. The caller owns the lost chunks.
+     */
     public Successor restart(long nextNumber) {
         return new Successor(new Session(to, nextNumber, incoming, effects), outgoing.giveUp());
     }
 
     /**
-     * The session after one that was given up.
+     * The result of {@link #restart}.
      *
-     * @param session the new one
-     * @param lost what may not have arrived of the old one's stream, in order
+     * @param session the new session
+     * @param lost the chunks of the old stream that may not have arrived, in order
      */
     public record Successor(Session session, List<ByteBuf> lost) {}
 
     /**
-     * Sends a part of the stream, and takes its reference over.
+     * Sends a chunk and takes ownership of it.
      *
-     * @param begins whether something begins where the part does, that is not the end of what the part before has begun
+     * @param begins whether the chunk starts at an item boundary
      */
     public void send(ByteBuf part, boolean begins, long now) {
         outgoing.add(part, begins);
@@ -116,7 +116,7 @@ public final class Session {
         return new Frame(to, number, partNumber, incoming.session(), incoming.last());
     }
 
-    /** A frame has come from that process. False if it is none, and the process is not to be trusted. */
+    /** Handles a frame from the peer. Returns false if it is malformed. */
     public boolean receive(long self, ByteBuf bytes, long now) {
         var read = Frame.read(bytes);
         if (read.isEmpty()) {
@@ -136,7 +136,7 @@ public final class Session {
 
     private void acknowledged(Frame frame, long now) {
         if (frame.acknowledged() == 0) {
-            // Either it is an old frame, or a later session knows less than an earlier one.
+            // Either the frame is old, or a later session of the peer has lost what an earlier one acknowledged.
             if (acknowledgedBy > 0 && frame.session() > acknowledgedBy && !forgotten) {
                 forgotten = true;
                 effects.forgotten();
@@ -161,11 +161,11 @@ public final class Session {
                 take(bytes, size, now);
             }
             case TAKE -> take(bytes, size, now);
-            // The acknowledgement was lost, or is on its way.
+            // The acknowledgement was lost or is still in flight, so repeat it.
             case KNOWN -> arrived(ACKNOWLEDGE_BYTES, now);
             case EARLY -> {
                 incoming.keep(frame.session(), frame.number(), bytes);
-                // If nothing of the stream has ever come, the other side is told that, and may know better.
+                // If nothing has ever arrived in order, acknowledge 0, so that the peer can tell it was forgotten.
                 if (incoming.last() == 0) {
                     arrived(0, now);
                 }
@@ -174,7 +174,7 @@ public final class Session {
         }
     }
 
-    /** Takes a part, and those behind it that were there before. */
+    /** Delivers a chunk and any buffered chunks that follow it. */
     private void take(ByteBuf first, int size, long now) {
         int bytes = size;
         effects.received(first);
@@ -194,7 +194,7 @@ public final class Session {
         }
     }
 
-    /** There is a new connection: what was sent over the last one may be lost. */
+    /** Retransmits, because frames sent over the previous connection may have been lost. */
     public void reconnected(long now) {
         resend(now);
     }
@@ -204,7 +204,7 @@ public final class Session {
         retryAt = outgoing.hasUnacknowledged() ? now + retryNanos : NEVER;
     }
 
-    /** Does what is due. To be called at {@link #nextDeadline}, or later. */
+    /** Runs the work that is due. Call it at or after {@link #nextDeadline}. */
     public void tick(long now) {
         if (acknowledgeAt <= now) {
             effects.send(head(0).alone());
@@ -215,12 +215,12 @@ public final class Session {
         }
     }
 
-    /** Whether something had to be sent again, and has not been acknowledged since. */
+    /** Returns whether a retransmission timeout has expired with no acknowledgement since. */
     public boolean isStalled() {
         return retryNanos > FIRST_RETRY_NANOS;
     }
 
-    /** When {@link #tick} is to be called next; {@link Long#MAX_VALUE} if nothing is due. */
+    /** Returns when {@link #tick} is next due, or {@link Long#MAX_VALUE} if nothing is pending. */
     public long nextDeadline() {
         return Math.min(acknowledgeAt, retryAt);
     }

@@ -1,6 +1,6 @@
 /**
- * What two nodes have to say to each other, in order and once, over a network that loses, repeats and reorders. A pure core: no
- * thread, no clock, no socket.
+ * Ordered, duplicate-free streams between two nodes, over a network that loses, duplicates and reorders frames. It is a
+ * pure state machine, with no thread, clock or socket.
  */
 @NullMarked
 package dev.casty.cluster.session;

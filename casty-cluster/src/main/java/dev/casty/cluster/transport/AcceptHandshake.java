@@ -6,7 +6,9 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import org.jspecify.annotations.Nullable;
 
-/** The acceptor's side of the handshake. */
+/**
+ * Runs the accepting side of the connection handshake: validates the peer's {@link Hello}, then accepts or refuses it.
+ */
 final class AcceptHandshake extends GreetingHandler {
     private final TransportContext shared;
     private final Links links;
@@ -48,7 +50,7 @@ final class AcceptHandshake extends GreetingHandler {
             refuse(
                     context,
                     Refusal.NO_COMMON_VERSION,
-                    "this node speaks " + VersionRange.SPOKEN + ", that one " + versions);
+                    "this node supports " + VersionRange.SPOKEN + ", the peer " + versions);
             return;
         }
         var hello = Hello.read(versions, content);
@@ -100,7 +102,7 @@ final class AcceptHandshake extends GreetingHandler {
         Channels.close(context.channel());
     }
 
-    /** Somebody begins without TLS where it is needed. */
+    /** Refuses a peer that connected in plaintext although TLS is required. */
     void refuseInClear(ChannelHandlerContext gate) {
         refuse(gate, Refusal.TLS_REQUIRED, "");
     }
@@ -110,7 +112,10 @@ final class AcceptHandshake extends GreetingHandler {
         count(context, reason, detail);
     }
 
-    /** Tells how this node is known. Nothing is wrong: names have led here, and the dialer complains if that does not help it. */
+    /**
+     * Replies with this node's advertised address. Nothing is logged, because dialing a node by an alias is normal; the
+     * dialer reports an error if the redirect doesn't help.
+     */
     private void redirect(ChannelHandlerContext context) {
         shared.counters.refused(Refusal.NOT_THIS_NODE);
         answerNo(context, Refusal.NOT_THIS_NODE, "this is " + shared.self.address());

@@ -6,9 +6,10 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The connections that others have made and whose handshake has succeeded, by the IP addresses that they come from: without TLS, that
- * is all that is certain of a peer. There are only so many from each, so that one machine which claims to be many nodes takes no more of
- * this one's memory than so many nodes do. Those who are there stay. For the loop.
+ * Limits the number of established inbound connections per source IP address.
+ *
+ * <p>Without TLS, the IP address is the only verified fact about a peer. The limit bounds the memory that one machine
+ * can consume by posing as many nodes. Existing connections are never evicted. Confined to the event loop.
  */
 final class AcceptedConnections {
     private final int most;
@@ -19,9 +20,9 @@ final class AcceptedConnections {
     }
 
     /**
-     * Lets a connection in until it is closed, if it may.
+     * Counts a connection until it closes, or returns false if its host has reached the limit.
      *
-     * @param replaces whether it comes in the place of another one, which is closed
+     * @param replaces whether it replaces an existing connection, in which case it is always admitted
      */
     boolean admit(Channel channel, boolean replaces) {
         var origin = origin(channel);

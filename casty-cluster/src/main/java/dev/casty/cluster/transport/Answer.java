@@ -4,19 +4,19 @@ import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.membership.Peer;
 import io.netty.buffer.ByteBuf;
 
-/** What an acceptor answers to a {@link Hello}. */
+/** The handshake message in which the accepting node accepts or refuses a {@link Hello}. */
 sealed interface Answer {
-    /** The code of {@link Accepted}. */
+    /** The wire code of {@link Accepted}. */
     int ACCEPTED = 0;
 
     void write(ByteBuf out);
 
     /**
-     * Frames may follow.
+     * The handshake succeeded, and frames may follow.
      *
-     * @param version that is spoken from here on
-     * @param stamp as in {@link Hello}
-     * @param origin as in {@link Hello}
+     * @param version the negotiated protocol version
+     * @param stamp see {@link Hello}
+     * @param origin see {@link Hello}
      */
     record Accepted(int version, String cluster, Peer self, long stamp, long origin) implements Answer {
         @Override
@@ -29,11 +29,11 @@ sealed interface Answer {
     }
 
     /**
-     * The connection ends.
+     * The handshake failed, and the connection will be closed.
      *
-     * @param reason unknown to us if a later version has it
-     * @param text the same for people
-     * @param self who refuses
+     * @param reason {@link Refusal#UNKNOWN} if it was introduced by a later version
+     * @param text the reason in human-readable form
+     * @param self the advertised address of the refusing node
      */
     record Refused(Refusal reason, String text, NodeAddress self) implements Answer {
         @Override

@@ -3,7 +3,7 @@ package dev.casty.cluster.transport;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** How long to wait before the next attempt: twice as long each time, and by half a matter of chance, so that nodes do not come in waves. */
+/** Exponential backoff between connection attempts, with up to 50% jitter so that nodes don't reconnect in waves. */
 final class Backoff {
     private static final int MAX_DOUBLINGS = 30;
 

@@ -9,8 +9,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A few threads for what would hold up the loop. No virtual threads: to look up a name blocks the thread that carries one, and the
- * actors' run on those.
+ * A small thread pool for blocking work that must stay off the event loop. It uses platform threads, because a DNS
+ * lookup would pin one of the carrier threads that the actors run on.
  */
 final class BlockingTasks implements Executor {
     private static final int KEEP_SECONDS = 5;
@@ -33,18 +33,17 @@ final class BlockingTasks implements Executor {
         threads.allowCoreThreadTimeOut(true);
     }
 
-    /** For those who wait for the end of one task before they give another: they are the bound. */
+    /** Creates a pool with an unbounded queue, for callers that each submit one task at a time. */
     static BlockingTasks of(String name, int threads) {
         return new BlockingTasks(name, threads, new LinkedBlockingQueue<>(), new ThreadPoolExecutor.DiscardPolicy());
     }
 
-    /** With so many tasks waiting; more are rejected with an exception. */
+    /** Creates a pool that throws when a task is submitted while its queue is full. */
     static BlockingTasks atMost(String name, int threads, int waiting) {
         return new BlockingTasks(
                 name, threads, new ArrayBlockingQueue<>(waiting), new ThreadPoolExecutor.AbortPolicy());
     }
 
-    /** After {@link #close} it is not done. */
     @Override
     public void execute(Runnable task) {
         threads.execute(task);

@@ -5,17 +5,19 @@ import io.netty.util.IntSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Has the loop look for more for a moment before it sleeps, when a message has come or gone: to wake a thread takes longer than what the
- * thread then does, and an ask and its reply wake six of them, one after the other, if all sleep. While there is much to be done the loop
- * sleeps at once: meanwhile more gathers, and goes in one piece. It also does so after its timers, and after what nodes say to each other all the time: nobody
- * waits for that, and a hundred nodes of one JVM would keep each other from it.
+ * A Netty select strategy that spins briefly after message traffic before letting the event loop block.
+ *
+ * <p>Waking a thread takes longer than the work it then does, and an ask and its reply wake six threads in sequence if
+ * all are asleep. Under heavy load the loop blocks immediately, so that work accumulates into batches. It also doesn't
+ * spin after timers or control traffic: neither is latency-sensitive, and many nodes in one JVM would starve each
+ * other.
  */
 final class BusyPolling implements SelectStrategy {
-    /** For so long: about what it takes to wake a thread, twice. */
+    /** How long to spin: about twice the time it takes to wake a thread. */
     static final long LINGER_NANOS = 50_000;
-    /** How often it is found out whether there is little to be done. */
+    /** How often the load is measured. */
     private static final long MEASURE_NANOS = 1_000_000;
-    /** Up to so many bytes a microsecond, of what comes and goes: asks one after the other. */
+    /** The highest traffic, in bytes per microsecond, that counts as light load. Typical of sequential asks. */
     private static final long CALM = 10;
 
     private final LongSupplier bytes;
@@ -29,12 +31,12 @@ final class BusyPolling implements SelectStrategy {
     private long measuredBytes;
 
     /**
-     * Which knows how much has come and gone.
+     * Creates a strategy that is driven by the transport's counters.
      *
-     * @param bytes of everything
-     * @param messages how many frames that somebody may wait for
-     * @param clock in nanoseconds
-     * @param cores one alone has nobody who could do something meanwhile
+     * @param bytes the total bytes sent and received
+     * @param messages the number of latency-sensitive frames sent and received
+     * @param clock the time in nanoseconds
+     * @param cores the number of cores; with only one, spinning is disabled
      */
     BusyPolling(LongSupplier bytes, LongSupplier messages, LongSupplier clock, int cores) {
         this.bytes = bytes;
@@ -46,7 +48,7 @@ final class BusyPolling implements SelectStrategy {
     }
 
     @Override
-    @SuppressWarnings("ThreadPriorityCheck") // a courtesy to who waits for a core: nothing relies on it
+    @SuppressWarnings("ThreadPriorityCheck") // the yield is only a hint; correctness doesn't depend on it
     public int calculateStrategy(IntSupplier select, boolean hasTasks) throws Exception {
         long now = clock.getAsLong();
         measure(now);
@@ -63,7 +65,7 @@ final class BusyPolling implements SelectStrategy {
             return ready;
         }
         if (now - busyAt < LINGER_NANOS) {
-            // Another thread may have something to do for which this one waits.
+            // The work this thread is waiting for may come from a thread that needs the core.
             Thread.yield();
             return CONTINUE;
         }

@@ -5,7 +5,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.WriteBufferWaterMark;
 
-/** How the sockets between nodes are set up, and how they end. */
+/** Utilities for configuring, writing to and closing the Netty channels between nodes. */
 final class Channels {
     private Channels() {}
 
@@ -21,12 +21,12 @@ final class Channels {
         config.setWriteBufferWaterMark(new WriteBufferWaterMark(SendQueues.RUN_BYTES / 2, SendQueues.RUN_BYTES));
     }
 
-    /** What becomes of it is seen by what becomes of the channel. */
+    /** Writes without a future. A failure surfaces in the channel's pipeline. */
     static void write(Channel channel, ByteBuf bytes) {
         var unused = channel.write(bytes, channel.voidPromise());
     }
 
-    /** Nothing has to be done when it has happened, and it does not fail. */
+    /** Closes without waiting for the result. */
     static void close(Channel channel) {
         var unused = channel.close();
     }

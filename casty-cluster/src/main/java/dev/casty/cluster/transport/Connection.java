@@ -5,12 +5,12 @@ import io.netty.channel.Channel;
 import java.util.Comparator;
 
 /**
- * A connection whose handshake has succeeded.
+ * An established connection to a peer, with the data needed to choose between duplicate connections.
  *
- * @param dialedHere whether this node has made it
- * @param stampHere the number of this node's greeting on it
- * @param stampThere that of the peer's
- * @param sinceNanos when it came about
+ * @param dialedHere whether this node initiated it
+ * @param stampHere the sequence number of this node's handshake message
+ * @param stampThere the sequence number of the peer's handshake message
+ * @param sinceNanos when it was established
  */
 record Connection(Channel channel, Peer peer, boolean dialedHere, long stampHere, long stampThere, long sinceNanos) {
     private static final Comparator<Peer> ORDER = Comparator.<Peer, String>comparing(
@@ -18,11 +18,13 @@ record Connection(Channel channel, Peer peer, boolean dialedHere, long stampHere
             .thenComparingLong(Peer::uid);
 
     /**
-     * Whether this one is to be used instead of a former one. Both ends come to the same result, whichever order they see the two in.
+     * Returns whether this connection should replace {@code former}. Both ends reach the same result, regardless of the
+     * order in which they see the two.
      *
-     * <p>Of two that the same node dialed it is the later one, by that node's greetings. Otherwise both have dialed, and the greetings
-     * of the larger node decide. Had it dialed without knowing of the other's, then it answered the other's afterwards: the smaller
-     * node's wins. But if it answered that first and dialed then, it must have lost the one it answered, and its own wins.
+     * <p>If one node dialed both, the later one by that node's stamps wins. Otherwise the stamps of the node that sorts
+     * higher decide. If that node dialed before it accepted the other's connection, the dials crossed, and the accepted
+     * connection wins. If it accepted first and dialed later, it must have lost the accepted connection, so its own
+     * wins.
      */
     boolean replaces(Connection former, Peer self) {
         if (!former.peer.equals(peer)) {

@@ -11,15 +11,15 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.util.function.Consumer;
 
-/** The port at which a node is dialed. */
+/** Opens the server socket on which a node accepts connections from its peers. */
 final class ConnectionAcceptor {
     private ConnectionAcceptor() {}
 
     /**
-     * Takes the port. Connections wait until the channel is told to read.
+     * Binds the port. No connections are accepted until auto-read is enabled on the returned channel.
      *
-     * @param accepted is given each connection, on the loop
-     * @throws UncheckedIOException if the port cannot be had
+     * @param accepted called on the event loop with each new connection
+     * @throws UncheckedIOException if the port can't be bound
      */
     static Channel listen(TransportSettings settings, EventLoopGroup threads, Consumer<Channel> accepted) {
         var bound = new ServerBootstrap()
@@ -36,20 +36,17 @@ final class ConnectionAcceptor {
                 .awaitUninterruptibly();
         if (!bound.isSuccess()) {
             throw new UncheckedIOException(
-                    settings.name() + " cannot listen at " + settings.bind()
-                            + ": give an address of this machine, and a port that nothing else uses",
+                    settings.name() + " cannot listen at " + settings.bind() + ": use an address of this machine and a free port",
                     new IOException(bound.cause()));
         }
         return bound.channel();
     }
 
-    /** Without TLS, only this machine may reach it. */
+    /** Checks that the bind address is unreachable from other machines, as required without TLS. */
     static void requireLoopback(TransportSettings settings) {
         var address = socketAddress(settings);
         if (!address.isUnresolved() && !address.getAddress().isLoopbackAddress()) {
-            throw new IllegalArgumentException(settings.name() + " would listen at " + settings.bind()
-                    + ", which other machines can reach: give it certificates with tls(...), or say insecure() where"
-                    + " the network is safe");
+            throw new IllegalArgumentException(settings.name() + " would listen at " + settings.bind() + ", which other machines can reach: configure certificates with tls(...), or call insecure() if" + " the network is trusted");
         }
     }
 

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Where {@link TransportCounters} are counted. Any thread may count and look. */
+/** The mutable, thread-safe counters from which {@link TransportCounters} snapshots are taken. */
 final class Counters {
     final AtomicLong open = new AtomicLong();
     final AtomicLong accepted = new AtomicLong();
@@ -15,7 +15,7 @@ final class Counters {
     final AtomicLong truncated = new AtomicLong();
     final AtomicLong bytesIn = new AtomicLong();
     final AtomicLong bytesOut = new AtomicLong();
-    /** Frames that came and went, but for those in {@link Lane#CONTROL}. */
+    /** Frames sent and received, excluding {@link Lane#CONTROL}. */
     private final AtomicLong messages = new AtomicLong();
 
     private final Map<Refusal, LongAdder> refused = zeros(Refusal.class);
@@ -29,12 +29,12 @@ final class Counters {
         return zeros;
     }
 
-    /** Bytes of frames that came and went. */
+    /** Returns the total bytes sent and received. */
     long bytes() {
         return bytesIn.getPlain() + bytesOut.getPlain();
     }
 
-    /** A frame has come, or goes. On the loop, which alone looks at the number. */
+    /** Counts a sent or received frame. Plain access suffices, because only the event loop uses this counter. */
     void frame(Lane lane) {
         if (lane != Lane.CONTROL) {
             messages.setPlain(messages.getPlain() + 1);

@@ -16,12 +16,13 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One attempt to connect to an address: look its host up, and try what it stands for one by one until one shakes hands; all within one
- * time. A name may stand for many nodes, of which some are gone, and one is this node itself. It tells its link once how it ended. For the
- * loop.
+ * One attempt to connect to a node: resolves its host name, then tries each IP address until a handshake succeeds.
+ *
+ * <p>A name may resolve to many nodes, including dead ones and this node itself. All addresses share one deadline, and
+ * the outcome is reported to the {@link Link} once. Confined to the event loop.
  */
 final class Dial {
-    /** So many of several addresses may let this node wait in vain, and there is still time for the next. */
+    /** If a host has several addresses, the connect timeout is divided by this, to leave time for the others. */
     private static final int MAX_SILENT = 3;
 
     private final TransportContext shared;
@@ -44,7 +45,7 @@ final class Dial {
 
     void start() {
         if (shared.cut().severs(link.address())) {
-            return; // as if nothing ever came back
+            return; // an injected partition: let the attempt time out
         }
         shared.blockingTasks.execute(() -> {
             var found = HostLookup.addressesOf(link.address().host());
@@ -92,13 +93,13 @@ final class Dial {
 
     private void connected(Channel which, @Nullable Throwable failure) {
         if (failure != null) {
-            // Netty's time-out is one of these, too.
+            // Netty's ConnectTimeoutException is a ConnectException too.
             boolean refused = failure instanceof ConnectException && !(failure instanceof ConnectTimeoutException);
             missed(which, refused ? Unreached.NOBODY : Unreached.SILENT);
         }
     }
 
-    /** A connection has led to nothing: the next address may. Only the first word about each counts. */
+    /** Records that a channel failed, and tries the next address. Only the first report per channel counts. */
     void missed(Channel which, Unreached why) {
         if (channel == which) {
             channel = null;
@@ -107,7 +108,7 @@ final class Dial {
         }
     }
 
-    /** The greeting goes out: from now on the other side may take this connection for the one in use. */
+    /** Records that the hello is being sent. From now on the peer may adopt this connection. */
     void greets() {
         greeted = true;
     }

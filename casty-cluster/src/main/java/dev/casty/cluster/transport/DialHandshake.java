@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 
-/** The dialer's side of the handshake. */
+/** Runs the dialing side of the connection handshake: sends a {@link Hello} and validates the reply. */
 final class DialHandshake extends GreetingHandler {
     private final TransportContext shared;
     private final Dial dial;
@@ -64,7 +64,7 @@ final class DialHandshake extends GreetingHandler {
             fail(
                     context,
                     Refusal.NO_COMMON_VERSION,
-                    "this node speaks " + VersionRange.SPOKEN + ", that one version " + answer.version());
+                    "this node supports " + VersionRange.SPOKEN + ", the peer version " + answer.version());
         } else if (!shared.trusts(context.channel(), answer.self().address().host())) {
             fail(context, Refusal.WRONG_IDENTITY, "");
         } else if (!answer.cluster().equals(shared.settings.clusterId())) {
@@ -90,7 +90,7 @@ final class DialHandshake extends GreetingHandler {
         } else {
             // Without a detail, the failure equals the constant by which a starting node recognizes it.
             boolean isOtherKind = answer.reason() == Refusal.OTHER_KIND_OF_JOURNAL;
-            fail(context, answer.reason(), isOtherKind ? "" : "it says: " + answer.text());
+            fail(context, answer.reason(), isOtherKind ? "" : "the peer reports: " + answer.text());
         }
     }
 

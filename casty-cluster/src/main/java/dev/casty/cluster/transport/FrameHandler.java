@@ -10,15 +10,15 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Reads frames off a connection: 3 bytes of length, 1 byte of lane, and so many bytes. An empty frame of {@link Lane#CONTROL} says no
- * more than that the sender is there.
+ * Decodes the frames of an established connection, sends heartbeats, and closes the connection when it goes silent.
+ *
+ * <p>A frame is a 3-byte length, a 1-byte lane number and the payload. An empty {@link Lane#CONTROL} frame is a
+ * heartbeat.
  */
 final class FrameHandler extends ByteToMessageDecoder {
-    /** How many bytes stand before a frame. */
     static final int HEAD = 4;
 
     private static final List<Lane> LANES = LaneNumber.LANES;
-    /** How many signs of life may get lost. */
     private static final int SIGNS_OF_LIFE = 3;
 
     private final TransportContext shared;
@@ -32,7 +32,7 @@ final class FrameHandler extends ByteToMessageDecoder {
         this.connection = connection;
     }
 
-    /** Follows after a handshake that has succeeded: has frames read, and the connection used if no better one is there. */
+    /** Replaces the handshake handler with a frame handler, and offers the connection to its endpoint. */
     static void follow(ChannelHandlerContext handshake, TransportContext shared, Link link, Connection connection) {
         long silence = shared.settings.silence().toNanos();
         handshake
@@ -81,18 +81,18 @@ final class FrameHandler extends ByteToMessageDecoder {
         }
     }
 
-    /** Closes a connection to which something came that no node sends. */
+    /** Closes the connection after a protocol violation. */
     void reject(String why) {
         rejected = true;
         shared.counters.malformed.incrementAndGet();
         shared.complaints.about(
                 "malformed",
-                "closed the connection with " + connection.peer().address() + ", which sends what no node sends: "
+                "closed the connection with " + connection.peer().address() + ", which violated the protocol: "
                         + why);
         connection.close();
     }
 
-    /** What is left when a connection ends is the beginning of a frame, or came too late. */
+    /** Counts leftover bytes, which are either a truncated frame or arrived after the close. */
     @Override
     protected void decodeLast(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
         if (in.isReadable() && !rejected) {
@@ -131,7 +131,7 @@ final class FrameHandler extends ByteToMessageDecoder {
         context.flush();
     }
 
-    /** A connection that breaks is nothing special: its end is what counts. */
+    /** I/O errors are routine, so they are not logged. {@link #channelInactive} handles the loss. */
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         connection.close();

@@ -6,17 +6,17 @@ import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.util.List;
 
-/** One side of the handshake: waits for one greeting, and reads nothing else. */
+/** The base class for both sides of the handshake, which decodes one handshake message from the peer. */
 abstract class GreetingHandler extends ByteToMessageDecoder {
     private boolean over;
 
-    /** The other side's greeting is there. */
+    /** Called with the content of the peer's handshake message. */
     abstract void greeted(ChannelHandlerContext context, ByteBuf content);
 
-    /** What came is none. */
+    /** Called if the peer sent something other than a valid handshake message. */
     abstract void malformed(ChannelHandlerContext context, ByteBuf in, String why);
 
-    /** It did not come to a greeting. The connection is about to end. */
+    /** Called if TLS failed before a handshake message arrived. The connection is closed afterwards. */
     abstract void failed(ChannelHandlerContext context, Refusal reason, String detail);
 
     @Override

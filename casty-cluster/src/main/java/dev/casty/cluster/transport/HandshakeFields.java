@@ -7,12 +7,12 @@ import io.netty.buffer.ByteBufUtil;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
-/** The parts of a handshake: numbers, short texts, addresses. Reading trusts nothing. */
+/** Reads and writes the fields of handshake messages: numbers, short strings and addresses. All input is validated. */
 final class HandshakeFields {
-    /** How long a text is at most, in bytes. */
+    /** The maximum length of a string in UTF-8. */
     static final int MAX_BYTES = 255;
 
-    /** What names, IPv4 and IPv6 addresses, with a zone, are written with. */
+    /** The characters of DNS names, IPv4 addresses and IPv6 addresses with a zone. */
     private static final Pattern HOST = Pattern.compile("[A-Za-z0-9._:%-]+");
 
     private HandshakeFields() {}
@@ -30,12 +30,12 @@ final class HandshakeFields {
     static String read(ByteBuf in) {
         int length = in.isReadable() ? in.readUnsignedByte() : 0;
         if (in.readableBytes() < length) {
-            throw new MalformedHandshakeException("expected a text of " + length + " bytes");
+            throw new MalformedHandshakeException("expected a string of " + length + " bytes");
         }
         return in.readString(length, StandardCharsets.UTF_8);
     }
 
-    /** A text for the log: what could pretend to be a line of it is replaced. */
+    /** Reads a string for logging, replacing unprintable characters to prevent log injection. */
     static String readPrintable(ByteBuf in) {
         return read(in).replaceAll("[^ -~]", "?");
     }
@@ -65,24 +65,23 @@ final class HandshakeFields {
 
     static int readUnsignedShort(ByteBuf in) {
         if (in.readableBytes() < Short.BYTES) {
-            throw new MalformedHandshakeException("expected a number of 2 bytes");
+            throw new MalformedHandshakeException("expected a 2-byte number");
         }
         return in.readUnsignedShort();
     }
 
     static long readLong(ByteBuf in) {
         if (in.readableBytes() < Long.BYTES) {
-            throw new MalformedHandshakeException("expected a number of 8 bytes");
+            throw new MalformedHandshakeException("expected an 8-byte number");
         }
         return in.readLong();
     }
 
-    /** Earlier versions have none. */
+    /** Returns 0 if the field is absent, as it is in earlier versions. */
     static long readOrigin(ByteBuf in) {
         return in.isReadable() ? readLong(in) : 0;
     }
 
-    /** How many bytes a text takes in UTF-8. */
     static int bytesOf(String text) {
         return ByteBufUtil.utf8Bytes(text);
     }

@@ -5,16 +5,18 @@ import dev.casty.cluster.membership.Peer;
 import io.netty.buffer.ByteBuf;
 
 /**
- * What a dialer says first. Versions stand before all else: what follows may be another thing in a later one. What a later
- * version appends is skipped.
+ * The first handshake message, in which the dialing node identifies itself and its cluster.
  *
- * @param versions which it speaks
- * @param cluster to which cluster it belongs
- * @param self who it is
- * @param stamp how many greetings it has sent before; tells which of two connections it knew of first
- * @param wanted whom it means
- * @param origin from which founding its cluster comes; 0 if that is not known, as in earlier versions
- * @param journal where it keeps its durable actors
+ * <p>The versions come first, because the rest of the layout may change in a later version. Unknown trailing fields are
+ * ignored.
+ *
+ * @param versions the protocol versions that the sender supports
+ * @param cluster the sender's cluster id
+ * @param self the sender
+ * @param stamp the sender's handshake sequence number, which orders duplicate connections
+ * @param wanted the address that was dialed
+ * @param origin the cluster's bootstrap id; 0 if unknown, as in earlier versions
+ * @param journal where the sender stores its durable actors
  */
 record Hello(
         VersionRange versions,
@@ -34,7 +36,7 @@ record Hello(
         journal.write(out);
     }
 
-    /** Reads what stands behind the versions. */
+    /** Reads the fields that follow the versions. */
     static Hello read(VersionRange versions, ByteBuf in) {
         return new Hello(
                 versions,

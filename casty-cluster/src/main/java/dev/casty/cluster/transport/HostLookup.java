@@ -9,19 +9,20 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * What a host's name stands for at this moment. The JVM keeps the answers of the name service for 30 s, or for ever if it was told so, and
- * a pod may be gone by then. It keeps them by the name as it was written, and to the name service upper and lower case are the same. So each
- * look-up writes the name in another way, and is answered anew.
+ * Resolves host names while bypassing the JVM's DNS cache.
+ *
+ * <p>The JVM caches results for 30 s, or forever if so configured, and a pod may be gone by then. Its cache is
+ * case-sensitive but DNS is not, so each lookup randomizes the case of the name to get a fresh answer.
  */
 final class HostLookup {
-    /** So a JVM that keeps names for ever keeps at most 4,096 ways to write one. */
+    /** Limits a cache that never expires to 4,096 spellings per name. */
     private static final int MAX_LETTERS = 12;
 
     private HostLookup() {}
 
     /**
-     * All addresses of a host; none if it is not known. Those of one family come in any order, so that whoever asks often reaches all nodes
-     * that one name stands for. The family that the machine prefers comes first. Blocks.
+     * Returns all addresses of a host, or none if it is unknown. The machine's preferred address family comes first.
+     * Each family is shuffled, so that repeated calls reach every node behind a shared name. Blocks.
      */
     static List<InetAddress> addressesOf(String host) {
         var families = new LinkedHashMap<Class<?>, List<InetAddress>>();
@@ -41,7 +42,7 @@ final class HostLookup {
         }
     }
 
-    /** For the few that tell upper case from lower case, such as the file of {@code jdk.net.hosts.file}. */
+    /** The fallback for case-sensitive resolvers, such as {@code jdk.net.hosts.file}. */
     private static List<InetAddress> lookUpAsItIs(String host) {
         try {
             return List.of(InetAddress.getAllByName(host));
@@ -50,7 +51,7 @@ final class HostLookup {
         }
     }
 
-    /** The host with some of its letters in the other case: a bit for each. */
+    /** Flips the case of the letters that {@code bits} selects, one bit per letter. */
     static String written(String host, int bits) {
         var text = new StringBuilder(host);
         int letters = 0;

@@ -8,7 +8,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 
-/** For which hosts a certificate stands: those among its alternative names (RFC 9525). Its subject says nothing. */
+/**
+ * Checks whether a certificate is valid for a host. Only subject alternative names count (RFC 9525), not the subject.
+ */
 final class Identity {
     private static final int DNS_NAME = 2;
     private static final int IP_ADDRESS = 7;
@@ -38,7 +40,7 @@ final class Identity {
         }
     }
 
-    /** A star stands for one label, the first, of a name with at least three. */
+    /** A wildcard matches exactly the first label, and only in a name with at least three labels. */
     private static boolean covers(String pattern, String host) {
         var wanted = lower(host);
         var offered = lower(pattern);

@@ -2,13 +2,16 @@ package dev.casty.cluster.transport;
 
 import io.netty.buffer.ByteBuf;
 
-/** Where a node keeps its durable actors, as it declares in the handshake. All nodes of a cluster need the same kind. */
+/**
+ * Whether a node stores its durable actors in its own journal or in a shared one. It is declared in the handshake,
+ * because all nodes of a cluster must use the same kind.
+ */
 public enum JournalKind {
     /** Not declared, as by earlier versions. */
     UNKNOWN(0),
-    /** In a journal of its own, if it has one. */
+    /** The node's own journal, if it has one. */
     OWN(1),
-    /** In a journal that all nodes share. */
+    /** A journal that all nodes share. */
     SHARED(2);
 
     private final int code;

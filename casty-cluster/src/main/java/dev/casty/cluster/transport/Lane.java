@@ -1,16 +1,16 @@
 package dev.casty.cluster.transport;
 
 /**
- * A kind of traffic between two nodes. Those of one lane go in order; a lane that is full, or whose receiver is slow, holds up no
- * other.
+ * A class of traffic between two nodes, with its own send queue. Frames within a lane are sent in order, and a full or
+ * slow lane doesn't block the others.
  */
 public enum Lane {
-    /** Who is alive, and where actors are. Small, and never late: it goes before all else. */
+    /** Membership traffic, which is small and has priority over all other lanes. */
     CONTROL,
     /** Messages and replies. */
     MESSAGES,
-    /** Changes of replicated state. */
+    /** Changes to replicated state. */
     REPLICATION,
-    /** What is large and can wait: whole states that move. */
+    /** Large transfers that can wait, such as entire states. */
     BULK
 }

@@ -2,9 +2,9 @@ package dev.casty.cluster.transport;
 
 import java.util.List;
 
-/** What stands for a lane on the wire: 0 and up. */
+/** Maps lanes to their numbers on the wire. */
 final class LaneNumber {
-    /** All lanes, by their numbers. The order is the protocol's, and does not change. */
+    /** All lanes, indexed by number. The order is part of the protocol. */
     static final List<Lane> LANES = List.of(Lane.CONTROL, Lane.MESSAGES, Lane.REPLICATION, Lane.BULK);
 
     private LaneNumber() {}

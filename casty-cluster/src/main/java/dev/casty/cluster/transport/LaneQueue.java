@@ -6,9 +6,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** What waits in one lane to one node. Any thread may add, and take. */
+/** A thread-safe queue, bounded in bytes, of the frames waiting in one lane to one node. */
 final class LaneQueue {
-    /** What a frame takes beside its bytes, more or less: else a lane full of tiny frames would take many times its bound. */
+    /** The approximate memory overhead per frame. Without it, a lane of tiny frames would far exceed its bound. */
     static final int OVERHEAD = 64;
 
     final Lane lane;
@@ -21,7 +21,7 @@ final class LaneQueue {
         this.bound = bound;
     }
 
-    /** Takes the reference over; false, and it does not, if it is full. */
+    /** Takes ownership of the frame, unless the queue is full, in which case it returns false. */
     boolean offer(ByteBuf frame) {
         int size = sizeOf(frame);
         if (bytes.addAndGet(size) > bound) {
@@ -49,7 +49,7 @@ final class LaneQueue {
         return frames.isEmpty();
     }
 
-    /** How much waits, at most. */
+    /** Returns the queued bytes, including overhead. */
     long bytes() {
         return bytes.get();
     }

@@ -4,8 +4,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whose turn it is among lanes: the first goes before all others; these share the rest by bytes, for a lane's next frame starts where
- * its last one ended, and the earliest start wins (start-time fair queueing, Goyal, Vin and Cheng, SIGCOMM 1996). For one thread.
+ * Chooses the lane that sends next on a connection.
+ *
+ * <p>The first lane has strict priority. The others share the remaining bandwidth by start-time fair queueing (Goyal,
+ * Vin and Cheng, SIGCOMM 1996): a lane's next frame starts, in virtual time, where its last one ended, and the earliest
+ * start wins. Not thread-safe.
  */
 final class LaneScheduler {
     private final LaneQueue first;
@@ -19,7 +22,7 @@ final class LaneScheduler {
         ends = new long[others.size()];
     }
 
-    /** The lane whose frame goes next; null if nothing waits. */
+    /** Returns the lane that sends next, or null if all are empty. */
     @Nullable
     LaneQueue next() {
         if (!first.isEmpty()) {
@@ -36,11 +39,11 @@ final class LaneScheduler {
         return next;
     }
 
-    /** So many bytes of a lane have gone. */
+    /** Charges a lane for bytes that it has sent. */
     void gone(LaneQueue lane, int bytes) {
         int i = others.indexOf(lane);
         if (i >= 0) {
-            // One that had nothing to send has no claim from that time.
+            // A lane earns no credit while it is idle.
             now = Math.max(ends[i], now);
             ends[i] = now + bytes;
         }

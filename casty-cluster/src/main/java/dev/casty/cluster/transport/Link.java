@@ -9,18 +9,20 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that a node has with one address. There is a connection in use; or an attempt to make one; or a pause after one that failed or
- * ended; or none of these, until something is to be sent. What is to be sent meanwhile waits; it is dropped if the attempt fails.
+ * Manages the connection to one remote address: queues outgoing frames, dials on demand and backs off after failures.
  *
- * <p>Any thread may send; all else happens on the loop.
+ * <p>An endpoint is connected, dialing, backing off, or idle until there is something to send. Frames are queued while
+ * there is no connection, and dropped if a dial fails.
+ *
+ * <p>Any thread may send; everything else runs on the event loop.
  */
 final class Link implements Runnable {
-    /** How much time there is for what is on its way over a connection that was replaced. */
+    /** How long a replaced connection stays open for frames that are still in flight. */
     private static final long LINGER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /**
-     * After one that has lasted so long the next attempt comes soon: if the other process has died, that is how others learn it first.
-     * One that ends at once is as good as none.
+     * A connection that lasted this long resets the backoff, because a quick redial is the fastest way to learn that
+     * the peer's process has died. A shorter connection counts as a failed attempt.
      */
     private static final long LASTED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -29,11 +31,11 @@ final class Link implements Runnable {
     private final NodeAddress address;
     private final SendQueues outgoing;
     private final Backoff backoff;
-    /** Whether {@link #run} is on its way. */
+    /** Whether {@link #run} is scheduled. */
     private final AtomicBoolean woken = new AtomicBoolean();
 
     private @Nullable Connection connection;
-    /** The one that was in use before. */
+    /** A replaced or duplicate connection that is about to be closed. */
     private @Nullable Connection lingering;
 
     private @Nullable Dial dial;
@@ -53,7 +55,7 @@ final class Link implements Runnable {
         return address;
     }
 
-    /** Takes the reference over. False if it was dropped. */
+    /** Takes ownership of the frame. Returns false if it was dropped. */
     boolean send(Lane lane, ByteBuf frame) {
         boolean taken = outgoing.offer(lane, frame);
         if (taken) {
@@ -62,10 +64,10 @@ final class Link implements Runnable {
         return taken;
     }
 
-    /** Has the loop look at what there is to do: once for all who ask until it does. */
+    /** Schedules {@link #run} on the event loop, unless it is already scheduled. */
     void wake() {
         if (!woken.get() && woken.compareAndSet(false, true) && !shared.loop.tryExecute(this)) {
-            // In this order: who adds a frame later finds that it has to wake, and comes here.
+            // The loop has ended. Reset the flag first, so that a later sender also gets here and drops its frame.
             woken.set(false);
             outgoing.drop();
         }
@@ -78,7 +80,7 @@ final class Link implements Runnable {
         if (over) {
             outgoing.drop();
         } else if (retired) {
-            // Who sends has got this link in the moment in which it was forgotten.
+            // A sender obtained this endpoint just as it was being retired.
             outgoing.moveTo(links.to(address));
         } else if (current != null) {
             if (outgoing.write(current.channel())) {
@@ -99,12 +101,12 @@ final class Link implements Runnable {
         return connection != null;
     }
 
-    /** Whether a connection would be taken into use. */
+    /** Returns whether the connection would be adopted. */
     boolean prefers(Connection offered) {
         return !over && (connection == null || offered.replaces(connection, shared.self));
     }
 
-    /** Takes a connection into use if it is the better one. */
+    /** Starts using a connection, unless the current one takes precedence. */
     void adopt(Connection offered) {
         var former = connection;
         if (!prefers(offered)) {
@@ -114,7 +116,7 @@ final class Link implements Runnable {
         connection = offered;
         (offered.dialedHere() ? shared.counters.dialed : shared.counters.accepted).incrementAndGet();
         endPause();
-        // One whose greeting is on its way may be the better one for the other side: that has to be seen.
+        // A dial whose hello was already sent must finish, because the peer may prefer that connection.
         if (dial != null && !dial.hasGreeted()) {
             dial.cancel();
             dial = null;
@@ -127,8 +129,8 @@ final class Link implements Runnable {
     }
 
     /**
-     * Ends a connection that is not the one in use. Both sides have dialed, as a rule, and the other one has already sent something
-     * over it, which is not lost if it comes soon.
+     * Closes an unused connection after a delay. Usually both sides dialed at once, and the peer may already have sent
+     * frames over it.
      */
     private void linger(Connection unused) {
         if (lingering != null) {
@@ -142,7 +144,7 @@ final class Link implements Runnable {
         }
     }
 
-    /** A connection has ended. */
+    /** Called when a connection has closed. */
     void lost(Connection which) {
         if (connection == which) {
             connection = null;
@@ -153,21 +155,20 @@ final class Link implements Runnable {
         }
     }
 
-    /** Ends the connection in use, if it is one with this peer, because of what came over it. */
+    /** Closes the current connection after a protocol violation, if it belongs to this peer. */
     void reject(Peer peer, String why) {
         if (connection != null && connection.peer().equals(peer)) {
             connection.channel().pipeline().get(FrameHandler.class).reject(why);
         }
     }
 
-    /** The attempt has led to a connection, which is offered next. */
+    /** Called when a dial has succeeded, just before its connection is offered. */
     void succeeded(Dial which) {
         if (dial == which) {
             dial = null;
         }
     }
 
-    /** The attempt has failed. */
     void failed(Dial which, Unreached why) {
         if (dial == which) {
             dial = null;
@@ -185,7 +186,7 @@ final class Link implements Runnable {
         }
     }
 
-    /** The attempt has led to a node that is known by another address. Who sends by this one means that node. */
+    /** Called when the dialed node advertises a different address. Queued frames are redirected to that address. */
     void redirected(Dial which, NodeAddress other) {
         if (dial == which) {
             dial = null;
@@ -211,7 +212,7 @@ final class Link implements Runnable {
         }
     }
 
-    /** What stood in the way may be gone: there is no reason to wait on. */
+    /** Cancels any backoff or dial and tries again, because a partition may have healed. */
     void retry() {
         if (connection == null) {
             endPause();
@@ -224,13 +225,16 @@ final class Link implements Runnable {
         }
     }
 
-    /** Whether it is of no use now. If so it is to be forgotten, and whoever still sends by it means the next one to its address. */
+    /**
+     * Retires this endpoint if it is idle, in which case the caller must discard it. Frames that are still sent to it
+     * are forwarded to its successor.
+     */
     boolean retire() {
         retired = connection == null && dial == null && pause == null && outgoing.isEmpty();
         return retired;
     }
 
-    /** Sends what can be sent at once, and ends. */
+    /** Flushes what can be sent without blocking, then closes. */
     void close() {
         over = true;
         endPause();
@@ -244,7 +248,7 @@ final class Link implements Runnable {
         var last = connection;
         if (last != null) {
             while (outgoing.write(last.channel())) {
-                // As much as the channel takes.
+                // Write as much as the channel accepts.
             }
             connection = null;
             last.close();

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/** A node's links, by address. */
+/** The registry of a node's {@link Link} objects, one per remote address. */
 final class Links {
     private static final long SWEEP_NANOS = TimeUnit.MINUTES.toNanos(1);
 
@@ -16,13 +16,13 @@ final class Links {
         this.shared = shared;
     }
 
-    /** The link to an address. Any thread may ask. */
+    /** Returns the endpoint for an address, creating it if necessary. Thread-safe. */
     Link to(NodeAddress address) {
         var known = links.get(address);
         return known != null ? known : links.computeIfAbsent(address, each -> new Link(shared, this, each));
     }
 
-    /** Forgets now and then those that are of no use any more, so that addresses which come and go leave nothing behind. */
+    /** Periodically discards idle endpoints, so that short-lived addresses don't leak memory. */
     void sweep() {
         links.values().removeIf(Link::retire);
         shared.loop.schedule(SWEEP_NANOS, this::sweep);

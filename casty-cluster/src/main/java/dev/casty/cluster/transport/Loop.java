@@ -2,21 +2,21 @@ package dev.casty.cluster.transport;
 
 import dev.casty.Cancellable;
 
-/** One thread, on which all that a node does happens, one thing after the other. Any thread may call it. */
+/** A node's single-threaded event loop, which runs all of its protocol work. Its methods are thread-safe. */
 public interface Loop {
-    /** Runs a task soon, after those that were given before. Dropped if the loop has ended. */
+    /** Runs a task after those submitted earlier. The task is dropped if the loop has ended. */
     void execute(Runnable task);
 
-    /** Runs a task after this time. Dropped if the loop has ended. */
+    /** Runs a task after a delay. The task is dropped if the loop has ended. */
     Cancellable schedule(long delayNanos, Runnable task);
 
-    /** Whether the current thread is in a task of this loop: it must not wait. */
+    /** Returns whether the caller is running on this loop, and therefore must not block. */
     boolean isCurrent();
 
-    /** What time it is, by a monotonic clock. */
+    /** Returns the time of a monotonic clock. */
     long nanoTime();
 
-    /** How long the machine has slept, as far as that can be known: the monotonic clock may have stood still meanwhile. Any thread. */
+    /** Returns how long the machine is known to have been suspended, which {@link #nanoTime} may not include. */
     default long sleptNanos() {
         return 0;
     }

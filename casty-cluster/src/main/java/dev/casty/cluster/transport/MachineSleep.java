@@ -5,13 +5,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * How long this machine has slept, as when it was suspended. Java's monotonic clock stands still meanwhile, on Linux, and the time since the start of the machine goes on.
- * Nobody changes that clock, as people and time servers change the time of day. Elsewhere nothing is known. Any thread.
+ * Measures how long this machine has been suspended.
+ *
+ * <p>On Linux, Java's monotonic clock stops during suspension while the system uptime keeps running. Unlike the wall
+ * clock, the uptime is never adjusted. On other systems no suspension is detected. Thread-safe.
  */
 final class MachineSleep {
-    /** Of use is what is noticed before anybody is answered who waits for it; a look costs some microseconds. */
+    /** Short, so that a suspension is noticed before waiting callers are answered. A check costs a few microseconds. */
     private static final long LOOK_NANOS = 5_000_000;
-    /** The file has hundredths of a second. */
+    /** The uptime file counts hundredths of a second. */
     private static final long RESOLUTION_NANOS = 10_000_000;
 
     private static final double NANOS = 1e9;
@@ -32,12 +34,12 @@ final class MachineSleep {
         return new MachineSleep(Path.of("/proc/uptime"));
     }
 
-    /** At least so long since this was made. It never becomes less. */
+    /** Returns a lower bound of the time suspended since construction. It never decreases. */
     long nanos() {
         if (ahead > UNKNOWN / 2 && System.nanoTime() - looked > LOOK_NANOS) {
             long read = read();
             looked = System.nanoTime();
-            // Whatever held up this thread meanwhile makes it less, not more.
+            // If this thread is delayed between the two readings, the result is too small, never too large.
             slept = Math.max(slept, read - looked - ahead);
         }
         return slept;

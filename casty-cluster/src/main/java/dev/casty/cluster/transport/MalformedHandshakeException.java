@@ -1,6 +1,6 @@
 package dev.casty.cluster.transport;
 
-/** A peer's handshake cannot be read. It says what was expected, and nothing of what came. */
+/** Thrown when a peer's handshake can't be parsed. The message names what was expected and never quotes the peer. */
 final class MalformedHandshakeException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Netty's event loop as the loop of a node. */
+/** Adapts a Netty event loop to {@link Loop}. */
 final class NettyLoop implements Loop {
     private static final Logger LOG = LoggerFactory.getLogger(NettyLoop.class);
 
@@ -23,7 +23,7 @@ final class NettyLoop implements Loop {
         tryExecute(() -> run(task));
     }
 
-    /** Runs a task that does not throw. False if the loop has ended, and the task will not run. */
+    /** Submits a task that must not throw. Returns false if the loop has ended, in which case the task won't run. */
     boolean tryExecute(Runnable task) {
         try {
             loop.execute(task);
@@ -43,12 +43,12 @@ final class NettyLoop implements Loop {
         }
     }
 
-    /** Netty would keep the failure of a timer to itself. */
+    /** Logs failures, because Netty would swallow those of scheduled tasks. */
     private static void run(Runnable task) {
         try {
             task.run();
         } catch (RuntimeException e) {
-            LOG.error("a task of a node's loop has failed; the loop goes on", e);
+            LOG.error("A task on a node's event loop threw an exception; the loop keeps running", e);
         }
     }
 

@@ -21,13 +21,16 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * TCP, by Netty, on one thread a node. Any two nodes have one connection, made by whoever has something to send first, and by a
- * handshake that tells apart clusters, nodes and versions before anything else is read.
+ * The TCP implementation of {@link Transport}, built on Netty with one I/O thread per node.
+ *
+ * <p>Each pair of nodes shares one connection, opened by the first to send. A handshake verifies the cluster, the node
+ * and the protocol version before any frame is read.
  *
  * <pre>
- * send -> {@link Links} -> {@link Link} -> {@link SendQueues} -> the connection in use -> {@link FrameHandler} -> Receiver
- *                          made by {@link Dial}, {@link DialHandshake} or {@link AcceptHandshake}
+ * send -> {@link Links} -> {@link Link} -> {@link SendQueues} -> {@link Connection} -> {@link FrameHandler} -> Receiver
  * </pre>
+ *
+ * <p>Connections are established by {@link Dial} with {@link DialHandshake}, or by {@link AcceptHandshake}.
  */
 public final class NettyTransport implements Transport {
     private static final long SHUTDOWN_MILLIS = 1_000;
@@ -46,7 +49,7 @@ public final class NettyTransport implements Transport {
     private final NodeAddress address;
     private volatile @Nullable Running running;
 
-    /** What there is from {@link #start} on. */
+    /** The state that exists once {@link #start} has been called. */
     private record Running(
             TransportContext shared, Links links, PendingHandshakes handshakes, AcceptedConnections admitted) {}
 
@@ -77,7 +80,7 @@ public final class NettyTransport implements Transport {
                 () -> new BusyPolling(counters::bytes, counters::messages, System::nanoTime, cores));
     }
 
-    /** Netty keeps its pools of buffers in threads of this kind. */
+    /** Netty keeps its per-thread buffer caches in threads of this class. */
     private Thread newThread(Runnable task) {
         var thread = new FastThreadLocalThread(task, settings.name() + "-io");
         thread.setDaemon(true);
@@ -85,11 +88,11 @@ public final class NettyTransport implements Transport {
     }
 
     /**
-     * Takes the port of a node. Connections wait until {@link #start}. Blocks while the host is looked up.
+     * Binds a node's port. Connections are not accepted until {@link #start}. Blocks while the host is resolved.
      *
-     * @throws UncheckedIOException if the port cannot be had
-     * @throws IllegalArgumentException if others can reach it, and neither TLS nor {@link TransportSettings.Builder#insecure} was
-     *     chosen; or if the files for TLS cannot be used
+     * @throws UncheckedIOException if the port can't be bound
+     * @throws IllegalArgumentException if the address is not a loopback address and neither TLS nor
+     *     {@link TransportSettings.Builder#insecure} was chosen, or if the TLS files are unusable
      */
     public static NettyTransport bind(TransportSettings settings) {
         return switch (settings.security()) {
@@ -153,7 +156,7 @@ public final class NettyTransport implements Transport {
     @Override
     public void start(Peer self, Receiver receiver) {
         if (running != null) {
-            throw new IllegalStateException("the transport of " + settings.name() + " has been started before");
+            throw new IllegalStateException("the transport of " + settings.name() + " has already been started");
         }
         var shared =
                 new TransportContext(settings, eventLoop, loop, blockingTasks, tls, counters, origin, self, receiver);
@@ -183,7 +186,7 @@ public final class NettyTransport implements Transport {
         int size = frame.readableBytes();
         if (size == 0 || size > MAX_FRAME) {
             frame.release();
-            throw new IllegalArgumentException("a frame has 1 to " + MAX_FRAME + " bytes, not " + size);
+            throw new IllegalArgumentException("a frame must have 1 to " + MAX_FRAME + " bytes, but had " + size);
         }
         var now = running();
         if (now.shared.cut().dropsTo(to)) {
@@ -203,17 +206,17 @@ public final class NettyTransport implements Transport {
     }
 
     /**
-     * Cuts this node off, as if the network in between were gone: frames vanish without a word, and with an address that is in both
-     * directions no connection comes about. Replaces what was said before.
+     * Simulates a network partition, replacing any previous one. Frames are dropped silently, and no connection can be
+     * established with an address that is blocked in both directions.
      *
-     * @param to frames to these addresses vanish
-     * @param from frames from these vanish
+     * @param to the addresses to which frames are dropped
+     * @param from the addresses from which frames are dropped
      */
     public void block(Predicate<NodeAddress> to, Predicate<NodeAddress> from) {
         cut(new Partition(to, from));
     }
 
-    /** Ends what {@link #block} has begun. */
+    /** Ends the partition that {@link #block} started. */
     public void heal() {
         cut(Partition.NONE);
     }
@@ -227,13 +230,12 @@ public final class NettyTransport implements Transport {
         });
     }
 
-    /** What was done and refused so far. */
     @Override
     public TransportCounters counters() {
         return counters.snapshot();
     }
 
-    /** What can be sent at once still is. The loop ends, too; then the port is free for the next. */
+    /** Flushes what can be sent without blocking, then stops the event loop and releases the port. */
     @Override
     public void close() {
         var now = running;
@@ -246,7 +248,7 @@ public final class NettyTransport implements Transport {
                 now.handshakes.close();
                 now.links.close();
             }
-            shutDown(); // only now: it would close the connections before what is above was done
+            shutDown(); // last, or it would close the connections before they are flushed
         });
         if (!loop.isCurrent()) {
             awaitEnd();
@@ -259,7 +261,7 @@ public final class NettyTransport implements Transport {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
-            // It ends some time later.
+            // The shutdown finishes in the background.
         }
     }
 
@@ -267,7 +269,7 @@ public final class NettyTransport implements Transport {
         var unused = threads.shutdownGracefully(0, SHUTDOWN_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** Completes when the transport has ended, and its port is free. */
+    /** Returns a stage that completes when the transport has stopped and its port is free. */
     public CompletionStage<Void> closed() {
         return closed;
     }

@@ -1,14 +1,16 @@
 package dev.casty.cluster.transport;
 
 /**
- * From which founding a node's cluster comes, as a number that its founders' journals have; 0 as long as nobody has founded anything. Two clusters of one id that
- * were founded apart have decided things without each other, so their nodes don't talk. Any thread.
+ * The bootstrap id and journal kind that a node presents in handshakes, to keep incompatible clusters apart.
+ *
+ * <p>The bootstrap id is stored in the founders' journals, and is 0 until the cluster is bootstrapped. Two clusters
+ * with the same cluster id that were bootstrapped separately have made independent decisions, so their nodes must not
+ * connect. Thread-safe.
  */
 public final class Origin {
     private volatile long number;
     private volatile JournalKind journalKind = JournalKind.UNKNOWN;
 
-    /** Known from now on. */
     public void set(long known) {
         number = known;
     }
@@ -26,13 +28,12 @@ public final class Origin {
         return number;
     }
 
-    /** Whether a node with that one may belong to the same cluster. */
+    /** Returns whether a node with the given bootstrap id may belong to the same cluster. */
     public boolean fits(long other) {
         long mine = number;
         return mine == 0 || other == 0 || mine == other;
     }
 
-    /** The same of another node. */
     public boolean fits(Origin other) {
         return fits(other.number);
     }

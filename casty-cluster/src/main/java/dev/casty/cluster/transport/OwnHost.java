@@ -8,20 +8,21 @@ import java.net.SocketException;
 import java.util.List;
 
 /**
- * The host of this node, which has many names: {@code localhost}, a short and a long one, and addresses that can be written in several ways.
+ * Recognizes the aliases of this node's host, such as {@code localhost}, its short and long names, and different
+ * spellings of its IP addresses.
  *
- * @param told the addresses of the host that others are told
- * @param bound where the node listens
+ * @param told the addresses of the advertised host
+ * @param bound the bind address
  */
 record OwnHost(List<InetAddress> told, InetAddress bound) {
-    /** Looks up what others are told. Blocks. */
+    /** Resolves the advertised host. Blocks. */
     static OwnHost of(String told, SocketAddress bound) {
         return new OwnHost(HostLookup.addressesOf(told), ((InetSocketAddress) bound).getAddress());
     }
 
     /**
-     * Whether a name stands for this host, and for no other. One that stands for several nodes is the name of none of them. A host may have an
-     * address of each family, though, and listen at one. Blocks.
+     * Returns whether a name resolves to this host and no other. A name shared by several nodes is an alias of none.
+     * Addresses of other families are ignored, because a dual-stack host may listen on only one. Blocks.
      */
     boolean isCalled(String name) {
         var named = HostLookup.addressesOf(name);

@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The connections that others have made and whose handshake has not ended. There are only so many: if one more comes, the oldest is
- * closed. So who holds connections open keeps no node out, whose handshake ends within a round trip or two. For the loop.
+ * Limits the number of inbound connections that have not finished their handshake, by closing the oldest.
+ *
+ * <p>A client that holds connections open therefore can't lock out real nodes, whose handshakes take only a round trip
+ * or two. Confined to the event loop.
  */
 final class PendingHandshakes {
     private final TransportContext shared;
@@ -29,7 +31,7 @@ final class PendingHandshakes {
         }
     }
 
-    /** It will get no answer, because this node is cut off from it. */
+    /** Marks a connection that gets no reply because of an injected partition. */
     void ignore(Channel channel) {
         ignored.add(channel);
     }
@@ -39,7 +41,7 @@ final class PendingHandshakes {
         ignored.remove(channel);
     }
 
-    /** Those whom the cut has kept waiting come again. */
+    /** Closes the ignored connections, so that their nodes dial again. */
     void closeIgnored() {
         List.copyOf(ignored).forEach(Channels::close);
     }

@@ -10,30 +10,30 @@ import java.util.Base64;
 import java.util.regex.Pattern;
 
 /**
- * The private key in a PEM file, as PKCS #8 (RFC 5958), which is what the JDK reads. The older forms for RSA (PKCS #1, RFC 8017) and for
- * elliptic curves (RFC 5915) are what PKCS #8 has inside: in front of it goes the name of the algorithm.
+ * Converts a PEM private key to PKCS #8 (RFC 5958), the only format that the JDK reads. PKCS #8 wraps the older formats
+ * for RSA (PKCS #1, RFC 8017) and elliptic curves (RFC 5915), preceded by an algorithm identifier.
  */
 final class PrivateKeyPem {
     private static final Pattern BLOCK =
             Pattern.compile("-----BEGIN ([A-Z ]*PRIVATE KEY)-----(.*?)-----END \\1-----", Pattern.DOTALL);
     private static final String TO_PKCS8 =
-            "write it as PKCS #8 without a password: openssl pkcs8 -topk8 -nocrypt -in OLD -out NEW";
+            "convert it to unencrypted PKCS #8: openssl pkcs8 -topk8 -nocrypt -in OLD -out NEW";
 
     private static final int INTEGER = 0x02;
     private static final int OCTETS = 0x04;
     private static final int SEQUENCE = 0x30;
-    /** The curve, in a key of RFC 5915. */
+    /** The tag of the curve in an RFC 5915 key. */
     private static final int PARAMETERS = 0xa0;
 
     private static final byte[] VERSION_0 = {INTEGER, 1, 0};
-    /** 1.2.840.113549.1.1.1, and no parameters. */
+    /** The OID 1.2.840.113549.1.1.1, with null parameters. */
     private static final byte[] RSA = {6, 9, 0x2a, (byte) 0x86, 0x48, (byte) 0x86, (byte) 0xf7, 0x0d, 1, 1, 1, 5, 0};
-    /** 1.2.840.10045.2.1; the curve follows. */
+    /** The OID 1.2.840.10045.2.1, which is followed by the curve. */
     private static final byte[] ELLIPTIC_CURVE = {6, 7, 0x2a, (byte) 0x86, 0x48, (byte) 0xce, 0x3d, 2, 1};
 
     private PrivateKeyPem() {}
 
-    /** The key can't be used. The message says what to do. */
+    /** Thrown when the key can't be used. The message explains how to fix it. */
     static final class UnusableKeyException extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -47,19 +47,19 @@ final class PrivateKeyPem {
     }
 
     /**
-     * The same key in a PEM file of PKCS #8.
+     * Returns the key as a PKCS #8 PEM file.
      *
-     * @throws UnusableKeyException saying what to do if it can't be had
+     * @throws UnusableKeyException if the key is missing, encrypted, corrupt or in an unsupported format
      */
     static byte[] toPkcs8(byte[] pem) throws UnusableKeyException {
         var block = BLOCK.matcher(new String(pem, StandardCharsets.ISO_8859_1));
         if (!block.find()) {
-            throw new UnusableKeyException("there is no private key in the key's file");
+            throw new UnusableKeyException("the key file contains no private key");
         }
         var kind = block.group(1);
         var content = block.group(2);
         if (kind.startsWith("ENCRYPTED") || content.contains("ENCRYPTED")) {
-            throw new UnusableKeyException("the key has a password, for which nobody can be asked; " + TO_PKCS8);
+            throw new UnusableKeyException("the key is protected by a password, which is not supported; " + TO_PKCS8);
         }
         return switch (kind) {
             case "PRIVATE KEY" -> pem;
@@ -68,7 +68,7 @@ final class PrivateKeyPem {
                 var key = decode(content);
                 yield pkcs8(join(ELLIPTIC_CURVE, curveOf(key)), key);
             }
-            default -> throw new UnusableKeyException("the key is in the form of \"" + kind + "\"; " + TO_PKCS8);
+            default -> throw new UnusableKeyException("the key has the unsupported format \"" + kind + "\"; " + TO_PKCS8);
         };
     }
 
@@ -76,7 +76,7 @@ final class PrivateKeyPem {
         try {
             return Base64.getMimeDecoder().decode(content);
         } catch (IllegalArgumentException e) {
-            throw new UnusableKeyException("the key's file is damaged: " + e.getMessage(), e);
+            throw new UnusableKeyException("the key file is corrupt: " + e.getMessage(), e);
         }
     }
 
@@ -87,7 +87,7 @@ final class PrivateKeyPem {
                 .getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    /** The name of the curve, which the key has behind its version and its number. */
+    /** Returns the curve's identifier, which follows the version and the private value. */
     private static byte[] curveOf(byte[] key) throws UnusableKeyException {
         try {
             var parts = content(SEQUENCE, ByteBuffer.wrap(key));
@@ -100,10 +100,10 @@ final class PrivateKeyPem {
         }
     }
 
-    /** What stands in the next value (X.690 §8.1), which has to be of this kind. */
+    /** Reads the content of the next DER value (X.690 §8.1), which must have the given tag. */
     private static ByteBuffer content(int tag, ByteBuffer in) {
         if ((in.get() & 0xff) != tag) {
-            throw new IllegalArgumentException("expected a value of kind " + tag);
+            throw new IllegalArgumentException("expected a value with tag " + tag);
         }
         int length = in.get() & 0xff;
         if (length >= 0x80) {

@@ -6,7 +6,10 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a node has to say of others, in the log: each kind once in a while, so that nobody can fill it. For the loop. */
+/**
+ * Logs warnings about peers at most once per kind every 10 s, so that a peer can't flood the log. Confined to the event
+ * loop.
+ */
 final class RateLimitedLog {
     private static final Logger LOG = LoggerFactory.getLogger(NettyTransport.class);
     private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -14,7 +17,7 @@ final class RateLimitedLog {
     private final String node;
     private final Map<String, Quiet> kinds = new HashMap<>();
 
-    /** Since when one kind is not logged, and how often it would have been. */
+    /** When a kind of warning was last logged, and how many have been suppressed since. */
     private static final class Quiet {
         private long since;
         private long unsaid;
@@ -25,10 +28,10 @@ final class RateLimitedLog {
     }
 
     /**
-     * Says something.
+     * Logs a warning unless its kind was logged recently.
      *
-     * @param kind one of few, chosen by this node
-     * @param what without anything that a peer has sent
+     * @param kind one of a small, fixed set of keys
+     * @param what the message, which must not contain unsanitized input from a peer
      */
     void about(String kind, String what) {
         long now = System.nanoTime();
@@ -40,7 +43,7 @@ final class RateLimitedLog {
             quiet.unsaid++;
             return;
         }
-        LOG.warn("{}: {}{}", node, what, quiet.unsaid == 0 ? "" : " (and " + quiet.unsaid + " times before this)");
+        LOG.warn("{}: {}{}", node, what, quiet.unsaid == 0 ? "" : " (" + quiet.unsaid + " similar warnings suppressed)");
         quiet.since = now;
         quiet.unsaid = 0;
     }

@@ -2,64 +2,62 @@ package dev.casty.cluster.transport;
 
 import java.util.Arrays;
 
-/** Why two nodes do not come together. */
+/** The reason why a handshake between two nodes failed, with a description and advice for the operator. */
 public enum Refusal {
     /** The dialer belongs to another cluster. */
     OTHER_CLUSTER(1, "other cluster", "nodes of one cluster need the same cluster id"),
-    /** The two have no version of the protocol in common. */
+    /** The nodes have no protocol version in common. */
     NO_COMMON_VERSION(
-            2, "no common version of the protocol", "bring both to versions of Casty that are next to each other"),
-    /** The dialer means another node, which this one is not. */
-    NOT_THIS_NODE(3, "not this node", "the name leads to a node that is known by another address"),
-    /** A node has dialed itself, by another name. */
+            2, "no common protocol version", "run the same or adjacent versions of Casty on both nodes"),
+    /** The dialed address is not this node's advertised address. */
+    NOT_THIS_NODE(3, "not this node", "the name resolves to a node that advertises a different address"),
+    /** A node has dialed itself through an alias. */
     ITSELF(4, "itself", "one of the addresses leads back to this node"),
-    /** There is a better connection between the two already. Nothing is wrong. */
-    DUPLICATE(5, "connected already", "nothing to be done"),
-    /** The acceptor speaks TLS only. */
-    TLS_REQUIRED(6, "this node speaks TLS only", "give all nodes of the cluster the same security"),
-    /** One side speaks TLS, and the other does not. */
-    TLS_NOT_SPOKEN(7, "this node does not speak TLS", "give all nodes of the cluster the same security"),
-    /** The certificate does not stand for the host at which the node says it can be reached. */
+    /** The nodes already have a connection that takes precedence. This is not an error. */
+    DUPLICATE(5, "already connected", "no action is needed"),
+    /** The dialer connected in plaintext, but the acceptor requires TLS. */
+    TLS_REQUIRED(6, "this node requires TLS", "use the same TLS settings on all nodes of the cluster"),
+    /** One side uses TLS and the other doesn't. */
+    TLS_NOT_SPOKEN(7, "this node does not use TLS", "use the same TLS settings on all nodes of the cluster"),
+    /** The certificate is not valid for the node's advertised host. */
     WRONG_IDENTITY(
             8,
             "the certificate does not name the host of the node",
-            "a node's certificate has to have the host of its advertised address among its alternative names"),
-    /** So many nodes have dialed from one IP address that no further one is let in. */
+            "a node's certificate must list its advertised host among its subject alternative names"),
+    /** The limit of connected nodes per source IP address has been reached. */
     TOO_MANY_NODES(
             9,
             "too many nodes from one address",
-            "more nodes than are allowed share a machine or a NAT, or somebody claims to be many"),
-    /** Both belong to clusters of this id, and each of these has its own founders. */
+            "too many nodes share a machine or a NAT, or one client is posing as many nodes"),
+    /** The nodes belong to clusters that have the same id but were bootstrapped separately. */
     FOUNDED_APART(
             10,
-            "two clusters of one id that were founded apart",
-            "each has decided by itself what its replicated actors have, so they can't become one. Give one of them"
-                    + " another cluster id. Or go on with the other alone: end these nodes, and start them with empty"
-                    + " journals ('casty-journal export' saves states)"),
-    /** Only one of the two has a shared journal. */
+            "two clusters with the same id were founded separately",
+            "their replicated state is independent, so they can't be merged. Give one of them another cluster id, or" + " keep only the other cluster: stop these nodes and start them with empty journals" + " ('casty-journal export' saves their state)"),
+    /** Only one of the nodes uses a shared journal. */
     OTHER_KIND_OF_JOURNAL(
             11,
             "only one of the two nodes keeps its durable actors in a shared journal",
-            "there could be two actors of one name, so give all nodes the same kind of journal"),
-    /** The handshake of TLS failed: no certificate, one of another authority, or an expired one. */
-    UNTRUSTED(0, "TLS failed", "both nodes need a certificate of the same authority that has not expired"),
-    /** Refused for a reason that a later version has. */
-    UNKNOWN(255, "unknown reason", "see what the other node logs"),
-    /** What came is not how nodes greet. */
-    MALFORMED(0, "no handshake of a node", "something else than a node of Casty connects here, or a fault in between"),
-    /** The handshake did not end in time. */
+            "this could create two actors with the same name, so give all nodes the same kind of journal"),
+    /** The TLS handshake failed because a certificate is missing, expired or issued by another CA. */
+    UNTRUSTED(0, "TLS failed", "both nodes need an unexpired certificate from the same certificate authority"),
+    /** The peer gave a reason that was introduced by a later version. */
+    UNKNOWN(255, "unknown reason", "check the other node's log"),
+    /** The peer sent something other than a Casty handshake. */
+    MALFORMED(0, "invalid handshake", "the peer is not a Casty node, or the data was corrupted in transit"),
+    /** The handshake timed out. */
     TOO_SLOW(
             0,
-            "handshake too slow",
-            "the network or one of the nodes is overloaded, or somebody only holds connections open"),
-    /** Too many connections had not ended their handshake. */
-    TOO_MANY(0, "too many handshakes at once", "many nodes start at once, or somebody only holds connections open");
+            "handshake timed out",
+            "the network or one of the nodes is overloaded, or a client is holding idle connections open"),
+    /** Too many handshakes were pending. */
+    TOO_MANY(0, "too many handshakes at once", "many nodes are starting at once, or a client is holding idle connections");
 
     private final int code;
     private final String text;
     private final String help;
 
-    /** With code 0 it is not told to the other side. */
+    /** A reason with code 0 is never sent to the peer. */
     Refusal(int code, String text, String help) {
         this.code = code;
         this.text = text;
@@ -74,7 +72,7 @@ public enum Refusal {
         return text;
     }
 
-    /** For people: what happened, with what else is known, and what to do. */
+    /** Returns the reason, the detail and the advice as a message for the operator. */
     String describe(String detail) {
         return text + (detail.isEmpty() ? "" : " (" + detail + ")") + "; " + help;
     }

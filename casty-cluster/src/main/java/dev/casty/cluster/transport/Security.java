@@ -4,27 +4,29 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 
-/** How the connections of a node are protected. The same for all nodes of a cluster. */
+/** The security mode of a node's connections, which must be the same on all nodes of a cluster. */
 public sealed interface Security {
-    /** Not at all, and so only on addresses that no other machine reaches. */
+    /** Plaintext, restricted to loopback addresses. */
     record LoopbackOnly() implements Security {}
 
-    /** Not at all, on any address: whoever reaches it and knows the cluster's id can be a node. Only where the network is safe. */
+    /**
+     * Plaintext on any address. Any client that can reach it and knows the cluster id can join, so the network must be
+     * trusted.
+     */
     record Insecure() implements Security {}
 
     /**
-     * TLS 1.3, with a certificate on either side. It has to be of the cluster's own authority, which vouches for nobody else, and it
-     * has to name the host at which its node says it can be reached, as a DNS name or an IP address among its alternative names.
+     * TLS 1.3 with certificates on both sides. Each must be issued by a CA dedicated to the cluster, and must list the
+     * node's advertised host, as a DNS name or IP address, among its subject alternative names.
      *
-     * <p>The files are PEM. When they change, new connections use what is in them; those that are there stay.
+     * <p>The files are PEM. When they change, new connections use the new contents and existing ones stay open.
      *
-     * @param certificate this node's certificate, and after it those in between it and the authority's, if there are any
-     * @param key its private key, as PKCS #8, PKCS #1 or SEC 1, without a password
-     * @param authority the certificates of the authority; several while one takes over from another
-     * @param reload how often the files are looked at, 10 s by default
+     * @param certificate this node's certificate, followed by any intermediate certificates
+     * @param key its unencrypted private key, as PKCS #8, PKCS #1 or SEC 1
+     * @param authority the CA's certificate, or several during a CA rotation
+     * @param reload how often the files are checked for changes; 10 s by default
      */
     record MutualTls(Path certificate, Path key, Path authority, Duration reload) implements Security {
-        /** The default of {@link #reload}. */
         static final Duration DEFAULT_RELOAD = Duration.ofSeconds(10);
 
         public MutualTls {
@@ -32,7 +34,7 @@ public sealed interface Security {
             Objects.requireNonNull(key, "key");
             Objects.requireNonNull(authority, "authority");
             if (!reload.isPositive()) {
-                throw new IllegalArgumentException("files are looked at after a time longer than zero, not " + reload);
+                throw new IllegalArgumentException("reload must be positive, but was " + reload);
             }
         }
     }

@@ -6,13 +6,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What waits to be sent to one node: a queue a lane, and the order in which they get to the channel. Any thread may add; the rest
- * is for the loop.
+ * The outgoing frames for one node, queued per lane and written to the channel in batches. Any thread may add frames;
+ * only the event loop writes them.
  */
 final class SendQueues {
-    /** How much is handed to the channel in one go: more would wait there, where no frame can overtake another. */
+    /** The most bytes written per batch. More would queue in the channel, where urgent frames can't overtake. */
     static final int RUN_BYTES = 64 * 1024;
-    /** Up to this size a frame is copied to those before it: one large write is cheaper than many small ones. */
+    /** Frames up to this size are copied into the batch, because one large write is cheaper than many small ones. */
     private static final int COPIED_BYTES = 8 * 1024;
 
     private final List<LaneQueue> lanes;
@@ -28,7 +28,7 @@ final class SendQueues {
         scheduler = new LaneScheduler(lanes.getFirst(), lanes.subList(1, lanes.size()));
     }
 
-    /** Takes the reference over. False if there was no room: then the frame is released, and counted. */
+    /** Takes ownership of the frame. If its lane is full, releases it, counts the drop and returns false. */
     boolean offer(Lane lane, ByteBuf frame) {
         if (lanes.get(LaneNumber.of(lane)).offer(frame)) {
             return true;
@@ -47,7 +47,7 @@ final class SendQueues {
         return true;
     }
 
-    /** Releases all that waits, and counts it. */
+    /** Releases all queued frames and counts them as dropped. */
     void drop() {
         for (var lane : lanes) {
             int frames = 0;
@@ -59,7 +59,7 @@ final class SendQueues {
         }
     }
 
-    /** Has all that waits go by another way. */
+    /** Moves all queued frames to another endpoint. */
     void moveTo(Link link) {
         for (var lane : lanes) {
             for (var frame = lane.poll(); frame != null; frame = lane.poll()) {
@@ -68,17 +68,17 @@ final class SendQueues {
         }
     }
 
-    /** Hands over and flushes what the channel is ready for. Whether there is more, and the channel is ready. */
+    /** Writes and flushes one batch. Returns whether frames remain and the channel is still writable. */
     boolean write(Channel channel) {
         if (!channel.isWritable()) {
-            return false; // it says when it is
+            return false; // channelWritabilityChanged resumes writing
         }
         int bytes = 0;
         ByteBuf batch = null;
         for (var lane = scheduler.next(); lane != null && bytes < RUN_BYTES; lane = scheduler.next()) {
             var frame = lane.poll();
             if (frame == null) {
-                continue; // dropped by a sender that found the loop to have ended
+                continue; // dropped by a sender that found that the loop had ended
             }
             int size = FrameHandler.HEAD + frame.readableBytes();
             bytes += size;
@@ -104,7 +104,7 @@ final class SendQueues {
         return channel.alloc().ioBuffer((int) Math.min(waiting, RUN_BYTES));
     }
 
-    /** What becomes of the batch: null if it had to go. */
+    /** Appends a frame and returns the batch, or null if a large frame forced the batch to be written. */
     private static @Nullable ByteBuf add(Lane lane, ByteBuf frame, ByteBuf batch, Channel channel) {
         int size = frame.readableBytes();
         FrameHandler.writeHead(batch, size, lane);

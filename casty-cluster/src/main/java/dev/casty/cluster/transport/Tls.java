@@ -9,14 +9,14 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A node's TLS: what its files say now, and the handshakes made with that. */
+/** A node's TLS state: loads and reloads its certificate files, and creates the TLS handlers for its connections. */
 final class Tls {
     private static final Logger LOG = LoggerFactory.getLogger(NettyTransport.class);
     private static final int THREADS = 2;
 
     private final String node;
     private final Security.MutualTls files;
-    /** The arithmetic of handshakes, which would hold up the loop. */
+    /** Runs the handshakes' cryptography, which would stall the event loop. */
     private final BlockingTasks blockingTasks;
 
     private TlsFiles pem;
@@ -31,9 +31,9 @@ final class Tls {
     }
 
     /**
-     * Reads the files.
+     * Loads the files.
      *
-     * @throws IllegalArgumentException saying what is wrong with them
+     * @throws IllegalArgumentException if they are unreadable or invalid
      */
     static Tls of(TransportSettings settings, Security.MutualTls files) {
         try {
@@ -41,34 +41,30 @@ final class Tls {
             return new Tls(settings.name(), files, settings.maxHandshakes(), pem, TlsContexts.of(pem));
         } catch (IOException e) {
             throw new IllegalArgumentException(
-                    settings.name() + " cannot use TLS: the files " + files.certificate() + ", " + files.key() + " and "
-                            + files.authority()
-                            + " have to be PEM: a certificate for client and server, its key, and the"
-                            + " certificate of the authority that has signed it; " + why(e),
+                    settings.name() + " cannot use TLS: " + files.certificate() + ", " + files.key() + " and " + files.authority() + " must be PEM files with a certificate for client and server use, its key, and the" + " certificate of the CA that signed it; " + why(e),
                     e);
         }
     }
 
-    /** Looks whether the files have changed. Blocks. */
+    /** Reloads the files if they have changed. Blocks. */
     synchronized void refresh() {
         try {
             var found = TlsFiles.read(files);
             if (!found.isSame(pem)) {
                 contexts = TlsContexts.of(found);
                 pem = found;
-                LOG.info("{}: new connections use the certificate that is now in {}", node, files.certificate());
+                LOG.info("{}: reloaded {}; new connections use the new certificate", node, files.certificate());
             }
         } catch (IOException e) {
             LOG.error(
-                    "{}: {} and the files beside it have changed and cannot be used, so the certificate from before"
-                            + " stays in use: {}",
+                    "{}: {} or its key or CA file changed but cannot be used, so the previous certificate stays in" + " use. Fix the files: {}",
                     node,
                     files.certificate(),
                     why(e));
         }
     }
 
-    /** These files are this node's own, so all can be said. */
+    /** The files are local, so the exception can be shown in full. */
     private static String why(IOException failure) {
         var words = TlsFailure.words(failure);
         return words.isEmpty() ? failure.toString() : words;
@@ -86,13 +82,13 @@ final class Tls {
         return withoutTimeout(contexts.dialing().newHandler(buffers, blockingTasks));
     }
 
-    /** The handshake of nodes has one, and this is a part of it. */
+    /** The node handshake's timeout already covers the TLS handshake. */
     private static SslHandler withoutTimeout(SslHandler handler) {
         handler.setHandshakeTimeoutMillis(0);
         return handler;
     }
 
-    /** Whether the other side of a connection has proved that it stands for a host. */
+    /** Returns whether the peer presented a certificate that is valid for the host. */
     static boolean isProved(Channel channel, String host) {
         var handler = channel.pipeline().get(SslHandler.class);
         try {

@@ -10,14 +10,14 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
 import javax.net.ssl.SSLException;
 
-/** A node's certificate and its authority's, ready to shake hands with. */
+/** The server and client SSL contexts built from a node's certificate, key and CA. */
 record TlsContexts(SslContext accepting, SslContext dialing) {
     private static final String PROTOCOL = "TLSv1.3";
-    /** More than a handshake has. */
+    /** More round trips than a handshake needs. */
     private static final int FLIGHTS = 10;
 
     /**
-     * Makes them, and tries them out.
+     * Creates and verifies the contexts.
      *
      * @throws SSLException if no node of the cluster would accept them
      */
@@ -27,14 +27,14 @@ record TlsContexts(SslContext accepting, SslContext dialing) {
                     common(SslContextBuilder.forServer(pem.certificate(), pem.key()), pem)
                             .clientAuth(ClientAuth.REQUIRE)
                             .build(),
-                    // Whom a certificate stands for is seen to by Identity, on both sides alike.
+                    // Host names are verified by the node handshake, in the same way on both sides.
                     common(SslContextBuilder.forClient().keyManager(pem.certificate(), pem.key()), pem)
                             .endpointIdentificationAlgorithm(null)
                             .build());
             made.tryOut();
             return made;
         } catch (IllegalArgumentException | IllegalStateException e) {
-            throw new SSLException(e); // what Netty makes of files that are not what they should be
+            throw new SSLException(e); // how Netty reports invalid files
         }
     }
 
@@ -42,7 +42,7 @@ record TlsContexts(SslContext accepting, SslContext dialing) {
         return builder.trustManager(pem.authority()).protocols(PROTOCOL).sslProvider(SslProvider.JDK);
     }
 
-    /** Shakes hands with itself: so a key of another certificate, or one of another authority, is found before it is used. */
+    /** Performs an in-memory handshake, to detect a mismatched key or the wrong CA before the contexts are used. */
     private void tryOut() throws SSLException {
         var here = new EmbeddedChannel(dialing.newHandler(ByteBufAllocator.DEFAULT));
         var there = new EmbeddedChannel(accepting.newHandler(ByteBufAllocator.DEFAULT));
@@ -52,7 +52,7 @@ record TlsContexts(SslContext accepting, SslContext dialing) {
                 carry(there, here);
             }
             if (!there.pipeline().get(SslHandler.class).handshakeFuture().isSuccess()) {
-                throw new SSLException("the handshake did not end");
+                throw new SSLException("the test handshake did not complete");
             }
         } catch (DecoderException e) {
             throw new SSLException(e.getCause());

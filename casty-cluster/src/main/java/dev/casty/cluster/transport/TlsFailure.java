@@ -8,15 +8,15 @@ import java.security.cert.CertificateNotYetValidException;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
-/** Why TLS failed, in words that have nothing of the other side's in them. */
+/** Classifies TLS exceptions and describes them without quoting data from the peer. */
 final class TlsFailure {
     private static final int MAX_CAUSES = 10;
-    /** What Netty says when the other side closes before the handshake has ended. */
+    /** The start of Netty's message when the peer closes the connection during the handshake. */
     private static final String GONE = "Connection closed while";
 
     private TlsFailure() {}
 
-    /** Whether it is TLS that failed, and not the connection. */
+    /** Returns whether TLS failed, as opposed to the underlying connection. */
     static boolean isOne(Throwable failure) {
         return causes(failure).anyMatch(SSLException.class::isInstance)
                 && causes(failure)
@@ -29,7 +29,7 @@ final class TlsFailure {
                 : Refusal.UNTRUSTED;
     }
 
-    /** What is known about it; empty if that is nothing. */
+    /** Returns the most specific known cause, or an empty string. */
     static String words(Throwable failure) {
         return causes(failure)
                 .map(TlsFailure::wordsOfOne)
@@ -44,12 +44,12 @@ final class TlsFailure {
             case PrivateKeyPem.UnusableKeyException e -> said;
             case CertificateExpiredException e -> "the certificate has expired";
             case CertificateNotYetValidException e -> "the certificate is not valid yet";
-            case CertPathBuilderException e -> "the certificate is not of the cluster's authority";
-            case CertPathValidatorException e -> "the certificate is not of the cluster's authority";
-            case SSLException e when said.contains("Received fatal alert") -> "the other side does not accept it";
-            case SSLException e when said.contains("Empty client certificate chain") -> "there is no certificate";
+            case CertPathBuilderException e -> "the certificate was not issued by the cluster's CA";
+            case CertPathValidatorException e -> "the certificate was not issued by the cluster's CA";
+            case SSLException e when said.contains("Received fatal alert") -> "the peer rejected the handshake";
+            case SSLException e when said.contains("Empty client certificate chain") -> "the peer sent no certificate";
             case SSLException e
-            when said.contains("protocol version") -> "the other side speaks another version of TLS";
+            when said.contains("protocol version") -> "the peer uses another TLS version";
             default -> "";
         };
     }

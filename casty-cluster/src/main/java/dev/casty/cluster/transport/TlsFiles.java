@@ -6,7 +6,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.util.Arrays;
 
-/** What a node's three files hold at one moment. */
+/** A snapshot of the contents of a node's certificate, key and CA files. */
 final class TlsFiles {
     private final byte[] certificate;
     private final byte[] key;

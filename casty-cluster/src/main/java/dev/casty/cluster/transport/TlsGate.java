@@ -5,9 +5,9 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import java.util.List;
 
-/** Stands before TLS at an acceptor: who begins without it is told so in clear, and gets no further. */
+/** Inspects the first byte of an inbound connection, and either starts TLS or refuses the peer in plaintext. */
 final class TlsGate extends ByteToMessageDecoder {
-    /** What a handshake of TLS begins with (RFC 8446 §5.1). */
+    /** The first byte of a TLS handshake (RFC 8446 §5.1). */
     private static final int HANDSHAKE = 22;
 
     private final Tls tls;

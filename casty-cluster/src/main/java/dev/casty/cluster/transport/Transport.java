@@ -6,67 +6,70 @@ import io.netty.buffer.ByteBuf;
 import java.util.Map;
 
 /**
- * The network, as a node sees it: carries frames to other nodes as well as it can. A frame may be lost, may come late, twice, or
- * before one that was sent earlier; what must not be lost is the session's business. Connections
- * come and go behind this without a word, but for {@link Receiver#connected}.
+ * Best-effort delivery of frames between nodes.
  *
- * <p>Any thread may call it. No method blocks.
+ * <p>A frame may be lost, delayed, duplicated or reordered; the session layer adds reliability. Connections are managed
+ * automatically and are visible only through {@link Receiver#connected}.
+ *
+ * <p>Thread-safe, and non-blocking unless a method states otherwise.
  */
 public interface Transport extends AutoCloseable {
-    /** How large a frame may be, in bytes. */
+    /** The maximum size of a frame in bytes. */
     int MAX_FRAME = 256 * 1024;
 
-    /** Where others reach this node: what was asked for, with the port that the operating system has chosen if it was 0. */
+    /** Returns the advertised address, with the actual port if port 0 was requested. */
     NodeAddress address();
 
-    /** Whether an address stands for this node, by whatever name of its host. Blocks while names are looked up. */
+    /** Returns whether an address refers to this node, under any alias of its host. Blocks for DNS lookups. */
     default boolean isHere(NodeAddress other) {
         return other.equals(address());
     }
 
-    /** With which nodes of other foundings there are no connections. One that is open already stays until it is {@linkplain #reject rejected}. */
+    /**
+     * Returns the identity that peers must match. An open connection stays until it is {@linkplain #reject rejected}.
+     */
     Origin origin();
 
-    /** Begins to accept connections and to hand over what arrives. Once, before anything is sent. */
+    /** Starts accepting connections and delivering frames. Call it once, before sending. */
     void start(Peer self, Receiver receiver);
 
     /**
-     * Sends a frame of at most {@link #MAX_FRAME} bytes, and releases it. A connection is made if there is none. False if the frame
-     * was dropped at once, because too much waits in its lane; it is counted.
+     * Sends and releases a frame of at most {@link #MAX_FRAME} bytes, connecting if necessary. Returns false if the
+     * frame was dropped because its lane is full.
      */
     boolean send(NodeAddress to, Lane lane, ByteBuf frame);
 
-    /** What it has done so far. Any thread. */
+    /** Returns a snapshot of the counters. */
     default TransportCounters counters() {
         return new TransportCounters(0, 0, 0, Map.of(), 0, 0, Map.of(), 0, 0);
     }
 
-    /** Ends the connection to a peer that has sent what no peer sends; it is counted. */
+    /** Closes the connection to a peer that has violated the protocol, and counts the violation. */
     void reject(Peer peer, String reason);
 
-    /** Where what arrives is handed over, and all else that the node does happens. */
+    /** Returns the event loop on which frames are delivered and the node's protocols run. */
     Loop loop();
 
-    /** Ends all connections. Nothing is received afterwards. */
+    /** Closes all connections. Nothing is received afterwards. */
     @Override
     void close();
 
-    /** Who is told what arrives. Called on the {@link #loop}, and must not block. */
+    /** A callback for incoming frames and connection events. It runs on the {@link #loop} and must not block. */
     interface Receiver {
         /**
-         * A frame. The buffer is the receiver's for the time of the call, and has to be retained for longer.
+         * Called with a frame. The buffer is valid only during the call, unless it is retained.
          *
-         * @param from who sent it: it has proved that it belongs to the cluster, and the address is the one at which it can be reached
+         * @param from the sender, whose cluster and advertised address were verified in the handshake
          */
         void received(Peer from, Lane lane, ByteBuf frame);
 
-        /** There is a new connection; what was sent over an earlier one may be lost. */
+        /** Called for each new connection. Frames sent over an earlier connection may have been lost. */
         void connected(Peer peer);
 
-        /** Nobody listens at an address. */
+        /** Called when a connection is refused because nothing is listening at the address. */
         void refused(NodeAddress address);
 
-        /** An attempt to reach an address has failed for another reason. It is made again when something is to be sent. */
+        /** Called when connecting fails for any other reason. The next send retries. */
         default void unreached(NodeAddress address, Unreached why) {}
     }
 }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What the parts of one node's transport share: who this node is, whom it tells, and its thread. */
+/** The state shared by the components of one transport: settings, identity, event loop, counters and receiver. */
 final class TransportContext {
     private static final Logger LOG = LoggerFactory.getLogger(NettyTransport.class);
 
@@ -56,17 +56,17 @@ final class TransportContext {
         cut = changed;
     }
 
-    /** The number of a greeting of this node's; each has a greater one than those before. */
+    /** Returns the next handshake sequence number. */
     long nextStamp() {
         return ++greetings;
     }
 
-    /** Whether the other side of a connection has proved that it stands for a host, or need not. */
+    /** Returns whether the peer's certificate is valid for the host. Always true without TLS. */
     boolean trusts(Channel channel, String host) {
         return tls == null || Tls.isProved(channel, host);
     }
 
-    /** Nothing is told to the receiver from here on. */
+    /** Stops notifying the receiver. */
     void close() {
         closed = true;
     }
@@ -78,14 +78,14 @@ final class TransportContext {
         try {
             news.accept(receiver);
         } catch (RuntimeException e) {
-            LOG.error("{}: what came from the network could not be handled; the connection stays", settings.name(), e);
+            LOG.error("{}: failed to handle a network event; the connection stays open", settings.name(), e);
         }
     }
 
-    /** Counts a handshake that failed, and says so. */
+    /** Counts and logs a failed handshake. */
     void refused(Refusal reason, String with, String detail) {
         counters.refused(reason);
-        // A name may stand for several nodes, and this is one of them.
+        // Both are normal: dials can cross, and a name shared by several nodes includes this one.
         if (reason != Refusal.DUPLICATE && reason != Refusal.ITSELF) {
             complaints.about(reason.name(), "no connection with " + with + ": " + reason.describe(detail));
         }

@@ -3,17 +3,17 @@ package dev.casty.cluster.transport;
 import java.util.Map;
 
 /**
- * What a node's transport has done and refused since it began, at one moment. All numbers but the first only grow.
+ * A snapshot of a transport's connection and traffic counters. All but {@code open} are cumulative.
  *
- * @param open connections that there are, also those without a finished handshake
- * @param accepted connections that others have made and this node has taken into use
- * @param dialed connections that this node has made and taken into use
- * @param refused handshakes that failed, by reason, whichever side refused
- * @param malformed connections closed because of what came after the handshake
+ * @param open open connections, including those still in the handshake
+ * @param accepted inbound connections that were adopted
+ * @param dialed outbound connections that were adopted
+ * @param refused failed handshakes by reason, regardless of which side refused
+ * @param malformed connections closed for a protocol violation after the handshake
  * @param truncated connections that ended in the middle of a frame
- * @param dropped frames that were not sent: their lane was full, or no connection could be made
- * @param bytesIn bytes of frames that came in, with their heads
- * @param bytesOut bytes of frames handed to connections, with their heads
+ * @param dropped frames dropped because their lane was full or connecting failed
+ * @param bytesIn frame bytes received, including headers
+ * @param bytesOut frame bytes written, including headers
  */
 public record TransportCounters(
         long open,
@@ -30,12 +30,10 @@ public record TransportCounters(
         dropped = Map.copyOf(dropped);
     }
 
-    /** How many handshakes failed for this reason. */
     public long refused(Refusal reason) {
         return refused.getOrDefault(reason, 0L);
     }
 
-    /** How many frames of a lane were dropped. */
     public long dropped(Lane lane) {
         return dropped.getOrDefault(lane, 0L);
     }

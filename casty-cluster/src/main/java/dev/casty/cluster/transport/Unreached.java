@@ -1,44 +1,43 @@
 package dev.casty.cluster.transport;
 
 /**
- * Why an attempt to reach an address has led to no connection.
+ * The reason why an attempt to connect to an address failed.
  *
- * @param kind what matters to a node that looks for others
- * @param text the same for people, and what can be done about it
+ * @param kind the category, which seed discovery acts on
+ * @param text a description and advice for the operator
  */
 public record Unreached(Kind kind, String text) {
-    /** What can come of an attempt. Where a host has several addresses, the last of these that was met counts. */
+    /** The categories, in increasing precedence for hosts with several addresses. */
     public enum Kind {
-        /** All that the host stands for refuses connections. */
+        /** Nothing is listening at any of the host's addresses. */
         NOBODY,
-        /** The address leads back to this node, and to no other. */
+        /** The address leads only to this node. */
         ITSELF,
-        /** No name service knows the host. */
+        /** The host name can't be resolved. */
         UNKNOWN_HOST,
-        /** No answer came in time. */
+        /** The peer did not respond in time. */
         SILENT,
-        /** There is a node, and the two don't come together. */
+        /** A peer responded, but the handshake failed. */
         REFUSED
     }
 
-    /** Nobody listens at any address of the host. */
-    public static final Unreached NOBODY = new Unreached(Kind.NOBODY, "nobody listens there");
+    public static final Unreached NOBODY = new Unreached(Kind.NOBODY, "nothing is listening there");
 
-    /** Somebody does whose cluster was founded apart from this one. */
+    /** The peer's cluster was bootstrapped separately from this one. */
     public static final Unreached FOUNDED_APART = of(Refusal.FOUNDED_APART, "");
 
-    /** The node there has a shared journal and this one doesn't, or vice versa. */
+    /** The peer uses a shared journal and this node doesn't, or vice versa. */
     public static final Unreached OTHER_KIND_OF_JOURNAL = of(Refusal.OTHER_KIND_OF_JOURNAL, "");
 
-    static final Unreached UNKNOWN_HOST = new Unreached(Kind.UNKNOWN_HOST, "the name of the host is not known");
-    static final Unreached SILENT = new Unreached(Kind.SILENT, "there is no answer");
+    static final Unreached UNKNOWN_HOST = new Unreached(Kind.UNKNOWN_HOST, "the host name can't be resolved");
+    static final Unreached SILENT = new Unreached(Kind.SILENT, "there is no response");
 
     static Unreached of(Refusal reason, String detail) {
         var kind = reason == Refusal.ITSELF ? Kind.ITSELF : Kind.REFUSED;
         return new Unreached(kind, reason.describe(detail));
     }
 
-    /** This, or what was met at another address of the same host, whichever says more. */
+    /** Returns the more informative of two failures for the same host. */
     Unreached or(Unreached other) {
         return other.kind.compareTo(kind) > 0 ? other : this;
     }

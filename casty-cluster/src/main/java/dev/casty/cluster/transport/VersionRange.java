@@ -2,12 +2,11 @@ package dev.casty.cluster.transport;
 
 import io.netty.buffer.ByteBuf;
 
-/** A range of versions of the protocol, both ends included. */
+/** An inclusive range of protocol versions. */
 record VersionRange(int first, int last) {
-    /** What this version of Casty speaks. */
     static final VersionRange SPOKEN = new VersionRange(1, 1);
 
-    /** The latest that both know; 0 if there is none. */
+    /** Returns the highest version in both ranges, or 0 if they don't overlap. */
     int common(VersionRange other) {
         int latest = Math.min(last, other.last);
         return latest >= Math.max(first, other.first) ? latest : 0;

@@ -1,4 +1,7 @@
-/** How frames get from node to node: the seam to the network, and Netty behind it. */
+/**
+ * The abstraction through which a node reaches the network: best-effort frames and an event loop. The {@code netty}
+ * subpackage implements it over TCP, and simulations supply their own implementation.
+ */
 @NullMarked
 package dev.casty.cluster.transport;
 

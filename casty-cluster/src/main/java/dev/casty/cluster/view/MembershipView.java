@@ -23,7 +23,10 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Who is a member, as this node sees it: SWIM on the loop and over the network, and the ring that follows from it. */
+/**
+ * This node's current view of the cluster's members and their hash ring, which it maintains by running {@link Swim} on
+ * the event loop.
+ */
 public final class MembershipView implements Effects {
     private final Transport transport;
     private final Loop loop;
@@ -33,24 +36,21 @@ public final class MembershipView implements Effects {
     private final HashRing ring = new HashRing();
     private volatile List<Peer> members;
     private volatile Map<String, Peer> byId;
-    /** The same as {@link #members}, for who asks often. */
+    /** The same peers as {@link #members}, for fast lookups. */
     private volatile Set<Peer> live;
 
     private @Nullable Cancellable timer;
     private long timerAt = Long.MAX_VALUE;
     private boolean ended;
 
-    /** Who wants to know what happens to members. Called on the loop. */
+    /** A callback for membership events. It runs on the event loop. */
     public interface Listener {
-        /** A member does not answer. */
         void suspected(Peer peer);
 
-        /** Something has happened to a member. */
         void changed(Change change);
     }
 
-    /** Of a node that is alone. */
-    @SuppressWarnings("this-escape") // nobody calls before join
+    @SuppressWarnings("this-escape") // Swim makes no calls before join
     public MembershipView(
             Transport transport, Peer self, SwimSettings settings, RandomGenerator random, Listener listener) {
         this.transport = transport;
@@ -64,7 +64,7 @@ public final class MembershipView implements Effects {
         ring.addNode(idOf(self));
     }
 
-    /** How a node is called: the same when it has been started anew. */
+    /** Returns a node's id, which stays the same across restarts. */
     public static String idOf(Peer peer) {
         return peer.address().toString();
     }
@@ -74,14 +74,13 @@ public final class MembershipView implements Effects {
                 .collect(Collectors.toUnmodifiableMap(MembershipView::idOf, each -> each, (first, next) -> first));
     }
 
-    // ---- on the loop
+    // ---- event loop only
 
     public void join(List<NodeAddress> seeds) {
         swim.join(seeds);
         arm();
     }
 
-    /** Says good-bye. */
     public void leave() {
         swim.leave(loop.nanoTime());
         ended = true;
@@ -131,7 +130,7 @@ public final class MembershipView implements Effects {
 
     @Override
     public void changed(Change change) {
-        // Not within a call of the core, which is not to be called again before that has ended.
+        // Deferred, because Swim is not reentrant.
         loop.execute(() -> apply(change));
     }
 
@@ -149,50 +148,48 @@ public final class MembershipView implements Effects {
         listener.changed(change);
     }
 
-    /** Who reaches a member that this node does not; null if this node does, or nobody is known. On the loop. */
+    /** See {@link Swim#relayTo}. */
     public @Nullable Peer relayTo(Peer peer) {
         return swim.relayTo(peer);
     }
 
-    /** Has a member probed before its turn. On the loop. */
     public void probeSoon(Peer peer) {
         swim.probeSoon(peer);
     }
 
-    /** Whether a member has failed that may come back, with what it knew then. On the loop. */
+    /** See {@link Swim#mayAnyReturn}. */
     public boolean mayAnyReturn() {
         return swim.mayAnyReturn();
     }
 
     // ---- any thread
 
-    /** All members, this node among them. */
+    /** Returns all members, including this node. */
     public List<Peer> members() {
         return members;
     }
 
-    /** All members but this node. */
+    /** Returns all members except this node. */
     public List<Peer> others() {
         return members.stream().filter(each -> !each.equals(self)).toList();
     }
 
-    /** Whether a process is one. */
     public boolean isLive(Peer peer) {
         return live.contains(peer);
     }
 
-    /** Whether it is a member, or may become one again. On the loop. */
+    /** Returns whether the peer is a member or may rejoin. Event loop only. */
     public boolean remembers(Peer peer) {
         return swim.remembers(peer);
     }
 
-    /** The member with this uid. */
+    /** Returns the member with this uid, or null. */
     @Nullable
     public Peer liveOf(long uid) {
         return members.stream().filter(each -> each.uid() == uid).findFirst().orElse(null);
     }
 
-    /** The process that is the node of this address now. */
+    /** Returns the member at this address, or null. */
     @Nullable
     public Peer liveAt(NodeAddress address) {
         return members.stream()
@@ -201,7 +198,7 @@ public final class MembershipView implements Effects {
                 .orElse(null);
     }
 
-    /** The live nodes to which something belongs, by the ring: the first of them before all. */
+    /** Returns the first {@code count} live nodes for a key on the ring, in order of preference. */
     public List<Peer> preferenceOf(String key, int count) {
         return ring.preferenceList(key, count).stream()
                 .map(byId::get)
@@ -209,12 +206,12 @@ public final class MembershipView implements Effects {
                 .toList();
     }
 
-    /** The ring as it is now. */
+    /** Returns a copy of the current ring. */
     public HashRing ring() {
         return new HashRing(ring);
     }
 
-    /** To which node a name belongs. */
+    /** Returns the first node for a name on the ring, or null. */
     @Nullable
     public Peer homeOf(String name) {
         return ring.nodeOf(name).map(byId::get).orElse(null);

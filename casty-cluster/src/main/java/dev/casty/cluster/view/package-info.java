@@ -1,6 +1,6 @@
 /**
- * Who is a member, as this node sees it, and where keys belong by the ring that follows from that. Here the protocol of {@link dev.casty.cluster.membership}
- * meets the network and time.
+ * This node's view of the members, and the hash ring derived from it. It connects the protocol in
+ * {@link dev.casty.cluster.membership} to the network and the clock.
  */
 @NullMarked
 package dev.casty.cluster.view;

@@ -22,8 +22,8 @@ import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why an ask has no reply, on the way to an asker elsewhere: which exception, its text, and class and text of its cause. The cause itself may stand
- * behind that; who doesn't read it has a {@link RemoteFailure}.
+ * Serializes the failure of an ask for a remote caller: its kind and message, and its cause's class and message. The
+ * serialized cause may follow; a reader that skips it gets a {@link RemoteFailure}.
  */
 public final class FailureCodec {
     private static final int FAILED = 1;
@@ -44,7 +44,6 @@ public final class FailureCodec {
 
     private FailureCodec() {}
 
-    /** Writes it. */
     public static void write(ByteBuf out, AskException failure) {
         int kind = kindOf(failure);
         writeText(out.writeByte(kind), cut(String.valueOf(failure.getMessage())));
@@ -60,7 +59,7 @@ public final class FailureCodec {
         }
     }
 
-    /** The text of a {@link RemoteFailure} that stands for this exception. */
+    /** Returns the message of the {@link RemoteFailure} that represents this exception. */
     public static String textOf(Throwable cause) {
         return cut(cause instanceof RemoteFailure ? String.valueOf(cause.getMessage()) : Wording.describe(cause));
     }
@@ -84,7 +83,6 @@ public final class FailureCodec {
         return text.length() <= MAX_TEXT_CHARS ? text : text.substring(0, MAX_TEXT_CHARS) + "...";
     }
 
-    /** Reads it. */
     public static Failure read(ByteBuf in) {
         int kind = readByte(in);
         var text = readText(in, MAX_TEXT_BYTES);
@@ -100,7 +98,7 @@ public final class FailureCodec {
             case OWNER_UNAVAILABLE -> () -> new OwnerUnavailableException(text);
             case QUORUM_UNAVAILABLE -> () -> new QuorumUnavailableException(text);
             case NODE_UNREACHABLE -> () -> new NodeUnreachableException(text);
-            default -> throw new MalformedException("there is no failure of the kind " + kind);
+            default -> throw new MalformedException("unknown failure kind " + kind);
         };
     }
 

@@ -1,10 +1,10 @@
 package dev.casty.cluster.wire;
 
-/** A peer has sent what no peer of this protocol sends. Nothing that follows from it can be understood. */
+/** Thrown when a peer sends bytes that violate the protocol, which makes the rest of its stream unreadable. */
 public final class MalformedException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    /** With what was expected, and what was there; not with the peer's own bytes. */
+    /** The message should state what was expected and found, without quoting the peer's bytes. */
     public MalformedException(String message) {
         super(message);
     }

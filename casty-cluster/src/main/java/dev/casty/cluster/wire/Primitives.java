@@ -6,7 +6,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import java.nio.charset.StandardCharsets;
 
-/** Numbers, texts and peers in the bytes between nodes. What is read is bounded, and in the buffer. */
+/** Reads and writes the basic values of the wire protocol: varints, strings and peers. All reads are bounds-checked. */
 public final class Primitives {
     private static final int MAX_VARINT_BYTES = 10;
     private static final int SEVEN_BITS = 0x7f;
@@ -14,7 +14,7 @@ public final class Primitives {
 
     private Primitives() {}
 
-    /** Writes a number that is not negative, in as few bytes as it needs, seven bits each. */
+    /** Writes a non-negative number as a varint, seven bits per byte. */
     public static void writeNumber(ByteBuf out, long number) {
         long left = number;
         while (left > SEVEN_BITS) {
@@ -24,7 +24,6 @@ public final class Primitives {
         out.writeByte((int) left);
     }
 
-    /** Reads what {@link #writeNumber} has written. */
     public static long readNumber(ByteBuf in) {
         long number = 0;
         for (int at = 0; at < MAX_VARINT_BYTES && in.isReadable(); at++) {
@@ -40,7 +39,6 @@ public final class Primitives {
         throw new MalformedException("expected a number of up to 63 bits");
     }
 
-    /** Reads a number that is at most this large. */
     public static int readNumber(ByteBuf in, int most) {
         long number = readNumber(in);
         if (number > most) {
@@ -49,47 +47,41 @@ public final class Primitives {
         return (int) number;
     }
 
-    /** Writes a text. */
     public static void writeText(ByteBuf out, String text) {
         int bytes = ByteBufUtil.utf8Bytes(text);
         writeNumber(out, bytes);
         ByteBufUtil.reserveAndWriteUtf8(out, text, bytes);
     }
 
-    /** Reads a text of at most this many bytes. */
     public static String readText(ByteBuf in, int most) {
         int length = readNumber(in, most);
         if (length > in.readableBytes()) {
             throw new MalformedException(
-                    "expected a text of " + length + " bytes, and there are " + in.readableBytes());
+                    "expected a string of " + length + " bytes, found " + in.readableBytes());
         }
         return in.readString(length, StandardCharsets.UTF_8);
     }
 
-    /** Reads a number of eight bytes. */
     public static long readLong(ByteBuf in) {
         if (in.readableBytes() < Long.BYTES) {
-            throw new MalformedException("expected eight bytes, and there are " + in.readableBytes());
+            throw new MalformedException("expected 8 bytes, found " + in.readableBytes());
         }
         return in.readLong();
     }
 
-    /** Reads a byte. */
     public static int readByte(ByteBuf in) {
         if (!in.isReadable()) {
-            throw new MalformedException("expected a byte, and there is nothing left");
+            throw new MalformedException("expected a byte, found the end of the input");
         }
         return in.readUnsignedByte();
     }
 
-    /** Writes a peer. */
     public static void writePeer(ByteBuf out, Peer peer) {
         writeText(out, peer.address().host());
         out.writeShort(peer.address().port());
         out.writeLong(peer.uid());
     }
 
-    /** Reads a peer. */
     public static Peer readPeer(ByteBuf in) {
         var host = readText(in, NodeAddress.MAX_HOST_BYTES);
         if (host.isBlank() || in.readableBytes() < Short.BYTES + Long.BYTES) {

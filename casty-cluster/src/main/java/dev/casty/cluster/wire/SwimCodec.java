@@ -24,8 +24,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The bytes of {@link SwimMessage}s: a byte for the kind, its own fields, the rumors. Who sends it is not in them: that is whoever
- * the connection belongs to.
+ * Serializes a {@link SwimMessage} as a kind byte, its fields and its rumors. The sender is omitted, because the
+ * connection identifies it.
  */
 public final class SwimCodec {
     private static final int PING = 1;
@@ -43,7 +43,6 @@ public final class SwimCodec {
 
     private SwimCodec() {}
 
-    /** Writes a message. */
     public static void write(ByteBuf out, SwimMessage message) {
         switch (message) {
             case Ping ping -> {
@@ -77,12 +76,12 @@ public final class SwimCodec {
         }
     }
 
-    /** Reads a message of this peer, and all of it: noise that begins like one is none. */
+    /** Reads a message that must fill the buffer, so that garbage with a valid prefix is rejected. */
     public static SwimMessage read(ByteBuf in, Peer from) {
         var message = readBegin(in, from);
         if (in.isReadable()) {
             throw new MalformedException(
-                    "expected the end of a message about members, found " + in.readableBytes() + " bytes more");
+                    "expected the end of a membership message, found " + in.readableBytes() + " more bytes");
         }
         return message;
     }
@@ -104,7 +103,7 @@ public final class SwimCodec {
             case GOSSIP -> new Gossip(from, readRumors(in));
             case COMPARE -> new Compare(from, readDigests(in), readRumors(in));
             case STATE -> new State(from, readLong(in), readRumors(in));
-            default -> throw new MalformedException("there is no message about members of the kind " + kind);
+            default -> throw new MalformedException("unknown membership message kind " + kind);
         };
     }
 
@@ -122,7 +121,7 @@ public final class SwimCodec {
             var peer = readPeer(in);
             int status = readByte(in);
             if (status >= STATUSES.size()) {
-                throw new MalformedException("there is no status " + status + " of a member");
+                throw new MalformedException("unknown member status " + status + " in a rumor");
             }
             rumors.add(new Rumor(peer, STATUSES.get(status), readNumber(in, Integer.MAX_VALUE - 1), readLong(in)));
         }

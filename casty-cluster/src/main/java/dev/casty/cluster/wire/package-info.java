@@ -1,4 +1,7 @@
-/** What nodes say to each other, in bytes; those of a peer may be anything. */
+/**
+ * Binary codecs for the basic values, membership messages and failures that nodes exchange. Input from a peer is never
+ * trusted.
+ */
 @NullMarked
 package dev.casty.cluster.wire;
 
