@@ -23,7 +23,8 @@ final class Arguments {
 
     static Command parse(List<String> args) {
         if (args.isEmpty()) {
-            throw new UsageException("missing command; expected one of " + COMMANDS + ". See `casty-certificates help`");
+            throw new UsageException(
+                    "missing command; expected one of " + COMMANDS + ". See `casty-certificates help`");
         }
         var rest = args.subList(1, args.size());
         return args.contains("--help") ? Help::print : command(args.getFirst(), rest);
@@ -113,7 +114,6 @@ final class Arguments {
         } catch (NumberFormatException e) {
             // Reported below.
         }
-        throw new UsageException(
-                "--days must be between 1 and " + MAX_DAYS + ", but was '" + text + "'");
+        throw new UsageException("--days must be between 1 and " + MAX_DAYS + ", but was '" + text + "'");
     }
 }

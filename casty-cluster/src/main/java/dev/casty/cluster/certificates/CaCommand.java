@@ -12,7 +12,8 @@ record CaCommand(Folder folder, String name, Duration validFor) implements Comma
 
     CaCommand {
         if (name.length() > CertificateAuthority.MAX_NAME) {
-            throw new UsageException("--name must have at most " + CertificateAuthority.MAX_NAME + " characters, but had " + name.length());
+            throw new UsageException("--name must have at most " + CertificateAuthority.MAX_NAME
+                    + " characters, but had " + name.length());
         }
     }
 

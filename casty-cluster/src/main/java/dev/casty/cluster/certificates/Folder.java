@@ -37,7 +37,9 @@ record Folder(Path path) {
         try {
             return writeBoth(name, made);
         } catch (FileAlreadyExistsException e) {
-            throw new UsageException(e.getFile() + " already exists and was not overwritten: choose another " + (name.equals(AUTHORITY) ? "folder" : "node name or folder") + ", or move the existing files away if no node needs them");
+            throw new UsageException(e.getFile() + " already exists and was not overwritten: choose another "
+                    + (name.equals(AUTHORITY) ? "folder" : "node name or folder")
+                    + ", or move the existing files away if no node needs them");
         }
     }
 
@@ -63,12 +65,14 @@ record Folder(Path path) {
     /** Loads the CA from this directory. */
     CertificateAuthority authority() throws IOException {
         if (!Files.exists(certificate(AUTHORITY)) || !Files.exists(key(AUTHORITY))) {
-            throw new UsageException("no certificate authority found in " + path + " (expected " + AUTHORITY + ".pem and " + AUTHORITY + ".key): create one with `casty-certificates ca --folder " + path + "`");
+            throw new UsageException("no certificate authority found in " + path + " (expected " + AUTHORITY
+                    + ".pem and " + AUTHORITY + ".key): create one with `casty-certificates ca --folder " + path + "`");
         }
         try {
             return CertificateAuthority.of(read());
         } catch (GeneralSecurityException | IllegalArgumentException e) {
-            throw new UsageException(certificate(AUTHORITY) + " and " + key(AUTHORITY) + " were not created by `casty-certificates ca`: " + e.getMessage());
+            throw new UsageException(certificate(AUTHORITY) + " and " + key(AUTHORITY)
+                    + " were not created by `casty-certificates ca`: " + e.getMessage());
         }
     }
 

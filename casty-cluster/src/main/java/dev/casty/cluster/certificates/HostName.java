@@ -59,7 +59,9 @@ public final class HostName {
     }
 
     private static UsageException noHost(String host) {
-        return new UsageException("'" + host + "' is not a valid host: use a DNS name, such as node-1.example (in ASCII) or" + " *.nodes.example, or an IP address, such as 10.0.0.5 or ::1, without a port or brackets");
+        return new UsageException(
+                "'" + host + "' is not a valid host: use a DNS name, such as node-1.example (in ASCII) or"
+                        + " *.nodes.example, or an IP address, such as 10.0.0.5 or ::1, without a port or brackets");
     }
 
     byte[] der() {

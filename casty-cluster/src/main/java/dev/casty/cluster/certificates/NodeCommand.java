@@ -18,10 +18,13 @@ record NodeCommand(Folder folder, String name, List<HostName> hosts, Duration va
 
     NodeCommand {
         if (!FILE_NAME.matcher(name).matches() || name.length() > CertificateAuthority.MAX_NAME) {
-            throw new UsageException("--name is used for file names and must have at most " + CertificateAuthority.MAX_NAME + " letters, digits, '-', '.' and '_', such as node-1, but was '" + name + "'");
+            throw new UsageException(
+                    "--name is used for file names and must have at most " + CertificateAuthority.MAX_NAME
+                            + " letters, digits, '-', '.' and '_', such as node-1, but was '" + name + "'");
         }
         if (name.equalsIgnoreCase(Folder.AUTHORITY)) {
-            throw new UsageException("the name '" + Folder.AUTHORITY + "' is reserved for the CA's files: give the node another name, such as node-1");
+            throw new UsageException("the name '" + Folder.AUTHORITY
+                    + "' is reserved for the CA's files: give the node another name, such as node-1");
         }
     }
 
@@ -37,7 +40,9 @@ record NodeCommand(Folder folder, String name, List<HostName> hosts, Duration va
         var authority = folder.authority();
         var validity = Validity.fromNow(validFor).noLongerThan(authority.validity());
         if (validity.isOver()) {
-            throw new UsageException("the CA in " + folder.certificate(Folder.AUTHORITY) + " expired on " + validity.lastDay() + ": create a new one in another folder, and let nodes trust both during the" + " rotation (one file can hold several certificates)");
+            throw new UsageException("the CA in " + folder.certificate(Folder.AUTHORITY) + " expired on "
+                    + validity.lastDay() + ": create a new one in another folder, and let nodes trust both during the"
+                    + " rotation (one file can hold several certificates)");
         }
         boolean isPrivate = folder.write(name, authority.issue(name, hosts, validity));
         print(validity, out);

@@ -138,9 +138,7 @@ final class BoundRegistrations {
         }
     }
 
-    /**
-     * Keeps one write per bucket in flight. That batches changes, and never fills the journal enough to block the loop.
-     */
+    /** Keeps one write per bucket in flight, which batches changes and keeps the journal from blocking the loop. */
     private void write(Share share) {
         share.isWriting = true;
         var out = Unpooled.buffer();
@@ -180,9 +178,7 @@ final class BoundRegistrations {
         }
     }
 
-    /**
-     * Rereads the sequence number, which is uncertain after a failed write. If that fails, the bucket stays unwritten.
-     */
+    /** Rereads the sequence number, which is uncertain after a failed write. If that fails, writing stops. */
     private void tryAgain(Share share) {
         var unused = journal.readAsync(share.key).whenComplete((stored, failure) -> {
             if (stored != null) {

@@ -7,10 +7,7 @@ import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.transport.Loop;
 import io.netty.buffer.ByteBuf;
 
-/**
- * Reconciles the directories of two nodes by exchanging digests, when they meet and periodically afterwards. Confined
- * to the event loop.
- */
+/** Reconciles two nodes' directories by exchanging digests, when they meet and periodically. Event loop only. */
 public final class DirectoryComparisons {
     private final Directory directory;
     private final Homes homes;

@@ -14,13 +14,11 @@ import java.util.Map;
 import java.util.Random;
 import java.util.random.RandomGenerator;
 
-/**
- * Spreads the registrations that every node must know, by forwarding new ones to a few random members. Confined to the
- * event loop.
- */
+/** Spreads the registrations that every node must know, by forwarding them to random members. Event loop only. */
 public final class DirectoryGossip {
     /** How long updates are collected into one batch. */
     private static final long GATHER_NANOS = 20_000_000;
+
     private static final int MOST_NEWS = 1000;
 
     private final PeerLinks links;

@@ -134,8 +134,8 @@ public final class HomeSearch implements ActorSearch {
         if (!searches.locateAgain(target)) {
             searches.lose(
                     target,
-                    () -> new NodeUnreachableException(
-                            "could not locate " + target.path() + ": its home node in the directory is not responding"));
+                    () -> new NodeUnreachableException("could not locate " + target.path()
+                            + ": its home node in the directory is not responding"));
         }
     }
 
@@ -291,8 +291,11 @@ public final class HomeSearch implements ActorSearch {
                 return new Found(activeAt(registered, host, wanted));
             }
             if (host == null && registered.encoded().bound()) {
-                return new Refused(() -> new OwnerUnavailableException(ActorPaths.pathOf(name)
-                        + " has its state in the journal of " + registered.host().address() + ", which is unavailable; the actor resumes when that node is back." + " Retry then, or give the actor replicas"));
+                return new Refused(() ->
+                        new OwnerUnavailableException(ActorPaths.pathOf(name) + " has its state in the journal of "
+                                + registered.host().address()
+                                + ", which is unavailable; the actor resumes when that node is back."
+                                + " Retry then, or give the actor replicas"));
             }
         }
         return atHome(name, registered, wanted);
@@ -340,8 +343,7 @@ public final class HomeSearch implements ActorSearch {
                 : wanted;
         if (made == null) {
             return new Refused(() -> new ActorStoppedException(
-                    "there is no actor " + ActorPaths.pathOf(name) + ": it has stopped or was never spawned",
-                    null));
+                    "there is no actor " + ActorPaths.pathOf(name) + ": it has stopped or was never spawned", null));
         }
         long version = (registered == null ? directory.latest() : registered.version()) + 1;
         var registration = new Registration(name, made.encoded(), made.host(), version, Registration.State.ACTIVE);

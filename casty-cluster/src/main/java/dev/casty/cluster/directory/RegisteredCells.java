@@ -187,6 +187,7 @@ public final class RegisteredCells implements HostedActors {
                 return e;
             }
         }
-        return new OwnerUnavailableException(ActorPaths.pathOf(name) + " is no longer on " + self.address() + ". The message was not handled, so it is safe to retry");
+        return new OwnerUnavailableException(ActorPaths.pathOf(name) + " is no longer on " + self.address()
+                + ". The message was not handled, so it is safe to retry");
     }
 }

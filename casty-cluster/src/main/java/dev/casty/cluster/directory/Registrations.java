@@ -131,10 +131,7 @@ public final class Registrations {
         }
     }
 
-    /**
-     * Tells nodes with a stale entry that the actor is gone. A newer instance elsewhere has a higher version, so it is
-     * unaffected.
-     */
+    /** Tells nodes with a stale entry that the actor is gone. A newer instance has a higher version and survives. */
     private void sayOver(Peer from, Registration heard) {
         var over = heard.next(self, Registration.State.GONE);
         announcements.tell(from, over);

@@ -85,8 +85,7 @@ final class Causes {
             return bytes.equals(again) && Objects.equals(thrown.getMessage(), copy.getMessage()) ? copy : null;
         } catch (VirtualMachineError e) {
             throw e;
-        } catch (RuntimeException
-                | Error e) { // An accessor or the constructor threw, or a field is not serializable.
+        } catch (RuntimeException | Error e) { // An accessor or the constructor threw, or a field is not serializable.
             return null;
         }
     }

@@ -15,8 +15,7 @@ public sealed interface ActorAddress {
         /** Rejects 0, which marks a name on the wire. */
         public Exported {
             if (number < 1) {
-                throw new IllegalArgumentException(
-                        "number must be at least 1, but was " + number);
+                throw new IllegalArgumentException("number must be at least 1, but was " + number);
             }
         }
     }

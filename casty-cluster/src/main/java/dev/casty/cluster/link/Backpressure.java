@@ -55,7 +55,8 @@ public final class Backpressure {
             }
             if (Thread.currentThread().isInterrupted()) {
                 var message = element instanceof PendingAsk ask ? ask.message() : element;
-                throw new MailboxFullException(to.path() + " has no room for " + Wording.name(message) + "; the sender was interrupted while waiting for mailbox capacity");
+                throw new MailboxFullException(to.path() + " has no room for " + Wording.name(message)
+                        + "; the sender was interrupted while waiting for mailbox capacity");
             }
             park(hold, Math.min(left, ASK_NANOS));
             askAgain(hold, actor);

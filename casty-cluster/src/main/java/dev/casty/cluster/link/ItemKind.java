@@ -1,9 +1,6 @@
 package dev.casty.cluster.link;
 
-/**
- * The type codes of items, the protocol messages that nodes exchange over a {@link PeerLink}. The code is an item's
- * first byte.
- */
+/** The type codes that start each item, a protocol message that nodes exchange over a {@link PeerLink}. */
 public final class ItemKind {
     public static final int TELL = 1;
     public static final int ASK = 2;
@@ -19,6 +16,7 @@ public final class ItemKind {
     public static final int STOP = 7;
     /** Starts watching an actor for termination. */
     public static final int WATCH = 8;
+
     public static final int UNWATCH = 9;
     /** A watched actor has stopped. */
     public static final int STOPPED = 10;

@@ -53,10 +53,10 @@ public final class PeerLink implements Session.Effects {
     PeerLink(PeerLinks links, Peer peer) {
         this.links = links;
         this.peer = peer;
-        loop = links.transport().loop();
-        local = links.local();
+        loop = links.transport.loop();
+        local = links.local;
         reachable = !links.hasEnded();
-        reassembly = new Reassembly(links.maxItemBytes());
+        reassembly = new Reassembly(links.maxItemBytes);
         backpressure = new Backpressure(loop, local, this);
         session = Session.first(peer.uid(), links.nextSession(), this);
     }
@@ -184,12 +184,12 @@ public final class PeerLink implements Session.Effects {
     public void receive(ByteBuf frame) {
         receivedAt = loop.nanoTime();
         try {
-            if (!session.receive(links.self().uid(), frame, receivedAt)) {
-                links.transport().reject(peer, "a frame has no valid session header");
+            if (!session.receive(links.self.uid(), frame, receivedAt)) {
+                links.transport.reject(peer, "a frame has no valid session header");
             }
         } catch (MalformedException e) {
             reassembly.clear();
-            links.transport().reject(peer, String.valueOf(e.getMessage()));
+            links.transport.reject(peer, String.valueOf(e.getMessage()));
         }
         arm();
     }
@@ -207,7 +207,7 @@ public final class PeerLink implements Session.Effects {
     /** Abandons unacknowledged items, because the peer has been declared dead. */
     public void fail() {
         reachable = false;
-        links.detours().failed(peer);
+        links.detours.failed(peer);
         types.restart();
         var successor = session.restart(links.nextSession());
         session = successor.session();
@@ -245,7 +245,7 @@ public final class PeerLink implements Session.Effects {
 
     private void giveUp(List<ByteBuf> lost) {
         var items = new ArrayList<ByteBuf>();
-        var whole = new Reassembly(links.maxItemBytes());
+        var whole = new Reassembly(links.maxItemBytes);
         for (var part : lost) {
             whole.add(part, item -> items.add(Unpooled.copiedBuffer(item)));
             part.release();
@@ -254,7 +254,7 @@ public final class PeerLink implements Session.Effects {
             if (isAwaited(item)) {
                 owe(item);
             } else {
-                links.listener().lost(item);
+                links.listener.lost(item);
             }
         }
     }
@@ -275,20 +275,19 @@ public final class PeerLink implements Session.Effects {
         timer = null;
         session.tick(loop.nanoTime());
         if (session.isStalled()) {
-            links.detours().stalled(peer);
+            links.detours.stalled(peer);
         }
         arm();
     }
 
     @Override
     public void send(ByteBuf frame) {
-        links.detours().send(peer, frame);
+        links.detours.send(peer, frame);
     }
 
     @Override
     public void received(ByteBuf part) {
-        local.deliverTogether(
-                () -> reassembly.add(part, item -> links.listener().received(this, item)));
+        local.deliverTogether(() -> reassembly.add(part, item -> links.listener.received(this, item)));
     }
 
     @Override
@@ -299,14 +298,14 @@ public final class PeerLink implements Session.Effects {
     @Override
     public void forgotten() {
         // Deferred, because the listener replaces the session that is making this call.
-        loop.execute(() -> links.listener().forgottenBy(this));
+        loop.execute(() -> links.listener.forgottenBy(this));
     }
 
     @Override
     public void acknowledged(long bytes) {
         long before = inFlight;
         inFlight = Math.max(0, before - bytes);
-        links.detours().acknowledged(peer);
+        links.detours.acknowledged(peer);
         if (!waiting.isEmpty()) {
             wakeWaiting();
         }

@@ -24,12 +24,12 @@ import org.jspecify.annotations.Nullable;
  * long as the local refs that use it.
  */
 public final class PeerLinks {
-    private final Transport transport;
-    private final Detours detours;
-    private final Peer self;
-    private final HostedSystem local;
-    private final int maxItemBytes;
-    private final Listener listener;
+    final Transport transport;
+    final Detours detours;
+    final Peer self;
+    final HostedSystem local;
+    final int maxItemBytes;
+    final Listener listener;
     private final AtomicLong lastSession = new AtomicLong();
     private final Map<Peer, PeerLink> links = new ConcurrentHashMap<>();
     private final Map<Peer, WeakReference<PeerLink>> former = new ConcurrentHashMap<>();
@@ -65,35 +65,9 @@ public final class PeerLinks {
         this.listener = listener;
     }
 
-
-    Transport transport() {
-        return transport;
-    }
-
-    Detours detours() {
-        return detours;
-    }
-
-    Peer self() {
-        return self;
-    }
-
-    HostedSystem local() {
-        return local;
-    }
-
-    int maxItemBytes() {
-        return maxItemBytes;
-    }
-
-    Listener listener() {
-        return listener;
-    }
-
     long nextSession() {
         return lastSession.incrementAndGet();
     }
-
 
     /** Returns the link to a peer, creating it if necessary. Thread-safe. */
     public PeerLink to(Peer peer) {
@@ -151,7 +125,6 @@ public final class PeerLinks {
         former.put(link.peer(), new WeakReference<>(link));
         links.remove(link.peer());
     }
-
 
     /** Stops all links and releases blocked senders. */
     public void end() {

@@ -7,10 +7,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Reassembles length-prefixed items from a peer's stream, whose chunks may split an item anywhere. Confined to the
- * event loop.
- */
+/** Reassembles length-prefixed items from the arbitrarily split chunks of a peer's stream. Event loop only. */
 final class Reassembly {
     private static final int FIRST_BYTES = 4096;
     private static final int MAX_KEPT_BYTES = 256 * 1024;
@@ -46,7 +43,10 @@ final class Reassembly {
                 throw e;
             } catch (RuntimeException | LinkageError e) {
                 // A LinkageError occurs if a message class can't be initialized.
-                LOG.error("Failed to handle an item of kind {} from another node; it was dropped", rest.getByte(start), e);
+                LOG.error(
+                        "Failed to handle an item of kind {} from another node; it was dropped",
+                        rest.getByte(start),
+                        e);
             }
             rest.setIndex(next, end);
         }

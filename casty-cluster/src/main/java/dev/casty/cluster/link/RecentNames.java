@@ -5,9 +5,7 @@ import io.netty.buffer.ByteBuf;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A cache of recently decoded actor names, which avoids allocating a string per message. Confined to the event loop.
- */
+/** A cache of recently decoded actor names, which avoids allocating a string per message. Event loop only. */
 public final class RecentNames {
     /** Must be a power of two. */
     private static final int PLACES = 512;

@@ -2,10 +2,7 @@ package dev.casty.cluster.membership;
 
 import dev.casty.cluster.NodeAddress;
 
-/**
- * The outputs of {@link Swim}: messages to send and membership events. They are invoked synchronously and must not call
- * back into it.
- */
+/** The callback through which {@link Swim} sends messages and reports events. It must not call back into Swim. */
 public interface Effects {
     /** Sends a message, which may be lost. */
     void send(NodeAddress to, SwimMessage message);

@@ -1,9 +1,6 @@
 package dev.casty.cluster.membership;
 
-/**
- * Lifeguard's local health multiplier (§IV.A), which lengthens probe timeouts when this node's own slowness may be
- * making others look dead.
- */
+/** Lifeguard's local health multiplier (§IV.A), which lengthens probe timeouts while this node itself seems slow. */
 final class LocalHealth {
     private static final int MAX = 8;
 

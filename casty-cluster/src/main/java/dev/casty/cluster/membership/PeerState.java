@@ -3,7 +3,7 @@ package dev.casty.cluster.membership;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** This node's membership record for one peer: its latest status, any suspicion, and its history of false positives. */
+/** This node's membership record for one peer: its latest status, any suspicion, and past false positives. */
 final class PeerState {
     /** Caps the doubling of the suspicion timeout, so that a real failure is detected in bounded time. */
     private static final int MAX_PATIENCE = 3;

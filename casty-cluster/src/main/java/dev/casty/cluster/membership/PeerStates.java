@@ -31,7 +31,6 @@ final class PeerStates {
         digests.add(own);
     }
 
-
     /** Adds a previously unknown peer. */
     PeerState add(Rumor rumor, long now) {
         var state = new PeerState(rumor, now);
@@ -71,7 +70,6 @@ final class PeerStates {
         all.remove(state.peer());
         gone.remove(state);
     }
-
 
     @Nullable
     PeerState of(Peer peer) {

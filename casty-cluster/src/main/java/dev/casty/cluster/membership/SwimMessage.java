@@ -17,10 +17,7 @@ public sealed interface SwimMessage {
     /** Asks the receiver to probe a target that didn't answer the sender (SWIM §3.1). */
     record PingRequest(Peer from, Peer target, long number, List<Rumor> rumors) implements SwimMessage {}
 
-    /**
-     * Reports that an indirect ping went unanswered, which shows that the requester itself is reachable (Lifeguard
-     * §IV.A).
-     */
+    /** Reports that an indirect ping went unanswered, which shows that the requester is reachable (Lifeguard §IV.A). */
     record Nack(Peer from, long number, List<Rumor> rumors) implements SwimMessage {}
 
     /** The response to a ping that was meant for an earlier process at the sender's address. */

@@ -3,10 +3,7 @@ package dev.casty.cluster.messaging;
 import dev.casty.runtime.host.Participant;
 import dev.casty.spi.ActorType;
 
-/**
- * Forwards incoming messages for an actor that has moved, or that must first receive older messages. Called on the
- * event loop.
- */
+/** Forwards incoming messages for an actor that has moved or must first receive older ones. Event loop only. */
 public interface Forwarder extends Participant {
     ActorType<?, ?> type();
 

@@ -43,7 +43,8 @@ record InboundAsk(OutboundReplies replies, PeerLink asker, long number, SentCode
             throw e;
         } catch (RuntimeException | Error e) {
             // For example, the reply is too large or one of its accessors threw.
-            var text = ask.asked().path() + " answered " + Wording.name(ask.message()) + " with a reply that can't be sent to another node: "
+            var text = ask.asked().path() + " answered " + Wording.name(ask.message())
+                    + " with a reply that can't be sent to another node: "
                     + (e instanceof CodecException ? e.getMessage() : Wording.describe(e));
             refused(new ActorFailedException(text, e));
         }

@@ -160,8 +160,9 @@ public final class InboundMessages {
         if (number < 0) {
             refuse(
                     mail,
-                    new UnknownTypeException(to.path() + " on " + self + " does not know the message that was sent: that node runs another version of the application," + " which accepts "
-                            + table));
+                    new UnknownTypeException(to.path() + " on " + self
+                            + " does not know the message that was sent: that node runs another version of the"
+                            + " application, which accepts " + table));
             return true;
         }
         try {

@@ -14,10 +14,7 @@ import dev.casty.runtime.host.HostedSystem;
 import dev.casty.spi.Addresses;
 import io.netty.buffer.ByteBuf;
 
-/**
- * Deserializes replies and failures from other nodes and completes the local asks that await them. Confined to the
- * event loop.
- */
+/** Deserializes replies and failures from other nodes and completes the local asks. Event loop only. */
 public final class InboundReplies {
     private final PendingAsks pending;
     private final ExportTable exports;
@@ -90,8 +87,7 @@ public final class InboundReplies {
                 from.types().requireReadable(table.message(known).type());
                 asker.ask().send(new Unpacker(payload, addresses).unpack(table.message(known)));
             } else {
-                asker.ask()
-                        .fail(new CodecException("the reply's class is unknown on this node; expected " + table));
+                asker.ask().fail(new CodecException("the reply's class is unknown on this node; expected " + table));
             }
         } catch (CodecException e) {
             asker.ask().fail(e);

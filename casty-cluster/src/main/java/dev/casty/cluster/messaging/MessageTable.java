@@ -14,9 +14,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Maps the message classes of a protocol to their codecs and wire ids. An id is the hash of the class's stable name.
- */
+/** Maps the message classes of a protocol to their codecs and wire ids, which are hashes of their stable names. */
 public final class MessageTable {
     private static final Map<MessageCodecs, MessageTable> KNOWN = new ConcurrentHashMap<>();
     private static final Map<Long, Codec<Object>> CODECS = new ConcurrentHashMap<>();
@@ -72,7 +70,8 @@ public final class MessageTable {
     int require(Object message) {
         int number = numberOf(message);
         if (number < 0) {
-            throw new CodecException("the recipient does not accept " + message.getClass().getName() + "; expected " + this);
+            throw new CodecException(
+                    "the recipient does not accept " + message.getClass().getName() + "; expected " + this);
         }
         return number;
     }

@@ -78,7 +78,9 @@ public final class OutboundMessages {
         table.message(number).write(new Packer(out, addresses), message);
         int size = out.writerIndex() - start;
         if (size > limits.maxMessageBytes()) {
-            throw new CodecException(Wording.name(message) + " takes " + size + " bytes, but a message between nodes may have at most " + limits.maxMessageBytes() + ": split it, or raise maxMessageBytes on all nodes");
+            throw new CodecException(
+                    Wording.name(message) + " takes " + size + " bytes, but a message between nodes may have at most "
+                            + limits.maxMessageBytes() + ": split it, or raise maxMessageBytes on all nodes");
         }
     }
 }

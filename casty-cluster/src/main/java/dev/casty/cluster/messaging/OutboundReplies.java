@@ -1,7 +1,6 @@
 package dev.casty.cluster.messaging;
 
 import dev.casty.AskException;
-import dev.casty.SystemEvent;
 import dev.casty.cluster.failure.AskFailures;
 import dev.casty.cluster.failure.FailureTail;
 import dev.casty.cluster.link.ItemKind;
@@ -54,7 +53,8 @@ public final class OutboundReplies {
                 codec.write(packer, reply);
             }
             if (out.readableBytes() > limits.maxMessageBytes()) {
-                throw new CodecException("it takes " + out.readableBytes() + " bytes, but a message between nodes may have at most " + limits.maxMessageBytes());
+                throw new CodecException("it takes " + out.readableBytes()
+                        + " bytes, but a message between nodes may have at most " + limits.maxMessageBytes());
             }
         });
     }
@@ -105,9 +105,5 @@ public final class OutboundReplies {
             Primitives.writeNumber(out.writeByte(kind), number);
             failures.write(out, seen);
         });
-    }
-
-    void deadLetter(Object reply, String reason) {
-        local.publish(new SystemEvent.DeadLetter("/asker", reply, reason));
     }
 }

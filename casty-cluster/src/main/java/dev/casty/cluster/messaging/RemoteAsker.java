@@ -2,6 +2,7 @@ package dev.casty.cluster.messaging;
 
 import dev.casty.ActorFailedException;
 import dev.casty.ReplyTo;
+import dev.casty.SystemEvent;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.runtime.host.Effect;
 import dev.casty.runtime.host.Wording;
@@ -35,7 +36,7 @@ public record RemoteAsker(OutboundReplies replies, PeerLink link, long number, M
     }
 
     private void drop(Object reply, String reason) {
-        replies.deadLetter(reply, reason);
+        replies.local().publish(new SystemEvent.DeadLetter("/asker", reply, reason));
     }
 
     /** A reply that is held until the handler's state changes are durable. */

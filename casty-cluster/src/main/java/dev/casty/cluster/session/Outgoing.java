@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The sending half of a session: a sliding window of unacknowledged chunks, and the chunks waiting to enter it. */
 final class Outgoing {
@@ -27,19 +28,18 @@ final class Outgoing {
         waiting.add(new Piece(part, begins));
     }
 
-    /**
-     * Moves the next chunk into the window and returns it, or returns an empty list if there is none or it doesn't fit.
-     */
-    List<Part> next() {
+    /** Moves the next chunk into the window and returns it, or returns null if there is none or it doesn't fit. */
+    @Nullable
+    Part next() {
         var first = waiting.peek();
         if (first == null || sentBytes > 0 && sentBytes + first.bytes().readableBytes() > WINDOW) {
-            return List.of();
+            return null;
         }
         waiting.remove();
         var part = new Part(++lastNumber, first.bytes(), first.begins());
         sent.add(part);
         sentBytes += first.bytes().readableBytes();
-        return List.of(part);
+        return part;
     }
 
     /** Returns the chunks in flight, oldest first. */
@@ -63,9 +63,7 @@ final class Outgoing {
         return freed;
     }
 
-    /**
-     * Removes all unacknowledged chunks and returns them in order, from the first item boundary. The caller owns them.
-     */
+    /** Removes all unacknowledged chunks, and hands those from the first item boundary on to the caller, in order. */
     List<ByteBuf> giveUp() {
         var all = new ArrayList<Piece>();
         sent.forEach(each -> all.add(new Piece(each.bytes(), each.begins())));

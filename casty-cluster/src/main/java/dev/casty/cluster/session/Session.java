@@ -21,6 +21,7 @@ public final class Session {
     private static final long ACKNOWLEDGE_NANOS = 20_000_000;
     /** The number of received bytes that triggers an immediate acknowledgement. */
     private static final int ACKNOWLEDGE_BYTES = 256 * 1024;
+
     private static final long NEVER = Long.MAX_VALUE;
 
     private final long to;
@@ -72,9 +73,7 @@ public final class Session {
         return new Session(to, number, new Incoming(), effects);
     }
 
-    /**
-     * Abandons the outgoing stream and starts a new one, keeping the incoming stream. The caller owns the lost chunks.
-     */
+    /** Starts a new outgoing stream and keeps the incoming one. The caller owns the abandoned chunks. */
     public Successor restart(long nextNumber) {
         return new Successor(new Session(to, nextNumber, incoming, effects), outgoing.giveUp());
     }
@@ -98,8 +97,8 @@ public final class Session {
     }
 
     private void sendWaiting(long now) {
-        for (var next = outgoing.next(); !next.isEmpty(); next = outgoing.next()) {
-            transmit(next.getFirst());
+        for (var next = outgoing.next(); next != null; next = outgoing.next()) {
+            transmit(next);
             if (retryAt == NEVER) {
                 retryAt = now + retryNanos;
             }

@@ -6,9 +6,7 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs the accepting side of the connection handshake: validates the peer's {@link Hello}, then accepts or refuses it.
- */
+/** Runs the accepting side of the connection handshake, which accepts or refuses the peer's {@link Hello}. */
 final class AcceptHandshake extends GreetingHandler {
     private final TransportContext shared;
     private final Links links;

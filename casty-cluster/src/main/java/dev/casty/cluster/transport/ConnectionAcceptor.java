@@ -36,7 +36,8 @@ final class ConnectionAcceptor {
                 .awaitUninterruptibly();
         if (!bound.isSuccess()) {
             throw new UncheckedIOException(
-                    settings.name() + " cannot listen at " + settings.bind() + ": use an address of this machine and a free port",
+                    settings.name() + " cannot listen at " + settings.bind()
+                            + ": use an address of this machine and a free port",
                     new IOException(bound.cause()));
         }
         return bound.channel();
@@ -46,7 +47,9 @@ final class ConnectionAcceptor {
     static void requireLoopback(TransportSettings settings) {
         var address = socketAddress(settings);
         if (!address.isUnresolved() && !address.getAddress().isLoopbackAddress()) {
-            throw new IllegalArgumentException(settings.name() + " would listen at " + settings.bind() + ", which other machines can reach: configure certificates with tls(...), or call insecure() if" + " the network is trusted");
+            throw new IllegalArgumentException(settings.name() + " would listen at " + settings.bind()
+                    + ", which other machines can reach: configure certificates with tls(...), or call insecure() if"
+                    + " the network is trusted");
         }
     }
 

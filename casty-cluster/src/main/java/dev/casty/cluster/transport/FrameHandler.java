@@ -18,7 +18,6 @@ import java.util.concurrent.TimeUnit;
 final class FrameHandler extends ByteToMessageDecoder {
     static final int HEAD = 4;
 
-    private static final List<Lane> LANES = LaneNumber.LANES;
     private static final int SIGNS_OF_LIFE = 3;
 
     private final TransportContext shared;
@@ -44,7 +43,7 @@ final class FrameHandler extends ByteToMessageDecoder {
     }
 
     static void writeHead(ByteBuf out, int length, Lane lane) {
-        out.writeMedium(length).writeByte(LaneNumber.of(lane));
+        out.writeMedium(length).writeByte(lane.number);
     }
 
     @Override
@@ -60,13 +59,14 @@ final class FrameHandler extends ByteToMessageDecoder {
         while (!rejected && connection.isOpen() && in.readableBytes() >= HEAD) {
             int length = in.getUnsignedMedium(in.readerIndex());
             int lane = in.getUnsignedByte(in.readerIndex() + HEAD - 1);
-            if (length > Transport.MAX_FRAME || lane >= LANES.size() || length == 0 && lane != 0) {
-                reject("expected frames of 1 to " + Transport.MAX_FRAME + " bytes in lanes 0 to " + (LANES.size() - 1));
+            if (length > Transport.MAX_FRAME || lane >= Lane.BY_NUMBER.size() || length == 0 && lane != 0) {
+                reject("expected frames of 1 to " + Transport.MAX_FRAME + " bytes in lanes 0 to "
+                        + (Lane.BY_NUMBER.size() - 1));
             } else if (in.readableBytes() < HEAD + length) {
                 return;
             } else {
                 in.skipBytes(HEAD);
-                received(LANES.get(lane), in.readSlice(length));
+                received(Lane.BY_NUMBER.get(lane), in.readSlice(length));
             }
         }
         if (rejected) {
@@ -87,8 +87,7 @@ final class FrameHandler extends ByteToMessageDecoder {
         shared.counters.malformed.incrementAndGet();
         shared.complaints.about(
                 "malformed",
-                "closed the connection with " + connection.peer().address() + ", which violated the protocol: "
-                        + why);
+                "closed the connection with " + connection.peer().address() + ", which violated the protocol: " + why);
         connection.close();
     }
 

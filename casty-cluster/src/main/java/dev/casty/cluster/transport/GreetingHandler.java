@@ -32,7 +32,7 @@ abstract class GreetingHandler extends ByteToMessageDecoder {
             }
         } catch (MalformedHandshakeException e) {
             over = true;
-            malformed(context, in, e.expected());
+            malformed(context, in, String.valueOf(e.getMessage()));
         }
     }
 

@@ -8,9 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * Checks whether a certificate is valid for a host. Only subject alternative names count (RFC 9525), not the subject.
- */
+/** Checks whether a certificate is valid for a host, using only its subject alternative names (RFC 9525). */
 final class Identity {
     private static final int DNS_NAME = 2;
     private static final int IP_ADDRESS = 7;

@@ -128,10 +128,7 @@ final class Link implements Runnable {
         wake();
     }
 
-    /**
-     * Closes an unused connection after a delay. Usually both sides dialed at once, and the peer may already have sent
-     * frames over it.
-     */
+    /** Closes an unused connection after a delay, because the peer may have sent frames over it when dials crossed. */
     private void linger(Connection unused) {
         if (lingering != null) {
             lingering.close();

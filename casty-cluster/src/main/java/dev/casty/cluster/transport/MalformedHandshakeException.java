@@ -4,14 +4,7 @@ package dev.casty.cluster.transport;
 final class MalformedHandshakeException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    private final String expected;
-
     MalformedHandshakeException(String expected) {
         super(expected, null, false, false);
-        this.expected = expected;
-    }
-
-    String expected() {
-        return expected;
     }
 }

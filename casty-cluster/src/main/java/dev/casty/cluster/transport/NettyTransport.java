@@ -101,7 +101,8 @@ public final class NettyTransport implements Transport {
                 yield new NettyTransport(settings, null);
             }
             case Security.Insecure none -> new NettyTransport(settings, null);
-            case Security.MutualTls files -> new NettyTransport(settings, Tls.of(settings, files));
+            case Security.MutualTls files ->
+                new NettyTransport(settings, Tls.of(settings.name(), settings.maxHandshakes(), files));
         };
     }
 

@@ -68,7 +68,8 @@ final class PrivateKeyPem {
                 var key = decode(content);
                 yield pkcs8(join(ELLIPTIC_CURVE, curveOf(key)), key);
             }
-            default -> throw new UnusableKeyException("the key has the unsupported format \"" + kind + "\"; " + TO_PKCS8);
+            default ->
+                throw new UnusableKeyException("the key has the unsupported format \"" + kind + "\"; " + TO_PKCS8);
         };
     }
 

@@ -6,10 +6,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Logs warnings about peers at most once per kind every 10 s, so that a peer can't flood the log. Confined to the event
- * loop.
- */
+/** Logs each kind of warning at most every 10 s, so that a peer can't flood the log. Event loop only. */
 final class RateLimitedLog {
     private static final Logger LOG = LoggerFactory.getLogger(NettyTransport.class);
     private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -43,7 +40,8 @@ final class RateLimitedLog {
             quiet.unsaid++;
             return;
         }
-        LOG.warn("{}: {}{}", node, what, quiet.unsaid == 0 ? "" : " (" + quiet.unsaid + " similar warnings suppressed)");
+        LOG.warn(
+                "{}: {}{}", node, what, quiet.unsaid == 0 ? "" : " (" + quiet.unsaid + " similar warnings suppressed)");
         quiet.since = now;
         quiet.unsaid = 0;
     }

@@ -7,8 +7,7 @@ public enum Refusal {
     /** The dialer belongs to another cluster. */
     OTHER_CLUSTER(1, "other cluster", "nodes of one cluster need the same cluster id"),
     /** The nodes have no protocol version in common. */
-    NO_COMMON_VERSION(
-            2, "no common protocol version", "run the same or adjacent versions of Casty on both nodes"),
+    NO_COMMON_VERSION(2, "no common protocol version", "run the same or adjacent versions of Casty on both nodes"),
     /** The dialed address is not this node's advertised address. */
     NOT_THIS_NODE(3, "not this node", "the name resolves to a node that advertises a different address"),
     /** A node has dialed itself through an alias. */
@@ -33,7 +32,9 @@ public enum Refusal {
     FOUNDED_APART(
             10,
             "two clusters with the same id were founded separately",
-            "their replicated state is independent, so they can't be merged. Give one of them another cluster id, or" + " keep only the other cluster: stop these nodes and start them with empty journals" + " ('casty-journal export' saves their state)"),
+            "their replicated state is independent, so they can't be merged. Give one of them another cluster id, or"
+                    + " keep only the other cluster: stop these nodes and start them with empty journals"
+                    + " ('casty-journal export' saves their state)"),
     /** Only one of the nodes uses a shared journal. */
     OTHER_KIND_OF_JOURNAL(
             11,
@@ -51,7 +52,10 @@ public enum Refusal {
             "handshake timed out",
             "the network or one of the nodes is overloaded, or a client is holding idle connections open"),
     /** Too many handshakes were pending. */
-    TOO_MANY(0, "too many handshakes at once", "many nodes are starting at once, or a client is holding idle connections");
+    TOO_MANY(
+            0,
+            "too many handshakes at once",
+            "many nodes are starting at once, or a client is holding idle connections");
 
     private final int code;
     private final String text;

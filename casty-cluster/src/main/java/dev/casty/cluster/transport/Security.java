@@ -9,10 +9,7 @@ public sealed interface Security {
     /** Plaintext, restricted to loopback addresses. */
     record LoopbackOnly() implements Security {}
 
-    /**
-     * Plaintext on any address. Any client that can reach it and knows the cluster id can join, so the network must be
-     * trusted.
-     */
+    /** Plaintext on any address. Any client that knows the cluster id can join, so the network must be trusted. */
     record Insecure() implements Security {}
 
     /**

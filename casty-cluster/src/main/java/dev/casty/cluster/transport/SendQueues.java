@@ -21,7 +21,7 @@ final class SendQueues {
 
     SendQueues(TransportSettings settings, Counters counters) {
         this.counters = counters;
-        lanes = LaneNumber.LANES.stream()
+        lanes = Lane.BY_NUMBER.stream()
                 .map(lane ->
                         new LaneQueue(lane, lane == Lane.CONTROL ? settings.controlLaneBytes() : settings.laneBytes()))
                 .toList();
@@ -30,7 +30,7 @@ final class SendQueues {
 
     /** Takes ownership of the frame. If its lane is full, releases it, counts the drop and returns false. */
     boolean offer(Lane lane, ByteBuf frame) {
-        if (lanes.get(LaneNumber.of(lane)).offer(frame)) {
+        if (lanes.get(lane.number).offer(frame)) {
             return true;
         }
         frame.release();

@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 
 /** A node's TLS state: loads and reloads its certificate files, and creates the TLS handlers for its connections. */
 final class Tls {
-    private static final Logger LOG = LoggerFactory.getLogger(NettyTransport.class);
+    private static final Logger LOG = LoggerFactory.getLogger(Tls.class);
     private static final int THREADS = 2;
 
     private final String node;
@@ -35,13 +35,15 @@ final class Tls {
      *
      * @throws IllegalArgumentException if they are unreadable or invalid
      */
-    static Tls of(TransportSettings settings, Security.MutualTls files) {
+    static Tls of(String node, int maxHandshakes, Security.MutualTls files) {
         try {
             var pem = TlsFiles.read(files);
-            return new Tls(settings.name(), files, settings.maxHandshakes(), pem, TlsContexts.of(pem));
+            return new Tls(node, files, maxHandshakes, pem, TlsContexts.of(pem));
         } catch (IOException e) {
             throw new IllegalArgumentException(
-                    settings.name() + " cannot use TLS: " + files.certificate() + ", " + files.key() + " and " + files.authority() + " must be PEM files with a certificate for client and server use, its key, and the" + " certificate of the CA that signed it; " + why(e),
+                    node + " cannot use TLS: " + files.certificate() + ", " + files.key() + " and " + files.authority()
+                            + " must be PEM files with a certificate for client and server use, its key, and the"
+                            + " certificate of the CA that signed it; " + why(e),
                     e);
         }
     }
@@ -57,7 +59,8 @@ final class Tls {
             }
         } catch (IOException e) {
             LOG.error(
-                    "{}: {} or its key or CA file changed but cannot be used, so the previous certificate stays in" + " use. Fix the files: {}",
+                    "{}: {} or its key or CA file changed but cannot be used, so the previous certificate stays in"
+                            + " use. Fix the files: {}",
                     node,
                     files.certificate(),
                     why(e));

@@ -57,8 +57,8 @@ record TlsContexts(SslContext accepting, SslContext dialing) {
         } catch (DecoderException e) {
             throw new SSLException(e.getCause());
         } finally {
-            Channels.close(here);
-            Channels.close(there);
+            var unusedClient = here.close();
+            var unusedServer = there.close();
             here.releaseOutbound();
             there.releaseOutbound();
         }

@@ -48,8 +48,7 @@ final class TlsFailure {
             case CertPathValidatorException e -> "the certificate was not issued by the cluster's CA";
             case SSLException e when said.contains("Received fatal alert") -> "the peer rejected the handshake";
             case SSLException e when said.contains("Empty client certificate chain") -> "the peer sent no certificate";
-            case SSLException e
-            when said.contains("protocol version") -> "the peer uses another TLS version";
+            case SSLException e when said.contains("protocol version") -> "the peer uses another TLS version";
             default -> "";
         };
     }

@@ -25,9 +25,7 @@ public interface Transport extends AutoCloseable {
         return other.equals(address());
     }
 
-    /**
-     * Returns the identity that peers must match. An open connection stays until it is {@linkplain #reject rejected}.
-     */
+    /** Returns the identity that new connections must match. Open ones stay until {@linkplain #reject rejected}. */
     Origin origin();
 
     /** Starts accepting connections and delivering frames. Call it once, before sending. */

@@ -55,12 +55,13 @@ public record TransportSettings(
         Objects.requireNonNull(security, "security");
         if (!HandshakeFields.isHost(
                 Objects.requireNonNull(advertised, "advertised").host())) {
-            throw new IllegalArgumentException("the advertised host '" + advertised.host() + "' must consist of letters, digits and . _ : % -, with a length of at most "
+            throw new IllegalArgumentException("the advertised host '" + advertised.host()
+                    + "' must consist of letters, digits and . _ : % -, with a length of at most "
                     + HandshakeFields.MAX_BYTES);
         }
         if (EVERYWHERE.contains(advertised.host())) {
-            throw new IllegalArgumentException(advertised.host()
-                    + " is a wildcard address that other nodes can't dial: set advertisedHost(...)");
+            throw new IllegalArgumentException(
+                    advertised.host() + " is a wildcard address that other nodes can't dial: set advertisedHost(...)");
         }
         int idBytes = HandshakeFields.bytesOf(Objects.requireNonNull(clusterId, "clusterId"));
         if (idBytes < 1 || idBytes > HandshakeFields.MAX_BYTES) {
@@ -68,12 +69,12 @@ public record TransportSettings(
                     "clusterId must have 1 to " + HandshakeFields.MAX_BYTES + " bytes, but had " + idBytes);
         }
         if (!handshakeTimeout.isPositive() || !minBackoff.isPositive() || !silence.isPositive()) {
-            throw new IllegalArgumentException(
-                    "handshakeTimeout, minBackoff and silence must be positive, but were " + handshakeTimeout + ", " + minBackoff + " and " + silence);
+            throw new IllegalArgumentException("handshakeTimeout, minBackoff and silence must be positive, but were "
+                    + handshakeTimeout + ", " + minBackoff + " and " + silence);
         }
         if (maxBackoff.compareTo(minBackoff) < 0) {
-            throw new IllegalArgumentException(
-                    "maxBackoff must be at least minBackoff, but was " + maxBackoff + " with a minBackoff of " + minBackoff);
+            throw new IllegalArgumentException("maxBackoff must be at least minBackoff, but was " + maxBackoff
+                    + " with a minBackoff of " + minBackoff);
         }
         if (maxHandshakes < 1) {
             throw new IllegalArgumentException("maxHandshakes must be at least 1, but was " + maxHandshakes);
@@ -82,8 +83,8 @@ public record TransportSettings(
             throw new IllegalArgumentException("maxNodesPerHost must be at least 1, but was " + maxNodesPerHost);
         }
         if (laneBytes < LEAST_LANE_BYTES || controlLaneBytes < LEAST_LANE_BYTES) {
-            throw new IllegalArgumentException("a lane's capacity must be at least " + LEAST_LANE_BYTES + " bytes, but was "
-                    + Math.min(laneBytes, controlLaneBytes));
+            throw new IllegalArgumentException("a lane's capacity must be at least " + LEAST_LANE_BYTES
+                    + " bytes, but was " + Math.min(laneBytes, controlLaneBytes));
         }
     }
 

@@ -23,10 +23,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * This node's current view of the cluster's members and their hash ring, which it maintains by running {@link Swim} on
- * the event loop.
- */
+/** This node's view of the cluster's members and their hash ring, maintained by running {@link Swim} on the loop. */
 public final class MembershipView implements Effects {
     private final Transport transport;
     private final Loop loop;

@@ -56,8 +56,7 @@ public final class Primitives {
     public static String readText(ByteBuf in, int most) {
         int length = readNumber(in, most);
         if (length > in.readableBytes()) {
-            throw new MalformedException(
-                    "expected a string of " + length + " bytes, found " + in.readableBytes());
+            throw new MalformedException("expected a string of " + length + " bytes, found " + in.readableBytes());
         }
         return in.readString(length, StandardCharsets.UTF_8);
     }

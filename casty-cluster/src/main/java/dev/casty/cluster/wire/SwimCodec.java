@@ -121,7 +121,7 @@ public final class SwimCodec {
             var peer = readPeer(in);
             int status = readByte(in);
             if (status >= STATUSES.size()) {
-                throw new MalformedException("unknown member status " + status + " in a rumor");
+                throw new MalformedException("unknown member status " + status);
             }
             rumors.add(new Rumor(peer, STATUSES.get(status), readNumber(in, Integer.MAX_VALUE - 1), readLong(in)));
         }

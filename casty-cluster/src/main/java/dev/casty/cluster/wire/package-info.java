@@ -1,7 +1,4 @@
-/**
- * Binary codecs for the basic values, membership messages and failures that nodes exchange. Input from a peer is never
- * trusted.
- */
+/** Binary codecs for the basic values, membership messages and failures that nodes exchange. All input is checked. */
 @NullMarked
 package dev.casty.cluster.wire;
 

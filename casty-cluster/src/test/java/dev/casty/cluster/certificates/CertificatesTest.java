@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What certificates say, as the JDK reads them. */
+/** Checks the contents of the certificates as the JDK reads them. */
 class CertificatesTest {
     private static final int KEY_CERT_SIGN = 5;
     private static final int CRL_SIGN = 6;
@@ -49,7 +49,7 @@ class CertificatesTest {
     }
 
     @Test
-    void anAuthoritySignsNodesAndNoOtherAuthorities() throws Exception {
+    void aCaMaySignNodesButNoOtherCas() throws Exception {
         var authority = authority("--name", "Läden");
 
         authority.verify(authority.getPublicKey());
@@ -61,7 +61,7 @@ class CertificatesTest {
     }
 
     @Test
-    void aNodeIsServerAndClientAndSignsNobody() throws Exception {
+    void aNodeCertificateIsForServersAndClientsAndCannotSign() throws Exception {
         authority();
         var node = node("node-1.example");
 
@@ -73,7 +73,7 @@ class CertificatesTest {
     }
 
     @Test
-    void aNodeStandsForItsHostsAsNamesAndAddresses() throws Exception {
+    void aNodeCertificateListsItsNamesAndAddresses() throws Exception {
         authority();
 
         var names = node("h1,10.0.0.1, ::1,*.nodes.example").getSubjectAlternativeNames();
@@ -86,9 +86,9 @@ class CertificatesTest {
                         List.of(2, "*.nodes.example"));
     }
 
-    /** The key identifiers tell authorities of one name apart. */
+    /** Key identifiers distinguish CAs with the same name. */
     @Test
-    void aNodeNamesTheKeyThatHasSignedIt() throws Exception {
+    void aNodeCertificateIdentifiesItsSigningKey() throws Exception {
         var authority = authority();
         var node = node("h1");
 
@@ -100,7 +100,7 @@ class CertificatesTest {
     }
 
     @Test
-    void keysAreOfTheCurveThatTlsHasInCommon() throws Exception {
+    void keysUseTheP256Curve() throws Exception {
         var key = (ECPublicKey) authority().getPublicKey();
 
         assertThat(key.getParams().getCurve().getField().getFieldSize()).isEqualTo(256);
@@ -108,7 +108,7 @@ class CertificatesTest {
     }
 
     @Test
-    void serialNumbersAreOf128RandomBits() {
+    void serialNumbersHave128RandomBits() {
         var authority = CertificateAuthority.create("a", Validity.fromNow(Duration.ofDays(1)));
         var serials = new HashSet<BigInteger>();
         for (int i = 0; i < 64; i++) {
@@ -121,7 +121,7 @@ class CertificatesTest {
     }
 
     @Test
-    void daysSayHowLong() throws Exception {
+    void daysSetsTheValidityPeriod() throws Exception {
         var authority = authority("--days", "30");
         var node = node("h1", "--days=2");
 
@@ -136,14 +136,14 @@ class CertificatesTest {
     }
 
     @Test
-    void aNodeEndsWithItsAuthority() throws Exception {
+    void aNodeCertificateExpiresNoLaterThanItsCa() throws Exception {
         var authority = authority("--days", "30");
 
         assertThat(node("h1").getNotAfter()).isEqualTo(authority.getNotAfter());
     }
 
     @Test
-    void timesBeyond2049AreReadAsTheyWereMeant() {
+    void datesAfter2049SurviveARoundTrip() {
         var end = Instant.parse("2050-01-01T00:00:00Z");
 
         for (var each : List.of(end.minusSeconds(1), end, Instant.parse("2126-12-31T23:59:59Z"))) {
@@ -153,14 +153,14 @@ class CertificatesTest {
     }
 
     @Test
-    void theJdkFindsThePathFromNodeToAuthority() throws Exception {
+    void theJdkValidatesTheCertificatePath() throws Exception {
         var authority = authority();
 
         assertThatCode(() -> validate(node("h1"), authority)).doesNotThrowAnyException();
     }
 
     @Test
-    void anotherAuthorityOfTheSameNameHasSignedNothing() throws Exception {
+    void anotherCaWithTheSameNameIsNotTheIssuer() throws Exception {
         authority();
         var node = node("h1");
         var other = CertificateAuthority.create(CaCommand.DEFAULT_NAME, Validity.fromNow(Duration.ofDays(1)));
@@ -170,7 +170,7 @@ class CertificatesTest {
     }
 
     @Test
-    void aNodeIsNoAuthorityOfOthers() throws Exception {
+    void aNodeCannotActAsACa() throws Exception {
         authority();
         Run.node(folder, "node-1", "h1");
         var node = Made.in(folder, "node-1");
@@ -201,7 +201,7 @@ class CertificatesTest {
     }
 
     @Test
-    void aKeyStoreTakesAndGivesThem() throws Exception {
+    void theCredentialsSurviveAKeyStoreRoundTrip() throws Exception {
         var authority = authority();
         Run.node(folder, "node-1", "h1");
         var node = Made.in(folder, "node-1");

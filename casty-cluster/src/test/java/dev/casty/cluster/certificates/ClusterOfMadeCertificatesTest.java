@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes with the files that the program makes. */
+/** Runs cluster nodes with certificates created by the tool. */
 class ClusterOfMadeCertificatesTest {
     @TempDir
     private Path folder;
@@ -38,7 +38,7 @@ class ClusterOfMadeCertificatesTest {
     }
 
     @Test
-    void nodesOfOneAuthorityFormACluster() {
+    void nodesWithTheSameCaFormACluster() {
         Run.node(folder, "other", "localhost,127.0.0.1");
         try (var one = ClusterSystem.start(config(folder, "one").build());
                 var other = join(one, config(folder, "other"))) {
@@ -49,14 +49,14 @@ class ClusterOfMadeCertificatesTest {
 
     @Test
     @Slow
-    void aNodeOfAnotherHostStaysOutside() {
+    void aNodeWithACertificateForAnotherHostCannotJoin() {
         Run.node(folder, "other", "127.0.0.2,localhost");
         expectOutside(config(folder, "other"));
     }
 
     @Test
     @Slow
-    void aNodeOfAnotherAuthorityStaysOutside() {
+    void aNodeFromAnotherCaCannotJoin() {
         var elsewhere = folder.resolve("elsewhere");
         Run.ca(elsewhere);
         Run.node(elsewhere, "other", "127.0.0.1");

@@ -22,13 +22,13 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Where things are written, and who can read them. */
+/** Tests the names and permissions of the files that the tool writes. */
 class FilesTest {
     @TempDir
     private Path folder;
 
     @Test
-    void filesAreCalledAsTheNodeIs() {
+    void filesAreNamedAfterTheNode() {
         var certs = folder.resolve("a/b");
         Run.ca(certs);
         Run.node(certs, "node-1", "h1");
@@ -49,9 +49,9 @@ class FilesTest {
         }
     }
 
-    /** The file system of Windows has lists of who may do what. */
+    /** Windows uses access control lists. */
     @Test
-    void aListLeavesAKeyToItsOwner() throws IOException {
+    void anAclRestrictsAKeyToItsOwner() throws IOException {
         var list = new AccessList();
 
         NewFile.leaveToOwner(list);
@@ -93,9 +93,9 @@ class FilesTest {
         }
     }
 
-    /** As in an archive, or on a stick with FAT. */
+    /** Examples are an archive or a FAT drive. */
     @Test
-    void aFileSystemWithoutOwnersIsWarnedOf() throws IOException {
+    void aFileSystemWithoutPermissionsCausesAWarning() throws IOException {
         try (var archive = FileSystems.newFileSystem(folder.resolve("a.zip"), Map.of("create", "true"))) {
             assertThat(NewFile.writePrivate(archive.getPath("a.key"), "text")).isFalse();
             assertThat(Files.readString(archive.getPath("a.key"))).isEqualTo("text");
@@ -134,9 +134,9 @@ class FilesTest {
         }
     }
 
-    /** Else the key would be in the way of the next try. */
+    /** Otherwise a leftover key would block the next attempt. */
     @Test
-    void bothFilesAreMadeOrNone() throws IOException {
+    void bothFilesAreCreatedOrNeither() throws IOException {
         Files.writeString(folder.resolve("authority.pem"), "mine");
 
         assertThat(Run.of(folder, "ca", "--folder", folder.toString()).status()).isEqualTo(Main.FAILED);

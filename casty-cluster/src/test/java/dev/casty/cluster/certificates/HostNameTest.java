@@ -65,10 +65,10 @@ class HostNameTest {
                 "a.*.b.c",
                 "*a.b.c"
             })
-    void whatNobodyCanConnectToIsNone(String host) {
+    void invalidHostsAreRejected(String host) {
         assertThatThrownBy(() -> HostName.parse(host))
                 .isInstanceOf(UsageException.class)
-                .hasMessageStartingWith("'" + host + "' is no host: ");
+                .hasMessageStartingWith("'" + host + "' is not a valid host: ");
     }
 
     @Test
@@ -81,7 +81,7 @@ class HostNameTest {
     }
 
     @Test
-    void namesAndAddressesHaveATagEach() {
+    void namesAndAddressesHaveDifferentTags() {
         assertThat(HexFormat.of().formatHex(HostName.parse("h1").der())).isEqualTo("82026831");
         assertThat(HexFormat.of().formatHex(HostName.parse("10.0.0.1").der())).isEqualTo("87040a000001");
         assertThat(HexFormat.of().formatHex(HostName.parse("::1").der())).isEqualTo("8710" + "00".repeat(15) + "01");

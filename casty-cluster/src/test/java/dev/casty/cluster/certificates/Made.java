@@ -12,7 +12,7 @@ import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 
-/** A certificate and a key that the program has made, as others than Casty read them. */
+/** A certificate and key written by the tool, read back with the JDK alone. */
 record Made(X509Certificate certificate, PrivateKey key) {
     static Made in(Path folder, String name) throws IOException, GeneralSecurityException {
         var bytes = new ByteArrayInputStream(Files.readAllBytes(folder.resolve(name + ".pem")));

@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the program says, also to who uses it wrongly. */
+/** Tests the tool's output and error messages. */
 class MessagesTest {
     private static final String NODE = ": casty-certificates node --folder DIR --name NAME --host HOSTS [--days N]";
 
@@ -31,7 +31,7 @@ class MessagesTest {
     }
 
     @Test
-    void whatWasMadeIsSaid() {
+    void theCreatedFilesAreReported() {
         Run.of(folder, "help").expect("help");
         assertThat(Run.of(folder, "node", "--help")).isEqualTo(Run.of(folder, "help"));
         Run.of(folder, "ca", "--folder", folder.toString()).expect("ca");
@@ -40,7 +40,7 @@ class MessagesTest {
     }
 
     @Test
-    void nothingOfAKeyIsPrinted() throws Exception {
+    void keysAreNeverPrinted() throws Exception {
         Run.ca(folder);
         var run = Run.of(folder, "node", "--folder", folder.toString(), "--name", "n", "--host", "h1");
 
@@ -57,37 +57,37 @@ class MessagesTest {
     }
 
     @Test
-    void aCommandThatDoesNotExistIsNotDone() {
-        assertRefused("which command? One of ca, node, help; `casty-certificates help` explains them");
-        assertRefused("there is no command 'cert'; there are ca, node, help", "cert");
+    void anUnknownCommandIsRejected() {
+        assertRefused("missing command; expected one of ca, node, help. See `casty-certificates help`");
+        assertRefused("unknown command 'cert'; expected one of ca, node, help", "cert");
     }
 
     @Test
-    void optionsAreKnownAndHaveAValueEach() {
+    void optionsMustBeKnownAndHaveOneValue() {
         assertRefused(
-                "--folder is missing, where the authority's files are, and those of its nodes: casty-certificates ca"
+                "--folder is missing, the folder for the files of the CA and its nodes: casty-certificates ca"
                         + " --folder DIR [--name NAME] [--days N]",
                 "ca");
-        assertRefused("--name is missing, how the node's files are called" + NODE, "node", "--folder", "x");
+        assertRefused("--name is missing, the base name of the node's files" + NODE, "node", "--folder", "x");
         assertRefused(
-                "--host is missing, where other nodes reach it, such as node-1.example,10.0.0.5" + NODE,
+                "--host is missing, the node's advertised hosts, such as node-1.example,10.0.0.5" + NODE,
                 "node",
                 "--folder",
                 "x",
                 "--name",
                 "n");
-        assertRefused("there is no option '--hosts'" + NODE, "node", "--hosts", "h1");
-        assertRefused("there is no option 'NAME'" + NODE, "node", "NAME");
+        assertRefused("unknown option '--hosts'" + NODE, "node", "--hosts", "h1");
+        assertRefused("unknown option 'NAME'" + NODE, "node", "NAME");
         assertRefused("--name needs a value" + NODE, "node", "--name");
         assertRefused("--name needs a value" + NODE, "node", "--name=");
-        assertRefused("--name is there twice" + NODE, "node", "--name", "a", "--name", "b");
+        assertRefused("--name must not be repeated" + NODE, "node", "--name", "a", "--name", "b");
     }
 
     @Test
-    void daysAreANumberWithBounds() {
+    void daysMustBeANumberInRange() {
         for (var days : List.of("0", "-1", "36501", "9999999999", "a year")) {
             assertRefused(
-                    "--days is how long a certificate is good for, 1 to 36500, not '" + days + "'",
+                    "--days must be between 1 and 36500, but was '" + days + "'",
                     "ca",
                     "--folder",
                     folder.toString(),
@@ -98,32 +98,27 @@ class MessagesTest {
     }
 
     @Test
-    void aNameOfANodeIsOneOfAFile() {
+    void aNodeNameMustBeAValidFileName() {
         for (var name : List.of("../x", "a/b", ".x", "-x", "a b", "x".repeat(65))) {
             assertNodeRefused(
-                    "a node's name becomes the name of files: at most 64 letters, digits, '-', '.' and '_', such as"
-                            + " node-1, not '" + name + "'",
+                    "--name is used for file names and must have at most 64 letters, digits, '-', '.' and '_',"
+                            + " such as node-1, but was '" + name + "'",
                     name,
                     "h1");
         }
         assertNodeRefused(
-                "the files of the authority are called 'authority': give the node another name, such as node-1",
+                "the name 'authority' is reserved for the CA's files: give the node another name, such as node-1",
                 "Authority",
                 "h1");
         assertRefused(
-                "an authority's name has at most 64 characters, not 65",
-                "ca",
-                "--folder",
-                "x",
-                "--name",
-                "x".repeat(65));
+                "--name must have at most 64 characters, but had 65", "ca", "--folder", "x", "--name", "x".repeat(65));
     }
 
     @Test
     void aHostIsANameOrAnAddress() {
         assertNodeRefused(
-                "'10.0.0.300' is no host: write a DNS name, such as node-1.example (in ASCII) or *.nodes.example, or an"
-                        + " IP address, such as 10.0.0.5 or ::1, without a port or brackets",
+                "'10.0.0.300' is not a valid host: use a DNS name, such as node-1.example (in ASCII) or"
+                        + " *.nodes.example, or an IP address, such as 10.0.0.5 or ::1, without a port or brackets",
                 "n",
                 "h1,10.0.0.300");
     }
@@ -131,24 +126,24 @@ class MessagesTest {
     @Test
     void aNodeNeedsAnAuthority() {
         assertNodeRefused(
-                "there is no authority in DIR, which would be authority.pem and authority.key: make one with"
+                "no certificate authority found in DIR (expected authority.pem and authority.key): create one with"
                         + " `casty-certificates ca --folder DIR`",
                 "n",
                 "h1");
     }
 
     @Test
-    void whatIsNoAuthorityMakesNoNodes() throws IOException {
-        var refused = "DIR/authority.pem and DIR/authority.key are not what `casty-certificates ca` has made: ";
+    void invalidCaFilesAreRejected() throws IOException {
+        var refused = "DIR/authority.pem and DIR/authority.key were not created by `casty-certificates ca`: ";
         Run.ca(folder);
         Run.node(folder, "n", "h1");
 
         copy("n.key", "authority.key");
-        assertNodeRefused(refused + "the key is not that of the certificate", "m", "h1");
+        assertNodeRefused(refused + "the key does not match the certificate", "m", "h1");
         copy("n.pem", "authority.pem");
-        assertNodeRefused(refused + "the certificate is not one of an authority that this program has made", "m", "h1");
+        assertNodeRefused(refused + "the certificate is not a CA certificate created by this tool", "m", "h1");
         Files.writeString(folder.resolve("authority.key"), "secret");
-        assertNodeRefused(refused + "no PRIVATE KEY in PEM", "m", "h1");
+        assertNodeRefused(refused + "expected a PRIVATE KEY in PEM format", "m", "h1");
         assertThat(folder.resolve("m.key")).doesNotExist();
     }
 
@@ -157,33 +152,33 @@ class MessagesTest {
     }
 
     @Test
-    void anAuthorityThatIsOverMakesNoNodes() throws IOException {
+    void anExpiredCaIsRejected() throws IOException {
         var now = Instant.now();
         var over = CertificateAuthority.create(
                 "a", new Validity(now.minus(Duration.ofDays(2)), now.minus(Duration.ofDays(1))));
         new Folder(folder).write(Folder.AUTHORITY, over.credentials());
 
         assertNodeRefused(
-                "the authority in DIR/authority.pem was good until DAY: make another one in another folder, and let"
-                        + " nodes trust both while they change over (one file can hold several certificates)",
+                "the CA in DIR/authority.pem expired on DAY: create a new one in another folder, and let"
+                        + " nodes trust both during the rotation (one file can hold several certificates)",
                 "n",
                 "h1");
     }
 
     @Test
-    void aFolderIsNoFile() throws IOException {
+    void theFolderMustNotBeAFile() throws IOException {
         var file = Files.writeString(folder.resolve("file"), "").toString();
 
-        assertRefused("DIR/file is no folder, but a file: name another one", "ca", "--folder", file);
+        assertRefused("DIR/file is a file, not a folder: choose another path", "ca", "--folder", file);
     }
 
     @Test
-    void aFolderThatCanNotBeMadeIsSaid() throws IOException {
+    void aFolderThatCannotBeCreatedIsReported() throws IOException {
         var file = Files.writeString(folder.resolve("file"), "");
 
         assertThat(Run.of(folder, "ca", "--folder", file.resolve("certs").toString())
                         .err())
-                .startsWith("casty-certificates: the files can't be made: ")
+                .startsWith("casty-certificates: the files can't be created: ")
                 .contains("DIR/file");
     }
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What somebody else's program says of the files, where there is one. */
+/** Verifies the files with OpenSSL, if it is installed. */
 class OpensslTest {
     @TempDir
     private Path folder;
@@ -43,7 +43,7 @@ class OpensslTest {
     }
 
     @Test
-    void itTrustsANodeAsServerAndAsClient() {
+    void opensslTrustsANodeAsServerAndClient() {
         for (var purpose : List.of("sslserver", "sslclient")) {
             assertThat(openssl(
                             "verify",
@@ -63,7 +63,7 @@ class OpensslTest {
     }
 
     @Test
-    void itDoesNotTrustANodeOfAnotherAuthority() {
+    void opensslDoesNotTrustANodeFromAnotherCa() {
         Run.ca(folder.resolve("other"));
 
         assertThat(openssl("verify", "-CAfile", "other/authority.pem", "node-1.pem"))
@@ -72,7 +72,7 @@ class OpensslTest {
     }
 
     @Test
-    void itReadsWhatTheCertificateSays() {
+    void opensslReadsTheCertificatesFields() {
         assertThat(openssl("x509", "-in", "node-1.pem", "-noout", "-text").replace(" = ", "="))
                 .contains(
                         "Issuer: CN=Casty development authority",
@@ -87,7 +87,7 @@ class OpensslTest {
     }
 
     @Test
-    void itFindsTheKeyToFit() {
+    void opensslConfirmsThatTheKeyMatches() {
         assertThat(openssl("pkey", "-in", "node-1.key", "-check", "-noout")).contains("Key is valid");
         assertThat(openssl("pkey", "-in", "node-1.key", "-pubout"))
                 .isEqualTo(openssl("x509", "-in", "node-1.pem", "-noout", "-pubkey"));

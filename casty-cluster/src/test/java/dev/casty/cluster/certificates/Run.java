@@ -10,7 +10,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A run of the program: its exit status and what it printed, the folder called {@code DIR} and any day {@code DAY}. */
+/**
+ * The exit status and output of one run of the tool, with the folder replaced by {@code DIR} and dates by {@code DAY}.
+ */
 record Run(int status, String out, String err) {
     static Run of(Path folder, String... args) {
         var out = new ByteArrayOutputStream();
@@ -30,12 +32,12 @@ record Run(int status, String out, String err) {
                 .replaceAll("\\d{4}-\\d{2}-\\d{2}", "DAY");
     }
 
-    /** An authority in a folder. */
+    /** Creates a CA in a folder. */
     static void ca(Path folder, String... more) {
         done(folder, "ca", List.of("--folder", folder.toString()), more);
     }
 
-    /** A node of the authority in a folder. */
+    /** Issues a node certificate from the CA in a folder. */
     static void node(Path folder, String name, String hosts, String... more) {
         done(folder, "node", List.of("--folder", folder.toString(), "--name", name, "--host", hosts), more);
     }
@@ -50,9 +52,7 @@ record Run(int status, String out, String err) {
         }
     }
 
-    /**
-     * Compares what was printed with a file of the folder {@code expected}; {@code -Dcasty.rewrite=true} writes that anew.
-     */
+    /** Compares the output with a file in {@code expected}, which {@code -Dcasty.rewrite=true} regenerates. */
     void expect(String name) {
         var file = Path.of("src/test/resources/expected", name + ".txt");
         var actual = out + err + "exit status " + status + "\n";

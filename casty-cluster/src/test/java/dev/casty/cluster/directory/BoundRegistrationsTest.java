@@ -33,7 +33,7 @@ class BoundRegistrationsTest {
     }
 
     @Test
-    void whatTheJournalRefusesIsWrittenLater() {
+    void aFailedWriteIsRetried() {
         Seeds.forEach(Depth.scaled(100), seed -> {
             var random = new SplittableRandom(seed);
             var journal = new CrashJournal(agenda, random.split());
@@ -57,7 +57,7 @@ class BoundRegistrationsTest {
     }
 
     @Test
-    void theJournalGrowsWithWhatIsBoundAndNotWithWhatHappens() {
+    void journalSizeDependsOnLiveEntriesNotOnHistory() {
         var journal = new CrashJournal(agenda, new SplittableRandom(1));
         var bindings = open(journal, SELF);
         for (long version = 1; version < 100_000; version += 2) {
@@ -72,7 +72,7 @@ class BoundRegistrationsTest {
     }
 
     @Test
-    void whatIsHereMovesWithTheJournal() {
+    void localActorsFollowTheJournalToANewAddress() {
         var journal = new CrashJournal(agenda, new SplittableRandom(1));
         var bindings = open(journal, SELF);
         bindings.remember(registration("here", SELF, 1, State.STOPPED));

@@ -59,7 +59,7 @@ class DirectoryComparisonsTest {
     }
 
     @Test
-    void twoNodesThatCompareKnowTheSameAfterwards() {
+    void twoDirectoriesAreEqualAfterAnExchange() {
         here.register("of-both", 1);
         here.register("of-here", 1);
         there.register("of-both", 2);

@@ -20,7 +20,7 @@ class DirectoryTest {
     }
 
     @Test
-    void whatHasStoppedIsForgottenAfterAWhile() {
+    void tombstonesExpire() {
         directory.merge(registration("runs", 1, State.ACTIVE), 0);
         directory.merge(registration("stops", 2, State.ACTIVE), 0);
         directory.merge(registration("stops", 3, State.GONE), MINUTE);
@@ -34,7 +34,7 @@ class DirectoryTest {
     }
 
     @Test
-    void whatManyHaveInCommonIsThereOnce() {
+    void equalSpecsAreShared() {
         for (var name : List.of("one", "other")) {
             directory.merge(registration(name, 1, State.ACTIVE), 0);
         }
@@ -43,7 +43,7 @@ class DirectoryTest {
     }
 
     @Test
-    void howeverManyStopTheyAreBounded() {
+    void tombstonesAreBounded() {
         for (int i = 1; i <= 2 * Directory.MAX_GONE; i++) {
             directory.merge(registration("stops-" + i, i, State.GONE), 0);
             directory.forget(MINUTE, 0);
@@ -52,7 +52,7 @@ class DirectoryTest {
     }
 
     @Test
-    void itMakesNoDifferenceWhoForgetsFirst() {
+    void theOrderOfTombstoneExpiryDoesNotMatter() {
         var other = new Directory();
         directory.merge(registration("stops", 7, State.GONE), 0);
         other.merge(registration("stops", 7, State.GONE), 0);
@@ -60,7 +60,7 @@ class DirectoryTest {
 
         assertThat(other.sums(true)).isEqualTo(directory.sums(true));
         assertThat(other.merge(registration("stops", 7, State.GONE), 0)).isFalse();
-        // What begins there under the name is newer than what others know of its end.
+        // A new actor with that name must supersede the tombstone that other nodes still hold.
         var again = registration("stops", other.latest() + 1, State.ACTIVE);
         assertThat(directory.merge(again, 0)).isTrue();
     }

@@ -36,7 +36,7 @@ class AskFailuresTest {
 
     private static final AskFailures FAILURES = new AskFailures(TypeIndex.load(), Surroundings.NONE);
 
-    /** Those that are made of more than a message. */
+    /** Exceptions whose constructors take more than a message. */
     private static final List<Throwable> OF_SEVERAL_PARTS = List.of(
             new EmptyStackException(),
             new InvalidPathException("a\0b", "NUL", 1),
@@ -47,7 +47,7 @@ class AskFailuresTest {
             new UncheckedIOException("while saving", new IOException("disk")),
             new URISyntaxException("a b", "a space", 1));
 
-    /** Not known to anybody: the program has no actor that throws it. */
+    /** Has no codec, because no actor throws it. */
     private static final class Unheard extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -99,7 +99,7 @@ class AskFailuresTest {
     }
 
     @Test
-    void anExceptionOfTheJdkIsItselfOnEachNode() {
+    void jdkExceptionsKeepTheirClassOnEveryNode() {
         var all = Stream.concat(JdkExceptions.all(), CastyExceptions.all().stream())
                 .filter(AskFailuresTest::hasMessageAlone)
                 .map(each -> withMessage(each, "declined"));
@@ -112,7 +112,7 @@ class AskFailuresTest {
     }
 
     @Test
-    void itsFieldsTravelToo() {
+    void fieldsAreSerializedToo() {
         var thrown = new DateTimeParseException("no such month", "2024-13-01", 5);
         assertThat(seenElsewhere(thrown)).isInstanceOfSatisfying(DateTimeParseException.class, read -> {
             assertThat(read.getParsedString()).isEqualTo("2024-13-01");
@@ -122,7 +122,7 @@ class AskFailuresTest {
     }
 
     @Test
-    void whatCannotTravelIsNamedOnEachNode() {
+    void anUnserializableExceptionBecomesARemoteFailureOnEveryNode() {
         var thrown = new Unheard("odd", new IOException("disk"));
         assertThat(Stream.of(seenHere(thrown), seenElsewhere(thrown)))
                 .allSatisfy(seen -> assertThat(seen)
@@ -150,7 +150,7 @@ class AskFailuresTest {
     }
 
     @Test
-    void whatHasTravelledTravelsOn() {
+    void aDeserializedFailureCanBeSentAgain() {
         for (var thrown : List.of(new IllegalStateException("declined"), new Unheard("odd", null))) {
             var once = travelled(new ActorStoppedException("stopped", thrown));
             assertThat(once).isExactlyInstanceOf(ActorStoppedException.class);
@@ -160,7 +160,7 @@ class AskFailuresTest {
     }
 
     @Test
-    void nodesOfOlderVersionsUnderstandAndAreUnderstood() {
+    void theFormatIsCompatibleWithOlderVersions() {
         var bytes = Unpooled.buffer();
         var failure = new ActorFailedException("/cart failed", new IllegalStateException("declined"));
         FAILURES.write(bytes, failure);
@@ -175,7 +175,7 @@ class AskFailuresTest {
     }
 
     @Test
-    void aCauseThatIsDamagedOrUnknownIsNamed() {
+    void aCorruptOrUnknownCauseBecomesARemoteFailure() {
         var whole = Unpooled.buffer();
         FAILURES.write(whole, new ActorFailedException("/cart failed", OF_SEVERAL_PARTS.get(3)));
         var plain = Unpooled.buffer();

@@ -32,7 +32,7 @@ class FailureTailTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aFailureSaysWhetherItCameLate(boolean isLate) {
+    void theTrailerRecordsWhetherAFailureWasLate(boolean isLate) {
         var payload = written(new ActorFailedException("/till failed to answer Charge: no answer", new IOException()));
         FailureTail.write(payload, isLate ? new LateFailure(ANY) : ANY);
         assertThat(read(payload) instanceof LateFailure).isEqualTo(isLate);
@@ -51,7 +51,7 @@ class FailureTailTest {
         "/till answered Charge with a failure: java.io.IOException, true",
         "/till failed while handling Charge: it failed to answer me: with a failure, false",
     })
-    void ofAnEarlierVersionTheTextSaysIt(String text, boolean isLate) {
+    void withoutATrailerTheMessageDeterminesLateness(String text, boolean isLate) {
         var failure = read(written(new ActorFailedException(text, new IOException())));
         assertThat(failure instanceof LateFailure).isEqualTo(isLate);
         assertThat(failure.toException()).hasMessage(text);

@@ -52,7 +52,7 @@ class BackpressureTest {
     }
 
     @Test
-    void whoSendsToAFullMailboxWaitsUntilThereIsRoom() {
+    void aSenderWaitsUntilAFullMailboxHasCapacity() {
         var backpressure = goingOnAfter(3);
         backpressure.hold(FULL);
 
@@ -61,7 +61,7 @@ class BackpressureTest {
     }
 
     @Test
-    void whoWaitsForLongAsksWhetherItStillHasTo() {
+    void aBlockedSenderPeriodicallyAsksToResume() {
         there.onItem((from, item) -> asked.add((int) item.readByte()));
         var backpressure = goingOnAfter(3);
         backpressure.hold(FULL);
@@ -71,7 +71,7 @@ class BackpressureTest {
     }
 
     @Test
-    void nobodyWaitsForAnotherActorsMailbox() {
+    void sendersToOtherActorsAreNotBlocked() {
         var backpressure = goingOnAfter(1);
         backpressure.hold(FULL);
 

@@ -15,29 +15,29 @@ class DetouredFrameTest {
     }
 
     @Test
-    void theFrameBehindItIsLeftAsItWas() {
+    void theWrappedFrameIsUnchanged() {
         var detoured = new DetouredFrame(true, -7).with(Unpooled.wrappedBuffer(new byte[] {1, 2, 3}));
         assertThat(DetouredFrame.read(detoured)).contains(new DetouredFrame(true, -7));
         assertThat(detoured).isEqualTo(Unpooled.wrappedBuffer(new byte[] {1, 2, 3}));
     }
 
     @Test
-    void aFrameThatHasComeStraightIsNotTouched() {
+    void aDirectFrameIsNotConsumed() {
         var straight = frame(100);
         assertThat(DetouredFrame.read(straight)).isEmpty();
         assertThat(straight.readableBytes()).isEqualTo(100);
     }
 
     @Test
-    void anUnknownKindOfDetourIsRefused() {
+    void anUnknownKindIsRejected() {
         var detoured = Unpooled.copiedBuffer(new DetouredFrame(true, 1).with(frame(1)));
         detoured.setLong(Long.BYTES, 3);
         assertThatThrownBy(() -> DetouredFrame.read(detoured)).isInstanceOf(MalformedException.class);
     }
 
-    /** As nodes do that know of no detours. */
+    /** This is how versions without relaying handle it. */
     @Test
-    void aSessionTakesItForAFrameThatIsForSomebodyElse() {
+    void aSessionIgnoresARelayedFrame() {
         var session = Session.first(1, 1, new Session.Effects() {
             @Override
             public void send(ByteBuf frame) {

@@ -15,7 +15,7 @@ class OutboxTest {
     }
 
     @Test
-    void theLoopIsToldOnceUntilItHasTakenAll() {
+    void aFlushIsRequestedOncePerTake() {
         assertThat(add(10)).isTrue();
         assertThat(add(10)).isFalse();
         assertThat(take()).isEqualTo(22);
@@ -25,7 +25,7 @@ class OutboxTest {
     }
 
     @Test
-    void itGivesOutAllBatchesAtOnce() {
+    void takeReturnsAllBatches() {
         for (int i = 0; i < 10; i++) {
             add(20_000);
         }
@@ -46,7 +46,7 @@ class OutboxTest {
     }
 
     @Test
-    void aClosedOneGivesBackWhatItHasAndKeepsNothing() {
+    void closeReleasesAllBatchesAndDiscardsLaterItems() {
         for (int i = 0; i < 10; i++) {
             add(20_000);
         }

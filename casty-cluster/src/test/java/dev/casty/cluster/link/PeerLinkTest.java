@@ -31,7 +31,7 @@ class PeerLinkTest {
     }
 
     @Test
-    void itemsArriveInTheOrderInWhichTheyWereSaid() {
+    void itemsArriveInOrder() {
         IntStream.range(0, 10_000).forEach(number -> say(ItemKind.TELL, number));
         agenda.runUntil(SECOND);
 
@@ -40,7 +40,7 @@ class PeerLinkTest {
     }
 
     @Test
-    void whatAnotherNodeDidNotGetIsGivenUpWhenItIsTakenForGone() {
+    void unacknowledgedItemsAreAbandonedWhenThePeerIsDeclaredDead() {
         there.transport().cut(true);
         say(ItemKind.TELL, 1);
         agenda.runUntil(SECOND);
@@ -51,7 +51,7 @@ class PeerLinkTest {
     }
 
     @Test
-    void whatAnotherNodeWaitsForIsSaidWhenItIsThereAfterAll() {
+    void awaitedItemsAreSentWhenThePeerRecovers() {
         here.to(there).fail();
         say(ItemKind.STOPPED, 1);
         say(ItemKind.TELL, 2);
@@ -62,7 +62,7 @@ class PeerLinkTest {
     }
 
     @Test
-    void nothingIsSaidAfterTheEnd() {
+    void nothingIsSentAfterClose() {
         say(ItemKind.TELL, 1);
         here.links().end();
         agenda.runUntil(SECOND);

@@ -21,7 +21,7 @@ class ReassemblyTest {
     private final List<byte[]> items = new ArrayList<>();
 
     private void take(ByteBuf item) {
-        // Like somebody who does not read all of it.
+        // Simulates a consumer that doesn't read the whole item.
         var bytes = new byte[item.readableBytes()];
         item.getBytes(item.readerIndex(), bytes);
         item.skipBytes(bytes.length / 2);
@@ -29,7 +29,7 @@ class ReassemblyTest {
     }
 
     @Test
-    void itemsComeAsTheyWereSaidWhereverTheirStreamIsCut() {
+    void itemsAreReassembledWhereverTheStreamIsSplit() {
         var random = new SplittableRandom(7);
         var stream = Unpooled.buffer();
         var said = new ArrayList<byte[]>();
@@ -51,7 +51,7 @@ class ReassemblyTest {
     }
 
     @Test
-    void oneThatCantBeHandledTakesNoOtherWithIt() {
+    void aFailingItemDoesNotAffectOthers() {
         var stream = Unpooled.buffer();
         for (int i = 0; i < 10; i++) {
             Primitives.writeNumber(stream, 2);
@@ -74,7 +74,7 @@ class ReassemblyTest {
     }
 
     @Test
-    void aLengthThatNobodyWritesIsRefused() {
+    void anInvalidLengthIsRejected() {
         assertThatThrownBy(() -> assembly.add(Unpooled.wrappedBuffer(new byte[] {0}), this::take))
                 .isInstanceOf(MalformedException.class);
         assembly.clear();

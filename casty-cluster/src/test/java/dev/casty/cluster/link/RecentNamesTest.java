@@ -21,7 +21,7 @@ class RecentNamesTest {
     }
 
     @Test
-    void aNameThatComesAgainIsTheSame() {
+    void aRepeatedNameIsReused() {
         var first = recent.read(written("cart-7"));
         assertThat(first.name()).isEqualTo("cart-7");
         var again = written("cart-7");
@@ -30,7 +30,7 @@ class RecentNamesTest {
     }
 
     @Test
-    void namesThatShareAPlaceAreNotMixedUp() {
+    void collidingNamesAreNotConfused() {
         var random = new SplittableRandom(1);
         for (int i = 0; i < 20_000; i++) {
             var name = "käse-" + random.nextInt(3_000);
@@ -39,7 +39,7 @@ class RecentNamesTest {
     }
 
     @Test
-    void whatIsNoNameIsRefused() {
+    void anInvalidNameIsRejected() {
         assertThatThrownBy(() -> recent.read(written(""))).isInstanceOf(MalformedException.class);
         var truncated = written("cart-7");
         truncated.writerIndex(4);
@@ -49,7 +49,7 @@ class RecentNamesTest {
     }
 
     @Test
-    void anAddressIsWrittenWithTheBytesThatItWasReadFrom() {
+    void aCachedNameSurvivesARoundTrip() {
         var read = recent.read(written("käse"));
         assertThat(read.utf8()).isEqualTo("käse".getBytes(StandardCharsets.UTF_8));
         var out = Unpooled.buffer();

@@ -38,7 +38,7 @@ class TypeExchangeTest {
     }
 
     @Test
-    void aTypeIsToldBehindItsFirstValueWhereNobodyHasToLook() {
+    void aSignatureFollowsOnlyTheFirstValueOfItsType() {
         say(INSTANT, 7);
         say(INSTANT, 7);
 
@@ -48,7 +48,7 @@ class TypeExchangeTest {
     }
 
     @Test
-    void aTypeThatCannotBeReadIsRefusedEachTimeAndAnotherOneIsNot() {
+    void anIncompatibleTypeIsRejectedEveryTimeWithoutAffectingOthers() {
         say(INSTANT, 7);
         there.hear(said.getFirst());
 
@@ -62,7 +62,7 @@ class TypeExchangeTest {
     }
 
     @Test
-    void aTypeIsToldAgainWhenWhatWasSaidMayBeLost() {
+    void aTypeIsAnnouncedAgainAfterARestart() {
         say(INSTANT, 7);
         here.restart();
         say(INSTANT, 7);
@@ -71,7 +71,7 @@ class TypeExchangeTest {
     }
 
     @Test
-    void whatWasNotSaidIsNotTold() {
+    void aFailedSendDoesNotCountAsAnAnnouncement() {
         here.say(INSTANT, Map.of(), out -> {}, any -> false);
         say(INSTANT, 7);
 
@@ -79,7 +79,7 @@ class TypeExchangeTest {
     }
 
     @Test
-    void textsStandBehindAValueWithItsTypeAndWithout() {
+    void headersFollowAValueWithOrWithoutASignature() {
         var texts = Map.of("traceparent", "00-1-2-01");
         here.say(INSTANT, texts, out -> new Packer(out).packInt(7), this::link);
         here.say(INSTANT, texts, out -> new Packer(out).packInt(7), this::link);
@@ -96,18 +96,18 @@ class TypeExchangeTest {
         assertThatThrownBy(() -> there.requireReadable(LOCAL)).isInstanceOf(CodecException.class);
     }
 
-    /** More texts than there are bytes; a name, and a text, that are longer than the rest; a list; half a number of texts. */
+    /** More headers than bytes; an overlong key; an overlong value; a list; a truncated map header. */
     @ParameterizedTest
     @ValueSource(strings = {"07dfffffffffc1", "0781dbffffffffc1", "0781a161dbffffffffc1", "0792a161a162c1", "07dfffc1"})
-    void textsOfWrongLengthsAreNone(String hex) {
+    void malformedHeadersAreIgnored(String hex) {
         assertThat(TypeExchange.texts(Unpooled.wrappedBuffer(HexFormat.of().parseHex(hex))))
                 .isEmpty();
     }
 
-    /** A binary value that ends with the mark; a mark behind nothing that is expected; half a value. */
+    /** A binary value that ends with the marker; a marker after unexpected data; a truncated value. */
     @ParameterizedTest
     @ValueSource(strings = {"c401c1", "07c1", "0707c1", "0701c1", "0701a169", "92c1", "c1", ""})
-    void anythingElseBehindAValueMeansNothing(String hex) {
+    void aMalformedTrailerIsIgnored(String hex) {
         there.hear(Unpooled.wrappedBuffer(HexFormat.of().parseHex(hex)));
 
         assertThatCode(() -> there.requireReadable(LOCAL)).doesNotThrowAnyException();

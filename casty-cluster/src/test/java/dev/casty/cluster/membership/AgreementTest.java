@@ -9,18 +9,18 @@ import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
 /**
- * After any faults that end, all who run agree that exactly they do, and on nothing else from then on.
+ * Checks that after any temporary faults, all running nodes converge on the correct membership and stay there.
  *
- * <p>What fails says its seed, and {@code -Dcasty.seed=N -Dcasty.depth=1} runs it again.
+ * <p>A failure reports its seed, which {@code -Dcasty.seed=N -Dcasty.depth=1} replays.
  */
 class AgreementTest {
     private static final int SEEDS = Depth.of(200, 1_500, 80_000);
 
-    /** As long as the longest suspicion: whoever is suspected when they begin to agree has had its verdict. */
+    /** As long as the longest suspicion, so that any suspicion pending at convergence has been resolved. */
     private static final int QUIET = 50;
 
     @Test
-    void whoeverRunsWhenTheTroubleIsOverIsAMemberForAll() {
+    void allRunningNodesAreMembersEverywhereOnceFaultsEnd() {
         var periods = new int[SEEDS];
         Seeds.forEach(SEEDS, seed -> periods[(int) (seed - Seeds.first())] = play(seed));
         Arrays.sort(periods);
@@ -38,16 +38,18 @@ class AgreementTest {
     }
 
     /**
-     * In how many periods they must agree. A node that doubts itself as much as it can has periods nine times as long, and comes to
-     * one that is dead within two rounds; all look for it, and the first one who finds it is enough, but there may be no other. Who
-     * accuses alone waits 6 x 5 times the logarithm, and eight times as long if it was wrong of late. All this together is bad luck
-     * that was never seen: of 100,000 runs the slowest took a third of it.
+     * Returns the number of periods within which the nodes must converge.
+     *
+     * <p>In the worst case a single node must detect a failure. With poor local health its periods are nine times as
+     * long, and it probes the dead node within two rounds. An unconfirmed suspicion lasts 6 x 5 times the logarithm of
+     * the cluster size, and eight times that after recent false positives. The slowest of 100,000 runs took a third of
+     * this bound.
      */
     private static int bound(int nodes) {
         return 2 * 9 * (nodes - 1) + (int) (6 * 5 * 8 * Math.max(1, Math.log10(nodes)));
     }
 
-    /** How many periods it took. */
+    /** Returns the number of periods until convergence. */
     private static int play(long seed) {
         var cluster = new SimulatedCluster(seed, settings(seed));
         int nodes = 2 + cluster.random().nextInt(seed % 20 == 0 ? 30 : 9);
@@ -65,7 +67,7 @@ class AgreementTest {
         }
     }
 
-    /** In every fourth run those who are gone are forgotten soon. */
+    /** In every fourth run, dead members are forgotten quickly. */
     private static SwimSettings settings(long seed) {
         long forget = seed % 4 == 0 ? 20 * SECOND : 3_600 * SECOND;
         return new SwimSettings(SECOND, SECOND / 2, 3, 5, forget);

@@ -12,15 +12,15 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** How much is kept and how much is sent at once, whoever comes and goes. */
+/** Checks that memory use and message sizes stay bounded under churn. */
 class BoundsTest {
     private static final SwimSettings FORGETFUL = new SwimSettings(SECOND, SECOND / 2, 3, 5, 30 * SECOND);
 
-    /** Most of so many are gone for longer than anybody remembers. */
+    /** Enough restarts that most old processes have been forgotten. */
     private static final int RESTARTS = Math.max(30, Depth.scaled(300));
 
     @Test
-    void whoIsGoneForLongIsForgotten() {
+    void deadMembersAreEventuallyForgotten() {
         var cluster = new SimulatedCluster(1, FORGETFUL).startAll(5);
         for (int times = 0; times < RESTARTS; times++) {
             cluster.kill(1);
@@ -38,7 +38,7 @@ class BoundsTest {
     }
 
     @Test
-    void noMoreThanSoManyThatAreGoneAreRemembered() {
+    void theNumberOfRememberedDeadMembersIsBounded() {
         var recorder = new Recorder();
         var self = new Peer(SimulatedCluster.address(0), 1);
         var friend = new Peer(SimulatedCluster.address(1), 2);
@@ -60,7 +60,7 @@ class BoundsTest {
 
     @Test
     @Slow
-    void aMessageCarriesFewRumorsAndAStateALimitedNumber() {
+    void rumorsPerMessageAreBounded() {
         var cluster = SimulatedCluster.seeded(1);
         cluster.onSend((node, message) -> assertThat(message.rumors())
                 .hasSizeLessThanOrEqualTo(message instanceof State ? AntiEntropy.MAX_STATE : Rumors.MOST + 1));
@@ -72,7 +72,7 @@ class BoundsTest {
     }
 
     @Test
-    void aStateFitsIntoAFrameAlsoWithTheLongestNames() {
+    void aStateFitsIntoAFrameEvenWithTheLongestHostNames() {
         var host = "n".repeat(255);
         var peer = new Peer(new NodeAddress(host, 65_535), Long.MAX_VALUE);
         var rumor = new Rumor(peer, Status.LEFT, Integer.MAX_VALUE, Long.MAX_VALUE);

@@ -28,7 +28,7 @@ class DigestsTest {
     }
 
     @Test
-    void theyAreTheSameInWhateverOrderPeersCame() {
+    void digestsAreIndependentOfOrder() {
         for (int nodes : List.of(5, 500)) {
             var shuffled = new ArrayList<>(alive(nodes));
             Collections.shuffle(shuffled, new Random(1));
@@ -40,7 +40,7 @@ class DigestsTest {
     }
 
     @Test
-    void ofManyTheyNameThePartThatDiffers() {
+    void aLargeClustersDigestIdentifiesTheDifferingBucket() {
         var one = of(alive(500));
         var other = of(alive(500));
         other.remove(rumor(77, Status.ALIVE, 0));
@@ -51,13 +51,13 @@ class DigestsTest {
     }
 
     @Test
-    void ofFewTheyAreOneNumber() {
+    void aSmallClustersDigestIsOneNumber() {
         assertThat(of(alive(32)).toCompare()).hasSize(1);
         assertThat(of(alive(33)).toCompare()).hasSize(Digests.PARTS);
     }
 
     @Test
-    void theySayWhoLivesAndNotWhoIsGoneOrSuspected() {
+    void digestsCoverOnlyLiveMembersAndIgnoreSuspicion() {
         var one = of(alive(3));
         var other = of(List.of(
                 rumor(0, Status.SUSPECT, 0),
@@ -71,13 +71,13 @@ class DigestsTest {
     }
 
     @Test
-    void whoSendsAnythingElseIsToldAll() {
+    void aMalformedDigestDiffersInAllBuckets() {
         assertThat(of(alive(3)).differences(List.of())).isEqualTo(Digests.ALL);
         assertThat(of(alive(3)).differences(List.of(1L, 2L, 3L))).isEqualTo(Digests.ALL);
     }
 
     @Test
-    void partsAreAboutOfTheSameSize() {
+    void bucketsAreRoughlyBalanced() {
         var sizes = new int[Digests.PARTS];
         alive(6_400).forEach(each -> sizes[Digests.partOf(each.peer())]++);
         assertThat(IntStream.of(sizes)).allMatch(size -> size > 50 && size < 150);

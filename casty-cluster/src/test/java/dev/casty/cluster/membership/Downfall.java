@@ -5,7 +5,7 @@ import static dev.casty.cluster.membership.SimulatedCluster.SECOND;
 import dev.casty.cluster.membership.Change.Kind;
 import dev.casty.cluster.membership.SwimMessage.Ping;
 
-/** A node is killed, and the others find out: when what happened, in seconds, which are periods. */
+/** Kills a node and measures how long the others take to detect it. Times are in seconds, which equal periods. */
 final class Downfall {
     private final SimulatedCluster cluster;
     private final Peer victim;
@@ -25,7 +25,7 @@ final class Downfall {
         killed = cluster.agenda().now();
     }
 
-    /** Kills the node with this number, and waits until all know. */
+    /** Kills a node and runs until all others have declared it dead. */
     static Downfall of(SimulatedCluster cluster, int number) {
         var downfall = new Downfall(cluster, number);
         int nodes = cluster.nodes().size();
@@ -64,7 +64,7 @@ final class Downfall {
         return (to - from) / (double) SECOND;
     }
 
-    /** In which period after its end it was asked the first time: SWIM expects the 1.58th. */
+    /** Returns the period after the kill in which it was first pinged. SWIM predicts a mean of 1.58. */
     double periodOfFirstPing() {
         return Math.ceil(seconds(killed, asked));
     }
@@ -77,7 +77,7 @@ final class Downfall {
         return seconds(killed, failed);
     }
 
-    /** From the first who declares it dead to the last who hears of it. */
+    /** Returns the time between the first and the last node declaring it dead. */
     double untilAllKnow() {
         return seconds(failed, last);
     }

@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** How nodes find each other. */
+/** Tests how nodes join a cluster. */
 class JoinTest {
     private static final int SEEDS = Depth.scaled(200);
 
     @Test
-    void anyMemberWillDoAsASeed() {
+    void anyMemberCanBeASeed() {
         Seeds.forEach(SEEDS, seed -> {
             var cluster = SimulatedCluster.seeded(seed);
             for (int number = 0; number < 10; number++) {
@@ -28,7 +28,7 @@ class JoinTest {
     }
 
     @Test
-    void theSeedMayComeLast() {
+    void theSeedMayStartLast() {
         var cluster = SimulatedCluster.seeded(1);
         for (int number = 9; number > 0; number--) {
             cluster.start(number, 0);
@@ -40,7 +40,7 @@ class JoinTest {
     }
 
     @Test
-    void aNodeJoinsAlthoughHalfOfWhatIsSaidGetsLost() {
+    void aNodeJoinsDespiteFiftyPercentLoss() {
         Seeds.forEach(SEEDS, seed -> {
             var cluster = SimulatedCluster.seeded(seed).startAll(5);
             cluster.wire().loss = 0.5;
@@ -53,9 +53,9 @@ class JoinTest {
         });
     }
 
-    /** Before they do, what it says to them means nothing, and it waits for their answers. */
+    /** Until members know the new node they ignore its items, and it waits for their responses. */
     @Test
-    void allKnowAtOnceWhoHasJoined() {
+    void allMembersLearnOfAJoinImmediately() {
         Seeds.forEach(SEEDS, seed -> {
             var cluster = SimulatedCluster.seeded(seed).startAll(30);
             cluster.start(30, 0);
@@ -75,9 +75,9 @@ class JoinTest {
         assertThat(cluster.count(Kind.FAILED)).isZero();
     }
 
-    /** Each of two halves has met somebody, so nobody is alone; that they miss each other shows in the list of seeds alone. */
+    /** No node is alone, so only the seed list reveals that the other half exists. */
     @Test
-    void twoHalvesThatBeganApartMeetAtASeed() {
+    void twoHalvesThatStartedSeparatelyMeetAtASeed() {
         Seeds.forEach(SEEDS, seed -> {
             var cluster = SimulatedCluster.seeded(seed);
             cluster.partition(List.of(0, 1), List.of(2, 3));
@@ -91,7 +91,7 @@ class JoinTest {
     }
 
     @Test
-    void aSeedThatIsStartedAnewAndKnowsNobodyIsFound() {
+    void aRestartedSeedWithoutPeersIsFound() {
         Seeds.forEach(SEEDS, seed -> {
             var cluster = SimulatedCluster.seeded(seed).startAll(4);
             cluster.node(0).leave();

@@ -7,14 +7,14 @@ import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import org.junit.jupiter.api.Test;
 
-/** A node that says good-bye. */
+/** Tests graceful leaving. */
 class LeaveTest {
     private static final int SEEDS = Depth.scaled(1_000);
-    /** How long the process runs after it has said so, in seconds and periods. */
+    /** How long the process keeps running after announcing its leave, in seconds (periods). */
     private static final int LINGER = 2;
 
     @Test
-    void aNodeThatLeavesIsNotReportedAsFailedAlthoughGoodByesAreLost() {
+    void aLeavingNodeIsNotDeclaredDeadDespiteMessageLoss() {
         Seeds.forEach(SEEDS, seed -> {
             int nodes = 2 + (int) (seed % 20);
             var cluster = SimulatedCluster.seeded(seed).startAll(nodes);
@@ -42,7 +42,7 @@ class LeaveTest {
     }
 
     @Test
-    void aNodeThatHasLeftCountsItselfOut() {
+    void aNodeThatHasLeftIsNotItsOwnMember() {
         var cluster = SimulatedCluster.seeded(1).startAll(3);
         var node = cluster.node(1);
         node.leave();
@@ -50,7 +50,7 @@ class LeaveTest {
     }
 
     @Test
-    void aNodeThatHasLeftIsNotInAHurry() {
+    void aNodeThatHasLeftDoesNotBusyLoop() {
         var cluster = SimulatedCluster.seeded(1).startAll(2);
         var node = cluster.node(1);
         node.leave();

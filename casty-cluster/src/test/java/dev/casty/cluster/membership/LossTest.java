@@ -8,16 +8,16 @@ import dev.casty.depth.Seeds;
 import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.Test;
 
-/** Where a network loses, repeats and delays some messages, and does no more harm than that, nobody who lives is declared dead. */
+/** Checks that moderate loss, duplication and delay never cause a live node to be declared dead. */
 class LossTest {
     private static final long SEEDS = Depth.of(4, 30, 320_000);
     private static final int SECONDS = 250;
 
     @Test
-    void nobodyIsDeclaredDeadWhereOneMessageInTwentyIsLost() {
+    void fivePercentLossCausesNoFalsePositives() {
         var periods = new LongAdder();
         Seeds.forEach(SEEDS, seed -> periods.add(play(seed, 3 + (int) (seed % 48), SECONDS)));
-        // Few nodes are the worst: there is nobody else to ask.
+        // Small clusters are the worst case, because few members can probe indirectly.
         Seeds.forEach(SEEDS, seed -> periods.add(play(seed, 2 + (int) (seed % 4), 4 * SECONDS)));
         System.out.printf("%,d periods of nodes with 5 %% of messages lost%n", periods.sum());
     }

@@ -10,19 +10,19 @@ import dev.casty.cluster.membership.SwimMessage.PingRequest;
 import dev.casty.cluster.membership.SwimMessage.State;
 import java.nio.charset.StandardCharsets;
 
-/** How many bytes a message takes between two nodes, about. */
+/** Estimates the size of a SWIM message on the network. */
 final class MessageSize {
     /** IP and TCP with time stamps (52), a TLS record (22), length, lane and kind of a frame (6). */
     static final int FRAME = 80;
 
     private MessageSize() {}
 
-    /** On the network. */
+    /** Includes the framing overhead. */
     static int onWire(SwimMessage message) {
         return FRAME + of(message);
     }
 
-    /** Without what is around it. */
+    /** Excludes the framing overhead. */
     static int of(SwimMessage message) {
         int own = switch (message) {
             case Ping ping -> number(ping.number()) + peer(ping.to());
@@ -38,7 +38,7 @@ final class MessageSize {
         for (var each : message.rumors()) {
             rumors += peer(each.peer()) + 1 + number(each.incarnation()) + Long.BYTES;
         }
-        // With the sender, although a connection knows whose it is.
+        // Counts the sender, although the connection implies it.
         return 1 + peer(message.from()) + own + rumors;
     }
 

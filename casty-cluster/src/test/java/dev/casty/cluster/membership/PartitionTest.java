@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Links that are broken for long, one way or both, some or many. */
+/** Tests long-lasting partitions: one-way or two-way, of a few links or many. */
 class PartitionTest {
     private static final int SECONDS = Math.max(200, Depth.scaled(600));
 
     @Test
-    void aHealedPartitionIsOverWithinSecondsAndNobodyFailsAgain() {
+    void aHealedPartitionConvergesWithinSecondsWithoutNewFailures() {
         for (int nodes : List.of(2, 3, 8, 20, 60)) {
             var cluster = cluster(nodes);
             cluster.partition(range(0, nodes / 2), range(nodes / 2, nodes));
@@ -30,7 +30,7 @@ class PartitionTest {
     }
 
     @Test
-    void aPartitionHealsAlsoWhereTheSeedIsGone() {
+    void aPartitionHealsEvenIfTheSeedIsDead() {
         var cluster = cluster(7);
         cluster.kill(0);
         cluster.run(60);
@@ -42,7 +42,7 @@ class PartitionTest {
     }
 
     @Test
-    void aNodeThatNobodyHearsFailsOnceForEachAndStaysSo() {
+    void aNodeThatCannotSendIsDeclaredDeadExactlyOnce() {
         for (int nodes : List.of(2, 3, 5, 12)) {
             var cluster = cluster(nodes);
             cluster.cut(List.of(1), without(nodes, 1));
@@ -51,7 +51,7 @@ class PartitionTest {
     }
 
     @Test
-    void aNodeThatHearsNobodyFailsOnceForEachAndStaysSo() {
+    void aNodeThatCannotReceiveIsDeclaredDeadExactlyOnce() {
         for (int nodes : List.of(2, 3, 5, 12)) {
             var cluster = cluster(nodes);
             cluster.cut(without(nodes, 1), List.of(1));
@@ -61,13 +61,13 @@ class PartitionTest {
 
     private static void failsOnceAndForAll(SimulatedCluster cluster, int nodes) {
         cluster.run(SECONDS);
-        // It for all others, and they for it.
+        // The others declare it dead, and it declares them dead.
         assertThat(cluster.count(Kind.FAILED)).as(nodes + " nodes").isEqualTo(2L * (nodes - 1));
         assertThat(cluster.count(Kind.RECOVERED)).as(nodes + " nodes").isZero();
     }
 
     @Test
-    void nobodyFailsWhereOneOtherReachesBoth() {
+    void aBrokenLinkCausesNoFailureIfAThirdNodeReachesBoth() {
         for (int nodes : List.of(3, 5, 10, 30)) {
             var cluster = cluster(nodes);
             cluster.cut(List.of(1), List.of(2));
@@ -79,7 +79,7 @@ class PartitionTest {
     }
 
     @Test
-    void nobodyFailsWhereHalfOfTheOthersReachIt() {
+    void aNodeReachableByHalfTheClusterIsNotDeclaredDead() {
         for (int nodes : List.of(5, 10, 30)) {
             var cluster = cluster(nodes);
             cluster.partition(List.of(1), range(nodes / 2, nodes));
@@ -88,9 +88,9 @@ class PartitionTest {
         }
     }
 
-    /** One that is hard to find: among so many, three are asked by chance. */
+    /** The only relay is hard to find, because each probe asks three random members. */
     @Test
-    void aNodeThatOneOtherReachesIsReachedThroughThatOneInTheEnd() {
+    void theOnlyWorkingRelayIsEventuallyFound() {
         var cluster = cluster(12);
         cluster.partition(List.of(1), range(2, 12));
         cluster.run(SECONDS);
@@ -101,11 +101,11 @@ class PartitionTest {
     }
 
     /**
-     * Where each hears but its two neighbours, no helper reaches both, and what a suspect has to say takes many hops: verdicts
-     * are wrong, and taken back. The more often, the longer a suspect has.
+     * If each node reaches only its two neighbors, indirect probes fail and refutations take many hops, so nodes are
+     * wrongly declared dead and then recover. Each false positive lengthens the suspicion timeout.
      */
     @Test
-    void whoIsWrongAgainAndAgainGetsMorePatient() {
+    void repeatedFalsePositivesLengthenTheTimeout() {
         var cluster = cluster(10);
         for (int node = 0; node < 10; node++) {
             for (int hops = 2; hops < 9; hops++) {
@@ -121,9 +121,9 @@ class PartitionTest {
         assertThat(late).isLessThan(early / 2.5);
     }
 
-    /** A firewall that rejects looks like a process that is gone, to those before it. */
+    /** To the nodes that it blocks, a rejecting firewall looks like a dead process. */
     @Test
-    void aNodeThatRefusesSomeAndAnswersOthersIsNotFailed() {
+    void aNodeThatRefusesOnlySomePeersIsNotDeclaredDead() {
         Seeds.forEach(Depth.scaled(20), seed -> {
             var cluster = SimulatedCluster.seeded(seed).startAll(5);
             cluster.wire().reject(SimulatedCluster.address(1), SimulatedCluster.address(2));

@@ -8,14 +8,14 @@ import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import org.junit.jupiter.api.Test;
 
-/** A process that is stopped for a while (SIGSTOP), and goes on. */
+/** Tests processes that are paused (SIGSTOP) and later resume. */
 class PauseTest {
     private static final int SEEDS = Depth.scaled(300);
-    /** What a suspect has at least: the multiplier, where there are no more than ten. */
+    /** The minimum suspicion timeout, which equals the multiplier for up to ten nodes. */
     private static final long SUSPICION = 5 * SECOND;
 
     @Test
-    void aNodeThatIsPausedForLessThanTheTimeOfASuspectIsNotFailed() {
+    void aPauseShorterThanTheSuspicionTimeoutIsTolerated() {
         Seeds.forEach(SEEDS, seed -> {
             var cluster = cluster(seed);
             pause(cluster, cluster.random().nextLong(SUSPICION));
@@ -25,7 +25,7 @@ class PauseTest {
     }
 
     @Test
-    void aNodeThatIsPausedForLongIsFailedAndComesBackByItself() {
+    void aNodePausedForLongIsDeclaredDeadAndRecoversAutomatically() {
         Seeds.forEach(SEEDS, seed -> {
             var cluster = cluster(seed);
             int others = cluster.nodes().size() - 1;
@@ -38,7 +38,7 @@ class PauseTest {
     }
 
     @Test
-    void aNodeThatWakesUpBlamesNobody() {
+    void aResumedNodeDeclaresNoPeerDead() {
         Seeds.forEach(SEEDS, seed -> {
             var cluster = cluster(seed);
             pause(cluster, cluster.random().nextLong(120 * SECOND));
@@ -50,7 +50,7 @@ class PauseTest {
     }
 
     @Test
-    void ifAllArePausedAtOnceNobodyFails() {
+    void pausingAllNodesCausesNoFailures() {
         Seeds.forEach(SEEDS, seed -> {
             var cluster = cluster(seed);
             boolean keepsMail = cluster.random().nextBoolean();

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Lines over the number of nodes, which grows by factors, as an SVG picture. */
+/** An SVG line chart over the cluster size, on a logarithmic axis. */
 final class Plot {
     static final int WIDTH = 440;
     static final int HEIGHT = 300;
@@ -21,7 +21,7 @@ final class Plot {
     private final StringBuilder svg = new StringBuilder();
     private final List<String> lines = new ArrayList<>();
 
-    /** Of values up to {@code most}. */
+    /** Creates a chart for values up to the given maximum. */
     Plot(String title, List<Integer> nodes, double most) {
         this.title = title;
         this.nodes = nodes;
@@ -44,7 +44,7 @@ final class Plot {
         add("<text x='%d' y='%d' text-anchor='end'>nodes</text>", WIDTH - RIGHT, HEIGHT - 6);
     }
 
-    /** Adds a line: a value for each number of nodes. */
+    /** Adds a line with one value per cluster size. */
     void line(String name, List<Double> values) {
         var colour = COLOURS.get(lines.size());
         var points = new StringBuilder();
@@ -85,7 +85,7 @@ final class Plot {
         return String.format(Locale.ROOT, format, arguments);
     }
 
-    /** Some pictures beside each other. */
+    /** Renders several charts side by side. */
     static String beside(List<Plot> plots) {
         var all = new StringBuilder(format(
                 "<svg xmlns='http://www.w3.org/2000/svg' width='%d' height='%d' font-family='sans-serif'"

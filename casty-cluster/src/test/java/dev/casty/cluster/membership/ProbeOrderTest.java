@@ -27,7 +27,7 @@ class ProbeOrderTest {
     }
 
     @Test
-    void eachHasOneTurnInEachRoundAndTheOrderChanges() {
+    void eachPeerIsProbedOncePerRoundInAChangingOrder() {
         for (int number = 0; number < 20; number++) {
             order.add(peer(number));
         }
@@ -41,7 +41,7 @@ class ProbeOrderTest {
     }
 
     @Test
-    void whoStaysHasItsTurnWithinTwoRoundsWhoeverComesAndGoes() {
+    void aStableMemberIsProbedWithinTwoRoundsDespiteChurn() {
         Map<Peer, Integer> waiting = new HashMap<>();
         for (int number = 0; number < 10; number++) {
             order.add(peer(number));
@@ -55,13 +55,13 @@ class ProbeOrderTest {
             waiting.put(peer(turn), 0);
             waiting.replaceAll((peer, turns) -> turns + 1);
             waiting.put(order.next().orElseThrow(), 0);
-            // Two rounds, and the turns of newcomers that came between.
+            // Two rounds, plus the turns of peers that joined meanwhile.
             assertThat(waiting.values()).allMatch(turns -> turns < 30);
         }
     }
 
     @Test
-    void whoIsRemovedHasNoTurnAndNobodyElseLosesOne() {
+    void removingAPeerSkipsNoOther() {
         for (int number = 0; number < 10; number++) {
             order.add(peer(number));
         }
@@ -74,7 +74,7 @@ class ProbeOrderTest {
     }
 
     @Test
-    void someAreTheRightOnesAndChangeWithChance() {
+    void samplesAreRandomAndMatchTheFilter() {
         for (int number = 0; number < 30; number++) {
             order.add(peer(number));
         }
@@ -89,7 +89,7 @@ class ProbeOrderTest {
     }
 
     @Test
-    void nobodyIsNext() {
+    void anEmptyOrderHasNoNextPeer() {
         assertThat(order.next()).isEmpty();
         assertThat(order.some(3, each -> true)).isEmpty();
         order.add(peer(1));

@@ -4,7 +4,7 @@ import dev.casty.cluster.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a core has done. */
+/** Records the messages and events that a {@link Swim} instance emits. */
 final class Recorder implements Effects {
     private final List<Sent> sent = new ArrayList<>();
     private final List<Change> changes = new ArrayList<>();
@@ -18,7 +18,7 @@ final class Recorder implements Effects {
 
     @Override
     public void suspected(Peer peer) {
-        // What follows from it is in what is sent.
+        // Suspicions are visible in the messages sent.
     }
 
     @Override
@@ -26,14 +26,14 @@ final class Recorder implements Effects {
         changes.add(change);
     }
 
-    /** What was sent since this was asked the last time. */
+    /** Returns and clears the recorded messages. */
     List<Sent> sent() {
         var all = List.copyOf(sent);
         sent.clear();
         return all;
     }
 
-    /** Messages of a kind to a peer, of those that were sent since this was asked the last time. */
+    /** Clears the recorded messages, and returns those of one kind that were sent to a peer. */
     <T extends SwimMessage> List<T> sent(Class<T> kind, Peer to) {
         return sent().stream()
                 .filter(each -> each.to().equals(to.address()))
@@ -43,7 +43,7 @@ final class Recorder implements Effects {
                 .toList();
     }
 
-    /** What was told since this was asked the last time. */
+    /** Returns and clears the recorded events. */
     List<Change> changes() {
         var all = List.copyOf(changes);
         changes.clear();

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The simulation itself. */
+/** Checks that the simulation is deterministic. */
 class ReplayTest {
     @Test
     void theSameSeedGivesTheSameRunAndAnotherSeedAnother() {

@@ -8,7 +8,7 @@ import dev.casty.depth.Seeds;
 import java.util.concurrent.atomic.DoubleAdder;
 import org.junit.jupiter.api.Test;
 
-/** Processes that are killed, for good or to be started anew. */
+/** Tests processes that are killed, permanently or for a restart. */
 class RestartTest {
     private static final int SEEDS = Depth.scaled(200);
 
@@ -20,7 +20,7 @@ class RestartTest {
     }
 
     @Test
-    void aKilledProcessWhoseMachineRefusesIsFailedByAllWithinSeconds() {
+    void aKilledProcessThatRefusesConnectionsIsDeclaredDeadWithinSeconds() {
         var total = new DoubleAdder();
         Seeds.forEach(SEEDS, seed -> {
             var cluster = cluster(seed);
@@ -33,7 +33,7 @@ class RestartTest {
             }
             total.add(quarters / 4.0);
         });
-        // A suspect alone would have five.
+        // The suspicion timeout alone would take five.
         Seeds.checkSample(SEEDS, () -> assertThat(total.sum() / SEEDS).isLessThan(4.5));
     }
 
@@ -55,7 +55,7 @@ class RestartTest {
     }
 
     @Test
-    void whoIsStartedAnewAgainAndAgainIsOneMemberInTheEnd() {
+    void aRepeatedlyRestartedNodeEndsUpAsOneMember() {
         Seeds.forEach(SEEDS, seed -> {
             var cluster = cluster(seed);
             for (int times = 0; times < 10; times++) {

@@ -13,7 +13,7 @@ class RumorsTest {
     }
 
     @Test
-    void oneIsToldFourTimesTheLogarithmOfTheNodes() {
+    void aRumorIsSentFourTimesTheLogarithmOfTheClusterSize() {
         rumors.add(rumor(1, 0));
         for (int times = 0; times < 8; times++) {
             assertThat(rumors.take(50)).containsExactly(rumor(1, 0));
@@ -22,7 +22,7 @@ class RumorsTest {
     }
 
     @Test
-    void theNewestGoFirstAndAMessageCarriesFew() {
+    void theNewestRumorsGoFirstUpToTheLimitPerMessage() {
         for (int number = 0; number < 20; number++) {
             rumors.add(rumor(number, 0));
         }
@@ -32,7 +32,7 @@ class RumorsTest {
     }
 
     @Test
-    void theLatestAboutOneTakesThePlaceOfWhatWasSaidBefore() {
+    void aNewRumorReplacesTheEarlierOneAboutTheSamePeer() {
         rumors.add(rumor(1, 0));
         rumors.take(50);
         rumors.add(rumor(1, 1));
@@ -43,7 +43,7 @@ class RumorsTest {
     }
 
     @Test
-    void whatWaitsIsBoundedAndTheOldestGoes() {
+    void aFullBufferDropsTheOldestRumor() {
         for (int number = 0; number < 10_000; number++) {
             rumors.add(rumor(number, 0));
         }
@@ -51,7 +51,7 @@ class RumorsTest {
         for (var taken = rumors.take(1); !taken.isEmpty(); taken = rumors.take(1)) {
             told += taken.size();
         }
-        // Among so few each is told four times.
+        // In a cluster this small, each is sent four times.
         assertThat(told).isEqualTo(4 * Rumors.MAX_WAITING);
     }
 }

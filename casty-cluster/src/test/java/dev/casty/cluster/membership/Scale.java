@@ -7,12 +7,12 @@ import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
 /**
- * What a cluster of so many nodes costs, and how fast it is.
+ * The measured detection times and bandwidth for one cluster size.
  *
- * @param cutOff machines that fall silent
- * @param killed processes whose machines refuse connections then
- * @param quiet bytes that a node sends a second when nothing happens
- * @param churn the same while every five seconds a node is killed and another one joins
+ * @param cutOff failures in which the machine goes silent
+ * @param killed failures in which the machine refuses connections
+ * @param quiet bytes per node and second when idle
+ * @param churn the same while one node is replaced every five seconds
  */
 record Scale(int nodes, List<Downfall> cutOff, List<Downfall> killed, double quiet, double churn) {
     private static final int SECONDS = 120;
@@ -42,7 +42,7 @@ record Scale(int nodes, List<Downfall> cutOff, List<Downfall> killed, double qui
         cluster.wire().refuses = refuses;
         var downfalls = new ArrayList<Downfall>();
         for (int i = 0; i < times; i++) {
-            // The seed stays.
+            // Never kill the seed.
             int number = 1 + cluster.random().nextInt(nodes - 1);
             downfalls.add(Downfall.of(cluster, number));
             cluster.start(number, 0);
@@ -72,7 +72,7 @@ record Scale(int nodes, List<Downfall> cutOff, List<Downfall> killed, double qui
         return downfalls.stream().mapToDouble(what).max().orElseThrow();
     }
 
-    /** Within which all are to know, in periods. */
+    /** Returns the target for full dissemination, in periods. */
     double aim() {
         return 3 * Math.log(nodes) / Math.log(2);
     }

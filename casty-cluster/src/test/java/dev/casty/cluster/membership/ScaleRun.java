@@ -12,9 +12,9 @@ import java.util.function.ToDoubleFunction;
 import org.junit.jupiter.api.Test;
 
 /**
- * Ten to a thousand nodes: how fast they find out, and what it costs. Not one of the tests that always run:
- * {@code mvn -B -o -q -pl casty-cluster -am test -Dtest=ScaleRun -Dsurefire.failIfNoSpecifiedTests=false}, in some minutes,
- * prints a table and draws {@code docs/swim-scale.svg}.
+ * Measures detection time and bandwidth for 10 to 1,000 nodes, prints a table and draws {@code docs/swim-scale.svg}. It
+ * takes a few minutes and runs only on request: {@code mvn -B -o -q -pl casty-cluster -am test -Dtest=ScaleRun
+ * -Dsurefire.failIfNoSpecifiedTests=false}.
  */
 class ScaleRun {
     private static final List<Integer> NODES = List.of(10, 30, 100, 300, 1_000);

@@ -13,18 +13,18 @@ import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
-/** Many cores over a simulated network, in virtual time; everything that happens by chance comes from one seed. */
+/** Runs many {@link Swim} instances over a simulated network in virtual time, with all randomness from one seed. */
 final class SimulatedCluster {
     static final long SECOND = 1_000_000_000;
 
-    /** As ClusterConfig has them by default. */
+    /** The defaults of ClusterConfig. */
     static final SwimSettings SETTINGS = new SwimSettings(SECOND, SECOND / 2, 3, 5, 86_400 * SECOND);
 
     private final SplittableRandom random;
     private final SwimSettings settings;
     private final Agenda agenda = new Agenda();
     private final Wire wire;
-    /** The processes that run, by where they are. */
+    /** The running processes by address. */
     private final Map<NodeAddress, SimulatedNode> processes = new HashMap<>();
 
     private final List<SimulatedNode> started = new ArrayList<>();
@@ -67,7 +67,7 @@ final class SimulatedCluster {
         return new NodeAddress("10.0." + number / 250 + "." + (1 + number % 250), 7100);
     }
 
-    /** Starts a process. It joins through these. */
+    /** Starts a process that joins through the given seeds. */
     SimulatedNode start(int number, int... seeds) {
         var peer = new Peer(address(number), random.nextLong());
         var node = new SimulatedNode(this, peer, settings, random.split());
@@ -77,7 +77,7 @@ final class SimulatedCluster {
         return node;
     }
 
-    /** So many, all through the first. They have found each other when this returns. */
+    /** Starts nodes with node 0 as their seed, and runs until they have converged. */
     SimulatedCluster startAll(int nodes) {
         for (int number = 0; number < nodes; number++) {
             start(number, 0);
@@ -91,7 +91,7 @@ final class SimulatedCluster {
         return this;
     }
 
-    /** The process at an address, alive. */
+    /** Returns the running process at an address. */
     SimulatedNode node(int number) {
         return processes.get(address(number));
     }
@@ -107,12 +107,12 @@ final class SimulatedCluster {
         }
     }
 
-    /** All processes that run and have not left. */
+    /** Returns the running processes that have not left. */
     List<SimulatedNode> nodes() {
         return started.stream().filter(SimulatedNode::isMember).toList();
     }
 
-    /** All that ever ran. */
+    /** Returns every process that was ever started. */
     List<SimulatedNode> everyone() {
         return started;
     }
@@ -139,7 +139,7 @@ final class SimulatedCluster {
         }
     }
 
-    /** Nothing gets from any of these to any of those. */
+    /** Drops all messages from the first group to the second. */
     void cut(List<Integer> from, List<Integer> to) {
         from.forEach(each -> to.forEach(other -> wire.cut(address(each), address(other))));
     }
@@ -149,7 +149,7 @@ final class SimulatedCluster {
         cut(others, some);
     }
 
-    // ---- time, and what comes of it
+    // ---- time and results
 
     void run(double seconds) {
         agenda.runUntil(agenda.now() + (long) (seconds * SECOND));
@@ -159,7 +159,7 @@ final class SimulatedCluster {
         onChange.accept(node, change);
     }
 
-    /** Whether all who run take exactly those for members. */
+    /** Returns whether every running node's members are exactly the running nodes. */
     boolean agrees() {
         var nodes = nodes();
         Set<Peer> all = new HashSet<>();
@@ -170,12 +170,12 @@ final class SimulatedCluster {
         });
     }
 
-    /** Of all nodes, how often they were told this. */
+    /** Counts the events of a kind across all nodes. */
     long count(Kind kind) {
         return started.stream().mapToLong(each -> each.story().count(kind)).sum();
     }
 
-    /** What each says of its members is what it was told. */
+    /** Checks that each node's member list matches its events. */
     void check() {
         nodes().forEach(SimulatedNode::check);
     }

@@ -9,13 +9,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** One process of a {@link SimulatedCluster}: the core, and what calls it. */
+/** One process of a {@link SimulatedCluster}, which drives a {@link Swim} instance. */
 final class SimulatedNode implements Effects {
     private final SimulatedCluster cluster;
     private final SplittableRandom random;
     private final Peer peer;
     private final Story story;
-    /** Clocks of machines have nothing to do with each other. */
+    /** Machines have unrelated clocks. */
     private final long clockOffset;
 
     private final Deque<Runnable> mail = new ArrayDeque<>();
@@ -50,7 +50,7 @@ final class SimulatedNode implements Effects {
         return story;
     }
 
-    /** Whether it takes part: neither dead nor gone. It may be paused. */
+    /** Returns whether it has neither been killed nor left. It may be paused. */
     boolean isMember() {
         return !dead && !left;
     }
@@ -63,7 +63,7 @@ final class SimulatedNode implements Effects {
         return cluster.agenda().now() + clockOffset;
     }
 
-    // ---- what is done to it
+    // ---- inputs
 
     void join(List<NodeAddress> seeds) {
         call(() -> swim.join(seeds));
@@ -80,13 +80,13 @@ final class SimulatedNode implements Effects {
         mail.clear();
     }
 
-    /** SIGSTOP. What comes for it waits, or is lost. */
+    /** Simulates SIGSTOP. Incoming messages are either queued or lost. */
     void pause(boolean keepMail) {
         paused = true;
         mailIsKept = keepMail;
     }
 
-    /** SIGCONT: what waited and what is due come in any order. */
+    /** Simulates SIGCONT. Queued messages and due timers run in random order. */
     void resume() {
         if (!paused) {
             return;
@@ -121,7 +121,7 @@ final class SimulatedNode implements Effects {
 
     // ---- time
 
-    /** How often it was woken up because it said that something was due. */
+    /** Returns how often its timer has fired. */
     long ticks() {
         return ticks;
     }
@@ -149,7 +149,7 @@ final class SimulatedNode implements Effects {
         wakeLater();
     }
 
-    // ---- what it does
+    // ---- outputs
 
     @Override
     public void send(NodeAddress to, SwimMessage message) {
@@ -159,7 +159,7 @@ final class SimulatedNode implements Effects {
 
     @Override
     public void suspected(Peer peer) {
-        // Its story has what is certain.
+        // The history records only final verdicts.
     }
 
     @Override
@@ -168,7 +168,7 @@ final class SimulatedNode implements Effects {
         cluster.told(this, change);
     }
 
-    /** What it says of its members is what its story comes to. */
+    /** Checks that its member list matches its event history. */
     void check() {
         var members = new HashSet<>(swim.members());
         members.remove(peer);

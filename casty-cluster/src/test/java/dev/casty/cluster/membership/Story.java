@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What one node was told about the others, held to the grammar of such stories. */
+/** The membership events of one node, checked to occur in a valid order for each peer. */
 final class Story {
     private final long forgetNanos;
     private final Map<Peer, Told> last = new HashMap<>();
@@ -45,7 +45,7 @@ final class Story {
         };
     }
 
-    /** Who is a member, as told. */
+    /** Returns the members according to the events. */
     Set<Peer> members() {
         var members = new HashSet<Peer>();
         last.forEach((peer, told) -> {

@@ -18,7 +18,7 @@ class SuspicionTest {
     }
 
     @Test
-    void itGetsShorterWithEachOtherAccuserUntilItIsTheLogarithmOfTheNodes() {
+    void confirmationsShortenTheTimeoutToItsMinimum() {
         var suspicion = suspicion(98, 0);
         assertThat(seconds(suspicion)).isEqualTo(60);
         assertThat(suspicion.confirm(101)).isTrue();
@@ -40,19 +40,19 @@ class SuspicionTest {
     }
 
     @Test
-    void whereThereAreTooFewToAccuseNobodyWaitsForThem() {
+    void aSmallClusterDoesNotWaitForConfirmations() {
         assertThat(seconds(suspicion(0, 0))).isEqualTo(5);
         assertThat(seconds(suspicion(2, 0))).isEqualTo(5);
         assertThat(seconds(suspicion(3, 0))).isEqualTo(30);
     }
 
     @Test
-    void itIsDoubledForWhoWasWronged() {
+    void falsePositivesDoubleTheTimeout() {
         assertThat(seconds(suspicion(0, 2))).isEqualTo(20);
     }
 
     @Test
-    void itIsRipeAfterHalfOfTheShortestTime() {
+    void aSuspectHasHadItsChanceAfterHalfTheMinimumTimeout() {
         var suspicion = suspicion(98, 0);
         suspicion.ask(0);
         assertThat(suspicion.isRipe(4 * SECOND - 1)).isFalse();
@@ -62,7 +62,7 @@ class SuspicionTest {
     }
 
     @Test
-    void itIsNotRipeBeforeTheSuspectHadTimeToAnswer() {
+    void aSuspectHasNotHadItsChanceBeforeThePingTimesOut() {
         var suspicion = suspicion(98, 0);
         assertThat(suspicion.isRipe(7 * SECOND)).isFalse();
         assertThat(suspicion.ask(7 * SECOND)).isTrue();

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** What one node does when it hears this or that. */
+/** Tests how a single node reacts to individual messages. */
 class SwimTest {
     private static final Peer SELF = peer(0);
     private static final Peer FRIEND = peer(1);
@@ -39,7 +39,7 @@ class SwimTest {
         swim.receive(new Gossip(FRIEND, List.of(rumors)), now);
     }
 
-    /** Lets time pass, as a loop would. */
+    /** Advances time, firing timers as the event loop would. */
     private void pass(long until) {
         while (swim.nextDeadline() <= until) {
             swim.tick(swim.nextDeadline());
@@ -62,36 +62,36 @@ class SwimTest {
         return swim.members();
     }
 
-    // ---- who is a member
+    // ---- membership
 
     @Test
-    void whoSpeaksIsAMember() {
+    void theSenderOfAMessageBecomesAMember() {
         hear(0);
         assertThat(recorder.changes()).containsExactly(new Change(Kind.JOINED, FRIEND));
         assertThat(members()).containsExactlyInAnyOrder(SELF, FRIEND);
     }
 
     @Test
-    void whoIsSuspectedIsAMember() {
+    void aSuspectIsAMember() {
         hear(0, rumor(OTHER, Status.SUSPECT, 3));
         assertThat(recorder.changes()).contains(new Change(Kind.JOINED, OTHER));
     }
 
     @Test
-    void whoWasNeverAMemberIsNotReportedAsGone() {
+    void anUnknownPeerIsNotReportedAsDead() {
         hear(0, rumor(OTHER, Status.FAILED, 0), rumor(THIRD, Status.LEFT, 0));
         assertThat(recorder.changes()).containsExactly(new Change(Kind.JOINED, FRIEND));
     }
 
     @Test
-    void whatIsSaidOfAnEarlierIncarnationDoesNotCount() {
+    void rumorsAboutAnEarlierIncarnationAreIgnored() {
         hear(0, rumor(OTHER, Status.ALIVE, 5), rumor(THIRD, Status.ALIVE, 0));
         hear(1, rumor(OTHER, Status.LEFT, 4));
         assertThat(members()).contains(OTHER);
     }
 
     @Test
-    void whoHasLeftDoesNotComeBack() {
+    void leavingIsFinal() {
         meetAll();
         hear(1, rumor(OTHER, Status.LEFT, 0));
         hear(2, rumor(OTHER, Status.ALIVE, 7), rumor(OTHER, Status.FAILED, 8));
@@ -99,24 +99,24 @@ class SwimTest {
     }
 
     @Test
-    void itDoesNotTalkToItself() {
+    void aNodeIgnoresItsOwnMessages() {
         swim.receive(new Ping(SELF, SELF, 1, List.of()), 0);
         swim.receive(new Compare(SELF, List.of(0L), List.of()), 0);
         assertThat(recorder.sent()).isEmpty();
         assertThat(members()).containsExactly(SELF);
     }
 
-    // ---- accusations
+    // ---- suspicion
 
     @Test
-    void itObjectsWhenItIsAccused() {
+    void aNodeRefutesASuspicion() {
         swim.receive(new Ping(FRIEND, SELF, 1, List.of(rumor(SELF, Status.SUSPECT, 0))), 0);
         assertThat(recorder.sent(Ack.class, FRIEND).getFirst().rumors())
                 .contains(new Rumor(SELF, Status.ALIVE, 1, SELF.uid()));
     }
 
     @Test
-    void itObjectsAgainToWhoHasMissedIt() {
+    void aRefutationIsRepeatedForAPeerThatMissedIt() {
         swim.receive(new Ping(FRIEND, SELF, 1, List.of(rumor(SELF, Status.SUSPECT, 0))), 0);
         for (int i = 0; i < 50; i++) {
             swim.receive(new Ping(FRIEND, SELF, 2 + i, List.of()), 1);
@@ -128,7 +128,7 @@ class SwimTest {
     }
 
     @Test
-    void theAccusedIsToldFirst() {
+    void aMessageToASuspectCarriesTheSuspicionFirst() {
         meetAll();
         hear(0, rumor(OTHER, Status.SUSPECT, 0));
         for (int i = 4; i < 40; i++) {
@@ -142,7 +142,7 @@ class SwimTest {
     }
 
     @Test
-    void aVerdictOutOfTheBlueIsASuspicionAndTheAccusedIsAskedOnce() {
+    void anUnexpectedDeathBecomesASuspicionAndTriggersOnePing() {
         meetAll();
         recorder.sent();
         hear(1, rumor(OTHER, Status.FAILED, 0));
@@ -157,7 +157,7 @@ class SwimTest {
     }
 
     @Test
-    void aVerdictOnWhoWasNotAskedIsNoneUntilTheAnswerCouldBeHere() {
+    void aDeathIsNotAcceptedBeforeThePingTimesOut() {
         meetAll();
         hear(1, rumor(OTHER, Status.SUSPECT, 0));
         pass(3 * SECOND);
@@ -169,14 +169,14 @@ class SwimTest {
     }
 
     @Test
-    void aVerdictIsBelievedOfWhoHasHadTimeToObject() {
+    void aDeathIsAcceptedOnceTheSuspectCouldHaveRefutedIt() {
         meetAll();
         fail(OTHER);
         assertThat(recorder.changes()).containsExactly(new Change(Kind.FAILED, OTHER));
     }
 
     @Test
-    void whoIsTakenForFailedComesBackWithTheNextIncarnation() {
+    void aDeadPeerRecoversWithANewIncarnation() {
         meetAll();
         fail(OTHER);
         hear(4 * SECOND, rumor(OTHER, Status.ALIVE, 0));
@@ -198,9 +198,9 @@ class SwimTest {
         assertThat(recorder.changes()).containsExactly(new Change(Kind.FAILED, OTHER));
     }
 
-    /** Who doubts itself gives others nine times as long to answer. That nobody listens is an answer. */
+    /** Poor local health multiplies timeouts by up to nine, but a refused connection is a definite answer. */
     @Test
-    void whereNobodyListensAPeerIsBuriedSoonEvenByANodeThatDoubtsItself() {
+    void aRefusingPeerIsDeclaredDeadQuicklyDespitePoorLocalHealth() {
         hear(0, rumor(OTHER, Status.ALIVE, 0));
         for (int incarnation = 0; incarnation < 8; incarnation++) {
             hear(0, rumor(SELF, Status.SUSPECT, incarnation));
@@ -226,7 +226,7 @@ class SwimTest {
     }
 
     @Test
-    void aProcessAtTheAddressOfAnotherSaysThatThatOneIsGone() {
+    void aSuccessorAtTheSameAddressProvesThatAPeerIsDead() {
         meetAll();
         var successor = new Peer(OTHER.address(), 77);
         swim.receive(new Mistaken(successor, OTHER, List.of()), 1);
@@ -237,7 +237,7 @@ class SwimTest {
     }
 
     @Test
-    void aPingForItsPredecessorIsAnsweredSo() {
+    void aPingForAPredecessorIsAnsweredWithWrongPeer() {
         var predecessor = new Peer(SELF.address(), 66);
         swim.receive(new Ping(FRIEND, predecessor, 1, List.of()), 0);
         assertThat(recorder.sent(Mistaken.class, FRIEND))
@@ -246,10 +246,10 @@ class SwimTest {
                 .isEqualTo(predecessor);
     }
 
-    // ---- pings for others
+    // ---- indirect pings
 
     @Test
-    void theAnswerToAPingForAnotherIsPassedOnAlsoWhenItIsLate() {
+    void aLateAckOfAnIndirectPingIsStillForwarded() {
         meetAll();
         recorder.sent();
         swim.receive(new PingRequest(FRIEND, OTHER, 7, List.of()), 0);
@@ -263,7 +263,7 @@ class SwimTest {
     }
 
     @Test
-    void whoAskedIsToldAtOnceThatNobodyListens() {
+    void aRefusedConnectionTriggersAnImmediateNack() {
         meetAll();
         swim.receive(new PingRequest(FRIEND, OTHER, 7, List.of()), 0);
         recorder.sent();
@@ -272,7 +272,7 @@ class SwimTest {
     }
 
     @Test
-    void pingsForOthersAreBounded() {
+    void indirectPingsAreBounded() {
         meetAll();
         recorder.sent();
         for (int i = 0; i < 10_000; i++) {
@@ -285,7 +285,7 @@ class SwimTest {
         assertThat(recorder.sent(Ping.class, OTHER)).hasSize(1);
     }
 
-    // ---- comparing
+    // ---- anti-entropy
 
     private static List<Long> digestsOf(Peer... peers) {
         var digests = new Digests();
@@ -296,7 +296,7 @@ class SwimTest {
     }
 
     @Test
-    void whoBelievesTheSameIsNotToldAnything() {
+    void anEqualDigestGetsNoResponse() {
         hear(0);
         recorder.sent();
         swim.receive(new Compare(FRIEND, digestsOf(SELF, FRIEND), List.of()), 1);
@@ -304,7 +304,7 @@ class SwimTest {
     }
 
     @Test
-    void whoBelievesSomethingElseIsToldAllAndAskedForTheSame() {
+    void aDifferentDigestTriggersAStateExchange() {
         hear(0);
         recorder.sent();
         swim.receive(new Compare(FRIEND, digestsOf(SELF, FRIEND, THIRD), List.of()), 1);
@@ -315,7 +315,7 @@ class SwimTest {
     }
 
     @Test
-    void ofManyPeersOnlyThoseAreToldWhosePartDiffers() {
+    void onlyDifferingBucketsAreExchanged() {
         var digests = new Digests();
         digests.add(rumor(SELF, Status.ALIVE, 0));
         digests.add(rumor(FRIEND, Status.ALIVE, 0));
@@ -333,7 +333,7 @@ class SwimTest {
     }
 
     @Test
-    void whoIsTakenForFailedIsToldSoWhenItCompares() {
+    void aDeadPeerLearnsOfItsDeathThroughAntiEntropy() {
         meetAll();
         fail(OTHER);
         recorder.sent();

@@ -2,7 +2,7 @@ package dev.casty.cluster.membership;
 
 import static dev.casty.cluster.membership.SimulatedCluster.SECOND;
 
-/** What all nodes of a cluster send together, since it was asked the last time. */
+/** Counts the bytes and rumors that all nodes have sent since the last reset. */
 final class Traffic {
     private final SimulatedCluster cluster;
     private long since;

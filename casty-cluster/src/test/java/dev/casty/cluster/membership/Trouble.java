@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Faults of all kinds, by chance, one upon the other, for some time. Then all is well again. */
+/** Injects random, overlapping faults into a simulated cluster for a while, and then heals them. */
 final class Trouble {
     private static final int SECONDS = 60;
 
@@ -23,7 +23,7 @@ final class Trouble {
         cluster.wire().refuses = random.nextBoolean();
     }
 
-    /** Makes trouble. When it returns, all faults are over and everybody runs who was not killed for good. */
+    /** Runs the faults. On return all have ended, and every node that wasn't permanently killed is running. */
     void make() {
         int faults = 2 + random.nextInt(14);
         for (int fault = 0; fault < faults; fault++) {
@@ -37,7 +37,7 @@ final class Trouble {
         over = true;
         cluster.wire().heal();
         cluster.nodes().forEach(SimulatedNode::resume);
-        // Through it the others join.
+        // Node 0 is the seed of the others.
         if (!cluster.isRunning(0) || !cluster.node(0).isMember()) {
             cluster.kill(0);
             start(0);

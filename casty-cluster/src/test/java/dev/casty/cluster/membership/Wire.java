@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/** What the network does to a message on its way: the faults of the moment. */
+/** The current faults of the simulated network: loss, duplication, delay and broken links. */
 final class Wire {
     static final long MILLI = 1_000_000;
 
@@ -15,7 +15,7 @@ final class Wire {
     double loss;
     double duplication;
     long maxDelay = 2 * MILLI;
-    /** Whether who sends to a place where no process is hears that at once. */
+    /** Whether sending to an address without a process reports a refused connection. */
     boolean refuses;
 
     private record Link(NodeAddress from, NodeAddress to) {}
@@ -24,12 +24,12 @@ final class Wire {
         this.random = random;
     }
 
-    /** Nothing gets from here to there any more. */
+    /** Drops all messages in one direction. */
     void cut(NodeAddress from, NodeAddress to) {
         cuts.add(new Link(from, to));
     }
 
-    /** As {@link #cut}, and who sends is told that nobody listens there, as by a firewall that rejects. */
+    /** Like {@link #cut}, but the sender sees a refused connection, as with a rejecting firewall. */
     void reject(NodeAddress from, NodeAddress to) {
         cut(from, to);
         rejects.add(new Link(from, to));
@@ -44,7 +44,7 @@ final class Wire {
         rejects.remove(new Link(from, to));
     }
 
-    /** All is well from now on. */
+    /** Removes all faults. */
     void heal() {
         cuts.clear();
         rejects.clear();
@@ -57,7 +57,7 @@ final class Wire {
         return !cuts.isEmpty() && cuts.contains(new Link(from, to));
     }
 
-    /** How many times a message arrives. */
+    /** Returns how many copies of a message arrive. */
     int copies(NodeAddress from, NodeAddress to) {
         if (isCut(from, to) || loss > 0 && random.nextDouble() < loss) {
             return 0;
@@ -65,7 +65,7 @@ final class Wire {
         return duplication > 0 && random.nextDouble() < duplication ? 2 : 1;
     }
 
-    /** How long one is on its way. Each takes its own time, so that they overtake each other. */
+    /** Returns a random delay per message, so that messages are reordered. */
     long delay() {
         return random.nextLong(maxDelay / 20, maxDelay);
     }

@@ -23,7 +23,7 @@ class BarriersTest {
     private final LinkedNode there = here.another();
     private final Barriers barriers = new Barriers();
     private final Barriers others = new Barriers();
-    /** Those that have come, and were not reached yet. */
+    /** The barriers that have arrived but have not been reached. */
     private final List<Barrier> waiting = new ArrayList<>();
 
     private int reached;
@@ -43,7 +43,7 @@ class BarriersTest {
     }
 
     @Test
-    void aBarrierIsReachedWhenTheOtherNodeSaysSo() {
+    void aBarrierIsReachedWhenThePeerConfirmsIt() {
         assertThat(reached).isZero();
         assertThat(barriers.isEmpty()).isFalse();
 
@@ -55,7 +55,7 @@ class BarriersTest {
     }
 
     @Test
-    void aBarrierCanFollowAllThatWasSentToANode() {
+    void theNoActorAddressSurvivesARoundTrip() {
         var out = Unpooled.buffer();
 
         Barriers.NOBODY.write(out);
@@ -65,7 +65,7 @@ class BarriersTest {
     }
 
     @Test
-    void nothingComesFromANodeThatIsTakenForGoneSoItsBarriersAreReached() {
+    void barriersToADeadNodeAreReached() {
         barriers.failed(here.to(there));
 
         assertThat(reached).isOne();

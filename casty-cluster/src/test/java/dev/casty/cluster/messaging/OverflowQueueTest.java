@@ -45,13 +45,13 @@ class OverflowQueueTest {
     }
 
     @Test
-    void theSenderIsToldOnceToSendNoMore() {
+    void theSenderIsPausedOnce() {
         assertThat(told).containsExactly(ItemKind.HOLD);
         assertThat(overflow.isBefore(ACTOR)).isTrue();
     }
 
     @Test
-    void whatWaitsIsDeliveredInOrderAsThereIsRoomAndThenTheSenderGoesOn() {
+    void bufferedMessagesAreDeliveredInOrderBeforeTheSenderResumes() {
         room = 2;
         overflow.hasRoom(ACTOR);
         assertThat(delivered).containsExactly(1L, 2L);

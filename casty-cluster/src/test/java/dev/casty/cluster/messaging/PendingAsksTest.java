@@ -93,7 +93,7 @@ class PendingAsksTest {
     }
 
     @Test
-    void anAskIsRemovedOnceAndByWhoIsToAnswerIt() {
+    void anAskIsRemovedOnceAndOnlyByItsPeer() {
         var ask = new Question();
         long number = add(ask, PEER);
         assertThat(pending.ask(number)).isSameAs(ask);
@@ -106,7 +106,7 @@ class PendingAsksTest {
     }
 
     @Test
-    void allAreFoundHoweverManyWait() {
+    void allAsksAreFoundAfterTheTableGrows() {
         var random = new SplittableRandom(3);
         var waiting = new HashMap<Long, Ask>();
         var numbers = new ArrayList<Long>();
@@ -123,7 +123,7 @@ class PendingAsksTest {
         }
         waiting.forEach((number, ask) -> assertThat(pending.ask(number)).isSameAs(ask));
         assertThat(pending.removeAllOf(OTHER)).isEmpty();
-        // Not AssertJ's comparison in any order, which looks at each pair.
+        // AssertJ's order-insensitive comparison would take quadratic time.
         var removed = pending.removeAllOf(PEER);
         assertThat(removed).hasSameSizeAs(waiting.values());
         assertThat(new HashSet<>(removed).containsAll(waiting.values())).isTrue();
@@ -131,7 +131,7 @@ class PendingAsksTest {
     }
 
     @Test
-    void whoHasStoppedWaitingMakesRoom() {
+    void theSlotOfACompletedAskIsReused() {
         var first = new Question();
         long number = add(first, PEER);
         first.complete("!");
@@ -145,7 +145,7 @@ class PendingAsksTest {
     }
 
     @Test
-    void whoWaitsForLongIsShownOnce() {
+    void aLongPendingAskIsReportedOnce() {
         long number = add(new Question(), PEER);
         assertThat(pending.grow()).isEmpty();
         assertThat(pending.grow()).containsOnlyKeys(number);
@@ -153,7 +153,7 @@ class PendingAsksTest {
     }
 
     @Test
-    void nobodyLooksWhileNobodyBlocks() {
+    void theCallbackRunsOnlyForBlockingAsks() {
         var called = new AtomicInteger();
         pending.whenAnyBlocks(called::incrementAndGet);
         add(new Question(), PEER);
@@ -170,7 +170,7 @@ class PendingAsksTest {
     }
 
     @Test
-    void whatIsForgottenIsNotThere() {
+    void aForgottenAskIsRemoved() {
         long number = add(new Question(), PEER);
         pending.forget(number);
         pending.forget(number);
@@ -178,7 +178,7 @@ class PendingAsksTest {
     }
 
     @Test
-    void threadsThatAddWhileOthersRemoveLoseNothing() throws InterruptedException {
+    void concurrentAddsAndRemovesLoseNothing() throws InterruptedException {
         var added = new ConcurrentLinkedQueue<Long>();
         var removed = new ConcurrentHashMap<Long, Boolean>();
         int each = 40_000;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 
-/** Two sessions with a network between them that loses, repeats, delays and reorders frames, in virtual time, from a seed. */
+/** Two sessions connected by a seeded network that loses, duplicates, delays and reorders frames, in virtual time. */
 final class LossyPair {
     private static final long MAX_DELAY_NANOS = 50_000_000;
 
@@ -24,7 +24,6 @@ final class LossyPair {
 
     private record Due(long time, long order, Runnable task) {}
 
-    /** One of the two. */
     final class End implements Session.Effects {
         final int index;
         final List<Long> received = new ArrayList<>();
@@ -41,7 +40,7 @@ final class LossyPair {
         }
 
         void say(long number) {
-            // As a part is that was cut off from another one.
+            // Uses a non-zero reader index, like a chunk sliced from a larger buffer.
             session.send(Unpooled.buffer().writeByte(9).writeLong(number).skipBytes(1), true, now);
             arm();
         }
@@ -55,7 +54,7 @@ final class LossyPair {
             }
         }
 
-        /** As a process that has taken the other one for gone, long ago. */
+        /** Simulates a process that declared its peer dead long ago and has discarded its state. */
         void forget() {
             session = Session.first(1 - index, ++sessions, this);
         }
@@ -132,7 +131,7 @@ final class LossyPair {
         due.add(new Due(time, order++, task));
     }
 
-    /** Lets nothing through, or whatever the loss lets. */
+    /** Drops all frames while enabled. */
     void cut(boolean on) {
         cut = on;
     }

@@ -20,7 +20,7 @@ class SessionTest {
     }
 
     @Test
-    void everythingArrivesOnceAndInOrderOverANetworkThatLosesRepeatsAndReorders() {
+    void chunksArriveOnceAndInOrderOverAnUnreliableNetwork() {
         Seeds.forEach(SEEDS, seed -> {
             var pair = new LossyPair(seed);
             var random = new SplittableRandom(seed);
@@ -47,7 +47,7 @@ class SessionTest {
     }
 
     @Test
-    void whoIsForgottenIsToldAndBeginsAnew() {
+    void aForgottenSessionIsNotifiedAndRestarts() {
         Seeds.forEach(SEEDS / 10, seed -> {
             var pair = new LossyPair(seed);
             var random = new SplittableRandom(seed);
@@ -58,7 +58,7 @@ class SessionTest {
                     pair.end(1).say(said);
                     pair.run(random.nextLong(SECOND / 10));
                 }
-                // Until all has arrived, and what is on its way, too.
+                // Run until everything has arrived, including frames still in flight.
                 pair.run(200 * SECOND);
                 pair.end(1).forget();
                 pair.end(0).say(said++);
@@ -75,7 +75,7 @@ class SessionTest {
     }
 
     @Test
-    void whatIsGivenUpIsToldAndNeverComesAfterWhatIsSaidLater() {
+    void abandonedChunksAreReportedAndNeverOvertakeLaterOnes() {
         Seeds.forEach(SEEDS, seed -> {
             var pair = new LossyPair(seed);
             var random = new SplittableRandom(seed);
@@ -92,7 +92,7 @@ class SessionTest {
             pair.run(200 * SECOND);
             var received = pair.end(1).received;
             assertThat(received).as("seed %s", seed).isSorted().doesNotHaveDuplicates();
-            // Of what did not arrive all was told; what was told may have arrived.
+            // Every missing chunk was reported, but a reported chunk may still have arrived.
             var missing = new ArrayList<>(numbers(0, said));
             missing.removeAll(received);
             assertThat(pair.end(0).lost).as("seed %s", seed).containsAll(missing);
@@ -101,7 +101,7 @@ class SessionTest {
     }
 
     @Test
-    void anotherProcessAtTheSameAddressTakesNothing() {
+    void anotherProcessAtTheSameAddressIgnoresTheFrames() {
         var pair = new LossyPair(1);
         pair.loss(0);
         pair.end(0).say(7);
@@ -115,7 +115,7 @@ class SessionTest {
     }
 
     @Test
-    void bytesThatAreNoFrameAreRefused() {
+    void anInvalidHeaderIsRejected() {
         var session = Session.first(1, 1, new LossyPair(1).end(0));
         assertThat(session.receive(0, Unpooled.buffer().writeLong(1), 0)).isFalse();
         assertThat(session.receive(0, Unpooled.wrappedBuffer(new byte[40]), 0)).isFalse();
@@ -131,7 +131,7 @@ class SessionTest {
     }
 
     @Test
-    void moreThanTheWindowWaitsForAcknowledgements() {
+    void chunksBeyondTheWindowAreQueued() {
         var pair = new LossyPair(1);
         pair.cut(true);
         var session = Session.first(1, 1, pair.end(0));

@@ -12,7 +12,7 @@ class BackoffTest {
     private final Backoff backoff = new Backoff(FIRST, Duration.ofSeconds(5));
 
     @Test
-    void eachPauseIsUpToTwiceAsLongAsTheOneBefore() {
+    void eachDelayIsUpToTwiceThePreviousOne() {
         for (long most : new long[] {50, 100, 200, 400, 800, 1_600, 3_200, 5_000, 5_000}) {
             assertThat(Duration.ofNanos(backoff.nextNanos()))
                     .isBetween(Duration.ofMillis(most / 2), Duration.ofMillis(most));
@@ -20,14 +20,14 @@ class BackoffTest {
     }
 
     @Test
-    void itNeverGetsLongerThanTheLongest() {
+    void theDelayNeverExceedsTheMaximum() {
         for (int i = 0; i < 1_000; i++) {
             assertThat(Duration.ofNanos(backoff.nextNanos())).isBetween(Duration.ofMillis(25), Duration.ofSeconds(5));
         }
     }
 
     @Test
-    void pausesAreAMatterOfChance() {
+    void delaysHaveJitter() {
         var pauses = new HashSet<Long>();
         for (int i = 0; i < 20; i++) {
             pauses.add(new Backoff(FIRST, FIRST).nextNanos());
@@ -36,7 +36,7 @@ class BackoffTest {
     }
 
     @Test
-    void afterAResetItIsShortAgain() {
+    void aResetRestoresTheInitialDelay() {
         backoff.nextNanos();
         backoff.nextNanos();
 

@@ -25,7 +25,7 @@ class BusyPollingTest {
     }
 
     @Test
-    void afterAMessageTheLoopLooksForSomeTimeBeforeItSleeps() throws Exception {
+    void theLoopSpinsBrieflyAfterAMessage() throws Exception {
         messages++;
         assertThat(next(false)).isEqualTo(SelectStrategy.CONTINUE);
         now += BusyPolling.LINGER_NANOS - 1;
@@ -35,7 +35,7 @@ class BusyPollingTest {
     }
 
     @Test
-    void itLooksAnewAfterTheNextOne() throws Exception {
+    void eachMessageRestartsTheSpin() throws Exception {
         messages++;
         next(false);
         now += BusyPolling.LINGER_NANOS;
@@ -49,7 +49,7 @@ class BusyPollingTest {
     }
 
     @Test
-    void afterTimersAndWhatNodesSayToEachOtherItSleepsAtOnce() throws Exception {
+    void theLoopDoesNotSpinAfterTimersOrControlTraffic() throws Exception {
         assertThat(next(true)).isZero();
         assertThat(next(false)).isEqualTo(SelectStrategy.SELECT);
         ready = 1;
@@ -59,7 +59,7 @@ class BusyPollingTest {
     }
 
     @Test
-    void whileMuchIsToBeDoneItSleepsAtOnceAndAsksTheSystemNoMoreThanItMust() throws Exception {
+    void underHeavyLoadTheLoopBlocksWithoutExtraPolls() throws Exception {
         next(false);
         now += MILLI;
         bytes += 10_001;
@@ -77,7 +77,7 @@ class BusyPollingTest {
     }
 
     @Test
-    void aCoreAloneIsNotKeptFromOthers() throws Exception {
+    void aSingleCoreNeverSpins() throws Exception {
         var alone = new BusyPolling(() -> bytes, () -> messages, () -> now, 1);
         assertThat(alone.calculateStrategy(() -> 0, false)).isEqualTo(SelectStrategy.SELECT);
         assertThat(alone.calculateStrategy(() -> 3, true)).isEqualTo(3);

@@ -16,7 +16,7 @@ import java.util.Random;
 import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.Test;
 
-/** Which of several connections is used, in a model of two nodes and what is on its way between them. */
+/** Tests the choice between duplicate connections, using a model of two nodes and their in-flight messages. */
 class ConnectionTest {
     private static final int SEEDS = Depth.scaled(20_000);
     private static final int STEPS = 40;
@@ -141,9 +141,9 @@ class ConnectionTest {
         }
     }
 
-    /** Whoever dials, loses a connection and hears of it when: in the end both use the same one, or none. */
+    /** Covers random interleavings of dials, connection losses and message deliveries. */
     @Test
-    void bothEndsUseTheSameConnectionInTheEnd() {
+    void bothEndsEventuallyUseTheSameConnection() {
         var connected = new LongAdder();
         Seeds.forEach(SEEDS, seed -> {
             var random = new Random(seed);
@@ -166,7 +166,7 @@ class ConnectionTest {
     }
 
     @Test
-    void ofTwoDialedAtOnceTheSmallerNodesIsUsed() {
+    void whenDialsCrossTheLowerNodesConnectionWins() {
         Seeds.forEach(Depth.scaled(1_000), seed -> {
             var nodes = pair();
             nodes.get(0).dial(0);

@@ -19,11 +19,11 @@ class HostLookupTest {
     }
 
     @Test
-    void eachLookUpIsAnsweredAnew() {
+    void lookupsBypassTheDnsCache() {
         for (int i = 1; i < 20; i++) {
             TestHosts.set("moving.service.test", "10.0.0." + i);
             int last = i;
-            // Twice in 4,096 times the name is written as before.
+            // A spelling repeats about twice in 4,096 lookups.
             await().atMost(Duration.ofMinutes(1))
                     .pollInterval(Duration.ofMillis(1))
                     .until(() -> addressesOf("moving.service.test").equals(List.of("10.0.0." + last)));
@@ -31,7 +31,7 @@ class HostLookupTest {
     }
 
     @Test
-    void whoeverAsksOftenMeetsAllFirst() {
+    void everyAddressEventuallyComesFirst() {
         TestHosts.set("many.test", "10.0.0.1", "10.0.0.2", "0:0:0:0:0:0:0:7", "10.0.0.3");
         var first = new HashSet<String>();
         await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofMillis(1)).until(() -> {
@@ -43,18 +43,18 @@ class HostLookupTest {
     }
 
     @Test
-    void aHostThatNobodyKnowsHasNoAddresses() {
+    void anUnknownHostHasNoAddresses() {
         assertThat(addressesOf("nobody.test")).isEmpty();
     }
 
     @Test
-    void anAddressIsItself() {
+    void anIpLiteralResolvesToItself() {
         assertThat(addressesOf("127.0.0.2")).containsExactly("127.0.0.2");
         assertThat(addressesOf("fe80::1")).containsExactly("fe80:0:0:0:0:0:0:1");
     }
 
     @Test
-    void aNameIsWrittenInManyWaysAndStaysTheSame() {
+    void spellingsOfANameDifferOnlyInCase() {
         var host = "shop-0.shop.default.svc.cluster.local";
         var ways = IntStream.range(0, 10_000)
                 .mapToObj(bits -> HostLookup.written(host, bits))

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What a node makes of those whom it dials, and who answer otherwise than a node. */
+/** Tests how a dialing node handles servers that violate the handshake protocol. */
 @ExtendWith(LeakCheck.class)
 class HostileAcceptorsTest {
     private TestNode node = TestNode.start(settings -> settings.handshakes(Duration.ofMinutes(1), 10));
@@ -47,7 +47,7 @@ class HostileAcceptorsTest {
     private static void awaitEnd(Socket socket) throws IOException {
         socket.setSoTimeout(20_000);
         while (socket.getInputStream().read() >= 0) {
-            // The greeting.
+            // Discard the hello.
         }
     }
 
@@ -63,7 +63,7 @@ class HostileAcceptorsTest {
     }
 
     @Test
-    void noiseIsNoAnswer() throws IOException {
+    void aGarbageReplyIsMalformed() throws IOException {
         Seeds.forEach(30, seed -> {
             var noise = new byte[500];
             new Random(seed).nextBytes(noise);
@@ -76,7 +76,7 @@ class HostileAcceptorsTest {
     }
 
     @Test
-    void silenceIsNoAnswer() throws IOException {
+    void aSilentServerTimesOut() throws IOException {
         node.close();
         node = TestNode.start(settings -> settings.handshakes(Duration.ofMillis(500), 10));
         answer();
@@ -85,16 +85,16 @@ class HostileAcceptorsTest {
     }
 
     @Test
-    void aVersionThatWasNotOfferedIsNotSpoken() throws IOException {
+    void aVersionThatWasNotOfferedIsRefused() throws IOException {
         answer(accepted(2, "test", address));
 
         expect(Refusal.NO_COMMON_VERSION);
-        expectToBeTold("this node speaks version 1, that one version 2");
+        expectToBeTold("this node supports version 1, the peer version 2");
     }
 
     @Test
-    void versionsThatDoNotSpeakWithEachOtherAreNamed() throws IOException {
-        var text = "no common version of the protocol: this node speaks versions 2 to 3, that one version 1";
+    void aVersionMismatchNamesBothVersions() throws IOException {
+        var text = "no common protocol version: this node supports versions 2 to 3, the peer version 1";
         answer(Stranger.greeting(new Answer.Refused(Refusal.NO_COMMON_VERSION, text, address)::write));
 
         expect(Refusal.NO_COMMON_VERSION);
@@ -104,25 +104,25 @@ class HostileAcceptorsTest {
     private void expectToBeTold(String text) {
         await().atMost(Duration.ofMinutes(1)).until(() -> node.unreached.containsKey(address));
         assertThat(node.unreached.get(address).kind()).isEqualTo(Unreached.Kind.REFUSED);
-        assertThat(node.unreached.get(address).text()).contains(text, "bring both to versions of Casty");
+        assertThat(node.unreached.get(address).text()).contains(text, "adjacent versions of Casty");
     }
 
     @Test
-    void anAcceptorOfAnotherClusterIsLeft() throws IOException {
+    void aServerFromAnotherClusterIsRefused() throws IOException {
         answer(accepted(1, "another", address));
 
         expect(Refusal.OTHER_CLUSTER);
     }
 
     @Test
-    void anAcceptorWithAnotherAddressIsLeft() throws IOException {
+    void aServerWithAnotherAddressIsRefused() throws IOException {
         answer(accepted(1, "test", new NodeAddress("another.example", 7100)));
 
         expect(Refusal.NOT_THIS_NODE);
     }
 
     @Test
-    void aRefusalOfALaterVersionIsUnderstoodAsOne() throws IOException {
+    void anUnknownRefusalCodeStillCountsAsARefusal() throws IOException {
         answer(Stranger.greeting(out -> {
             out.writeByte(77);
             HandshakeFields.write(out, "for a reason that is not known yet");
@@ -133,7 +133,7 @@ class HostileAcceptorsTest {
     }
 
     @Test
-    void whoEndsTheConnectionIsDialedAgain() throws IOException {
+    void aServerThatClosesTheConnectionIsDialedAgain() throws IOException {
         node.send(address, Lane.CONTROL, "hello");
         server.accept().close();
         await().atMost(Duration.ofMinutes(1))

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
-/** What strangers do to a node without TLS. Whatever it is, a good node's connection stays. */
+/** Tests misbehaving clients against a plaintext node. A legitimate peer's connection must survive each of them. */
 @ExtendWith(LeakCheck.class)
 class HostilePeersTest {
     private static final int MOST_HANDSHAKES = 32;
@@ -46,7 +46,7 @@ class HostilePeersTest {
         friend.reach(node, "hello");
     }
 
-    /** Only for tests that wait for the timeout. In all others it could strike first on a busy machine. */
+    /** Only for tests that wait for the timeout. In others it could expire first on a busy machine. */
     private void restartWithShortHandshakeTimeout() {
         theFriendsConnectionHasStayed();
         meet(Duration.ofMillis(500));
@@ -69,7 +69,7 @@ class HostilePeersTest {
         return stranger;
     }
 
-    /** A number of the node's, above which nobody comes but strangers. */
+    /** Waits for a counter that only the misbehaving clients increase. */
     private void awaitCount(ToLongFunction<TransportCounters> number, long expected) {
         await().atMost(Duration.ofMinutes(1)).until(() -> number.applyAsLong(node.transport.counters()) >= expected);
         assertThat(number.applyAsLong(node.transport.counters())).isEqualTo(expected);
@@ -84,7 +84,7 @@ class HostilePeersTest {
     }
 
     @Test
-    void whatIsNoHandshakeIsClosedAtTheFirstWrongByte() {
+    void anInvalidHandshakeIsClosedAtTheFirstWrongByte() {
         var stranger = stranger();
 
         stranger.send(ascii("GET"));
@@ -94,7 +94,7 @@ class HostilePeersTest {
     }
 
     @Test
-    void aGreetingThatIsTooLongIsNotWaitedFor() {
+    void anOversizedHandshakeIsRefusedImmediately() {
         var stranger = stranger();
 
         stranger.send(ascii("CASTY\0\r\n\u0004\u0000"));
@@ -104,7 +104,7 @@ class HostilePeersTest {
     }
 
     @Test
-    void aGreetingWhoseContentIsShorterThanItSaysIsMalformed() {
+    void aHandshakeWithATruncatedFieldIsMalformed() {
         var stranger = stranger();
 
         stranger.send(Stranger.greeting(out -> {
@@ -117,7 +117,7 @@ class HostilePeersTest {
     }
 
     @Test
-    void anAddressThatIsNoneIsMalformed() {
+    void anInvalidAddressIsMalformed() {
         var stranger = stranger();
 
         stranger.send(Stranger.hello(
@@ -128,17 +128,17 @@ class HostilePeersTest {
     }
 
     @Test
-    void anotherClusterIsRefusedByName() {
+    void anotherClusterIsRefusedWithAReason() {
         expectRefusal(Refusal.OTHER_CLUSTER, VersionRange.SPOKEN, "another", node.peer.address());
     }
 
     @Test
-    void anotherVersionIsRefusedByName() {
+    void anotherVersionIsRefusedWithAReason() {
         expectRefusal(Refusal.NO_COMMON_VERSION, new VersionRange(2, 9), "test", node.peer.address());
     }
 
     @Test
-    void whoMeansAnotherNodeIsRefusedByName() {
+    void aHelloForAnotherNodeIsRefusedWithAReason() {
         expectRefusal(Refusal.NOT_THIS_NODE, VersionRange.SPOKEN, "test", new NodeAddress("another.example", 7100));
     }
 
@@ -157,7 +157,7 @@ class HostilePeersTest {
 
     @ParameterizedTest(name = "length {0}, lane {1}")
     @CsvSource({"262145, 1", "16777215, 3", "10, 4", "10, 255", "0, 1"})
-    void aFrameThatNoNodeSendsEndsTheConnection(int length, int lane) {
+    void anInvalidFrameClosesTheConnection(int length, int lane) {
         var stranger = Stranger.welcomedBy(node, 1);
         strangers.add(stranger);
 
@@ -169,7 +169,7 @@ class HostilePeersTest {
     }
 
     @Test
-    void aFrameWithoutItsEndIsNotReceived() {
+    void aTruncatedFrameIsNotDelivered() {
         try (var stranger = Stranger.welcomedBy(node, 1)) {
             stranger.send(Stranger.frame(1_000, 1, 999));
         }
@@ -179,7 +179,7 @@ class HostilePeersTest {
     }
 
     @Test
-    void whoHoldsConnectionsOpenKeepsNobodyOut() {
+    void idleConnectionsDoNotLockOutNewNodes() {
         for (int i = 0; i < 2_000; i++) {
             stranger().send(ascii("CASTY"));
         }
@@ -188,12 +188,12 @@ class HostilePeersTest {
             newcomer.reach(node, "new here");
         }
 
-        // The oldest handshakes make room for newer ones, and one of them for the newcomer.
+        // Newer handshakes evict the oldest ones, and so does the newcomer's.
         awaitRefused(Refusal.TOO_MANY, 2_000 - MOST_HANDSHAKES + 1);
     }
 
     @Test
-    void aHandshakeHasAnEndHoweverBusyItLooks() {
+    void aTrickledHandshakeStillTimesOut() {
         restartWithShortHandshakeTimeout();
         var stranger = stranger();
         var hello = Stranger.hello(node, 1);
@@ -211,7 +211,7 @@ class HostilePeersTest {
     }
 
     @Test
-    void noiseInsteadOfAHandshakeIsRefused() {
+    void garbageInsteadOfAHandshakeIsRefused() {
         restartWithShortHandshakeTimeout();
         Seeds.forEach(FUZZED, seed -> {
             var random = new Random(seed);
@@ -225,7 +225,7 @@ class HostilePeersTest {
         assertThat(node.received).containsOnly("hello");
     }
 
-    /** With one to three bytes changed, so that it may even be right. */
+    /** Changes one to three bytes, so the result may still be valid. */
     private static byte[] damaged(Random random, byte[] bytes) {
         var changed = bytes.clone();
         for (int i = 0; i <= random.nextInt(3); i++) {
@@ -241,7 +241,7 @@ class HostilePeersTest {
     }
 
     @Test
-    void noiseAfterTheHandshakeEndsTheConnection() {
+    void garbageAfterTheHandshakeClosesTheConnection() {
         Seeds.forEach(FUZZED, seed -> {
             var random = new Random(seed);
             var stranger = Stranger.welcomedBy(node, (int) (1 + seed - Seeds.first()));
@@ -249,7 +249,7 @@ class HostilePeersTest {
             var good = Stranger.frame(100, random.nextInt(4), 100);
             stranger.send(good);
             stranger.send(random.nextBoolean() ? noise(random, 2_000) : damaged(random, good));
-            // Whatever was understood up to here, this is no frame, or the end of one and then none.
+            // Wherever the decoder is now, these bytes lead to an invalid frame.
             stranger.send(bytesOf(0xff, 2 * Transport.MAX_FRAME));
             stranger.awaitEnd();
         });
@@ -264,7 +264,7 @@ class HostilePeersTest {
     }
 
     @Test
-    void aMachineIsOnlySoManyNodes() {
+    void connectionsPerHostAreLimited() {
         try (var host = TestNode.start(settings -> settings.nodesPerHost(3))) {
             for (int port = 1; port <= 3; port++) {
                 strangers.add(Stranger.welcomedBy(host, port));
@@ -296,9 +296,9 @@ class HostilePeersTest {
         }
     }
 
-    /** It has been restarted, say, and nobody has told this node that the former connection is gone. */
+    /** For example, the peer has restarted and this node hasn't noticed that the old connection is dead. */
     @Test
-    void aNodeThatComesAgainTakesThePlaceOfItsFormerConnection() {
+    void aReconnectReplacesThePreviousConnection() {
         try (var host = TestNode.start(settings -> settings.nodesPerHost(1));
                 var former = Stranger.welcomedBy(host, 1)) {
             for (int uid = 100; uid < 120; uid++) {
@@ -315,7 +315,7 @@ class HostilePeersTest {
     }
 
     @Test
-    void oneMachineLeavesRoomForOthers() {
+    void theLimitOfOneHostDoesNotAffectOthers() {
         try (var host = TestNode.start(settings -> settings.nodesPerHost(2));
                 var newcomer = TestNode.start()) {
             for (int port = 1; port <= 2; port++) {
@@ -334,7 +334,7 @@ class HostilePeersTest {
     }
 
     @Test
-    void aPeerThatFallsSilentIsGivenUp() {
+    void aSilentPeerIsDisconnected() {
         try (var impatient = TestNode.start(settings -> settings.silence(Duration.ofMillis(200)))) {
             var stranger = Stranger.welcomedBy(impatient, 1);
 
@@ -347,7 +347,7 @@ class HostilePeersTest {
     }
 
     @Test
-    void aPeerThatOnlyGivesSignsOfLifeStays() {
+    void heartbeatsKeepAnIdleConnectionOpen() {
         try (var impatient = TestNode.start(settings -> settings.silence(Duration.ofSeconds(2)));
                 var other = TestNode.start(settings -> settings.silence(Duration.ofSeconds(2)))) {
             impatient.reach(other, "hello");
@@ -363,7 +363,7 @@ class HostilePeersTest {
     }
 
     @Test
-    void theLogHasNothingThatAStrangerSends() {
+    void peerInputNeverAppearsInTheLog() {
         var log = new ListAppender<ILoggingEvent>();
         var logger = (Logger) LoggerFactory.getLogger(NettyTransport.class);
         logger.setLevel(Level.TRACE);
@@ -398,6 +398,6 @@ class HostilePeersTest {
                 .noneMatch(line -> line.contains("evil"));
         assertThat(log.list)
                 .extracting(ILoggingEvent::getFormattedMessage)
-                .anyMatch(line -> line.matches("casty: no connection with /127.0.0.1:\\d+: no handshake of a node .*"));
+                .anyMatch(line -> line.matches("casty: no connection with /127.0.0.1:\\d+: invalid handshake .*"));
     }
 }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What strangers do to a node with TLS. Whatever it is, a good node's connection stays. */
+/** Tests misbehaving clients against a node with TLS. A legitimate peer's connection must survive each of them. */
 @ExtendWith(LeakCheck.class)
 class HostileTlsPeersTest {
     private static final String HERE = "127.0.0.1";
@@ -49,7 +49,7 @@ class HostileTlsPeersTest {
         friend.reach(node, "hello");
     }
 
-    /** Only for tests that wait for the timeout. In all others it could strike first on a busy machine. */
+    /** Only for tests that wait for the timeout. In others it could expire first on a busy machine. */
     private void restartWithShortHandshakeTimeout() {
         theFriendsConnectionHasStayed();
         meet(Duration.ofSeconds(1));
@@ -80,7 +80,7 @@ class HostileTlsPeersTest {
     }
 
     @Test
-    void aGreetingInClearIsAnsweredInClear() {
+    void aPlaintextHelloIsRefusedInPlaintext() {
         var stranger = stranger();
 
         stranger.send(Stranger.hello(node, 1));
@@ -94,7 +94,7 @@ class HostileTlsPeersTest {
     }
 
     @Test
-    void noiseIsRefused() {
+    void garbageIsRefused() {
         restartWithShortHandshakeTimeout();
         int strangers = Depth.scaled(200);
         long before = refusals();
@@ -117,14 +117,14 @@ class HostileTlsPeersTest {
     }
 
     @Test
-    void whoHasNoCertificateGetsNoFurther() throws SSLException {
+    void aClientWithoutACertificateIsRefused() throws SSLException {
         connect(tls().build(), "TLSv1.3", Stranger.hello(node, 1));
 
         awaitRefused(Refusal.UNTRUSTED, 1);
     }
 
     @Test
-    void anOldVersionOfTlsGetsNoFurther() throws SSLException {
+    void anOldTlsVersionIsRefused() throws SSLException {
         var own = authority.issue(files.resolve("old"), HERE);
 
         connect(with(own), "TLSv1.2", Stranger.hello(node, 1));
@@ -158,10 +158,10 @@ class HostileTlsPeersTest {
         }
     }
 
-    /** Each of them costs the node the beginning of a handshake. */
+    /** Each one costs the node the first part of a TLS handshake. */
     @Test
     @Slow
-    void handshakesThatAreBegunAndLeftKeepNobodyOut() throws SSLException {
+    void abandonedHandshakesDoNotLockOutNewNodes() throws SSLException {
         restartWithShortHandshakeTimeout();
         var client = tls().build();
         for (int i = 0; i < 300; i++) {
@@ -177,7 +177,7 @@ class HostileTlsPeersTest {
     }
 
     @Test
-    void aCertificateOpensNoDoorForNoise() throws SSLException {
+    void garbageIsRefusedEvenWithAValidCertificate() throws SSLException {
         var own = authority.issue(files.resolve("own"), HERE);
 
         connect(with(own), "TLSv1.3", "what is this?".getBytes(StandardCharsets.US_ASCII));

@@ -23,7 +23,7 @@ class IdentityTest {
     }
 
     @Test
-    void aNameIsComparedWithoutCase() throws Exception {
+    void namesAreComparedIgnoringCase() throws Exception {
         var certificate = certificate("Node-1.example");
 
         assertThat(Identity.isOf(certificate, "node-1.EXAMPLE")).isTrue();
@@ -33,7 +33,7 @@ class IdentityTest {
     }
 
     @Test
-    void aStarStandsForOneLabel() throws Exception {
+    void aWildcardMatchesOneLabel() throws Exception {
         var certificate = certificate("*.nodes.example", "*.com");
 
         assertThat(Identity.isOf(certificate, "a.nodes.example")).isTrue();
@@ -52,14 +52,14 @@ class IdentityTest {
         assertThat(Identity.isOf(certificate, "10.0.0.6")).isFalse();
     }
 
-    /** An attacker who owns a name must not stand for an address by writing it as one. */
+    /** Otherwise the owner of a DNS name could impersonate an IP address. */
     @Test
-    void aNameThatLooksLikeAnAddressStandsForNone() throws Exception {
+    void aDnsNameNeverMatchesAnIpAddress() throws Exception {
         assertThat(Identity.isOf(certificate("*.0.0.5"), "10.0.0.5")).isFalse();
     }
 
     @Test
-    void theSubjectSaysNothing() throws Exception {
+    void theSubjectIsIgnored() throws Exception {
         assertThat(Identity.isOf(certificate("other.example"), "a node")).isFalse();
     }
 }

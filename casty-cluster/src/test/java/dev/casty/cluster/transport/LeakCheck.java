@@ -12,7 +12,7 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.slf4j.LoggerFactory;
 
-/** Follows every buffer, and fails a test class after which one was not released. */
+/** Tracks every Netty buffer, and fails a test class that leaks one. */
 final class LeakCheck implements BeforeAllCallback, AfterAllCallback {
     private static final int COLLECTIONS = 5;
 
@@ -28,7 +28,7 @@ final class LeakCheck implements BeforeAllCallback, AfterAllCallback {
         logger.addAppender(leaks);
     }
 
-    /** Netty tells of a lost buffer when the next one is made after it was collected. */
+    /** Netty reports a leaked buffer on the first allocation after it has been garbage-collected. */
     @Override
     public void afterAll(ExtensionContext context) throws InterruptedException {
         for (int i = 0; i < COLLECTIONS; i++) {

@@ -65,7 +65,7 @@ class LinksTest {
     }
 
     @Test
-    void anAddressWithoutAnyUseIsForgotten() {
+    void anIdleEndpointIsRetired() {
         var link = links.to(NOBODY);
         assertThat(links.to(NOBODY)).isSameAs(link);
 
@@ -75,7 +75,7 @@ class LinksTest {
     }
 
     @Test
-    void anAddressThatIsBeingDialedIsNotForgotten() {
+    void aDialingEndpointIsNotRetired() {
         var link = links.to(NOBODY);
         threads.submit(() -> {
                     link.send(Lane.CONTROL, TestNode.frame("hello"));
@@ -86,9 +86,9 @@ class LinksTest {
         assertThat(links.to(NOBODY)).isSameAs(link);
     }
 
-    /** A sender may have got it just before. */
+    /** A sender may have obtained the endpoint just before it was retired. */
     @Test
-    void whatIsSentOverAForgottenLinkGoesByTheNextOne() {
+    void aRetiredEndpointForwardsFramesToItsSuccessor() {
         var link = links.to(NOBODY);
         sweep();
         var frame = TestNode.frame("late");

@@ -52,7 +52,7 @@ class NettyTransportTest {
     }
 
     @Test
-    void theLargestFrameArrivesWhole() {
+    void theLargestFrameArrivesIntact() {
         var one = node();
         var other = node();
         var large = "x".repeat(Transport.MAX_FRAME);
@@ -68,7 +68,7 @@ class NettyTransportTest {
     }
 
     @Test
-    void theAnswerComesOverTheSameConnection() {
+    void repliesUseTheSameConnection() {
         var one = node();
         var other = node();
         one.send(other, Lane.MESSAGES, "question");
@@ -84,7 +84,7 @@ class NettyTransportTest {
     }
 
     @Test
-    void twoThatDialEachOtherAtOnceAgreeOnOneConnectionAndLoseNothing() {
+    void crossedDialsEndWithOneConnectionAndLoseNothing() {
         for (int round = 0; round < 8; round++) {
             try (var one = TestNode.start();
                     var other = TestNode.start()) {
@@ -103,7 +103,7 @@ class NettyTransportTest {
     }
 
     @Test
-    void manyThatMeetAtOnceHaveOneConnectionAPair() {
+    void simultaneousDialsEndWithOneConnectionPerPair() {
         var all = IntStream.range(0, 8).mapToObj(i -> node()).toList();
 
         for (int round = 0; round < 3; round++) {
@@ -127,7 +127,7 @@ class NettyTransportTest {
     }
 
     @Test
-    void itTellsThatNobodyListens() {
+    void aRefusedConnectionIsReported() {
         var one = node();
         var gone = TestNode.start();
         gone.close();
@@ -139,7 +139,7 @@ class NettyTransportTest {
     }
 
     @Test
-    void aNodeThatIsBackAtItsAddressIsAnotherPeer() {
+    void aRestartedNodeIsADifferentPeer() {
         var one = node();
         var former = TestNode.start();
         one.reach(former, "before");
@@ -152,7 +152,7 @@ class NettyTransportTest {
     }
 
     @Test
-    void aNodeKnownByAnotherNameIsReached() {
+    void aNodeIsReachableByAnAlias() {
         var one = node();
         var other = node();
         var alias = new NodeAddress("localhost", other.peer.address().port());
@@ -164,7 +164,7 @@ class NettyTransportTest {
     }
 
     @Test
-    void aNodeThatReachesItselfByAnotherNameIsNotItsOwnPeer() {
+    void aNodeDoesNotConnectToItsOwnAlias() {
         var one = node();
 
         one.send(new NodeAddress("localhost", one.peer.address().port()), Lane.CONTROL, "hello");
@@ -175,10 +175,10 @@ class NettyTransportTest {
         assertThat(one.connected).isEmpty();
     }
 
-    /** It says nothing about whether the node lives. */
+    /** An unreachable address proves nothing about whether the node is alive. */
     @ParameterizedTest
     @ValueSource(strings = {"no-such-host.invalid", "255.255.255.255"})
-    void anAddressToWhichNoWayLeadsIsNotRefused(String host) {
+    void anUnreachableAddressIsNotReportedAsRefused(String host) {
         var one = node();
 
         one.send(new NodeAddress(host, 7100), Lane.CONTROL, "hello");
@@ -189,7 +189,7 @@ class NettyTransportTest {
     }
 
     @Test
-    void nodesOfAnotherClusterDoNotMeet() {
+    void nodesOfDifferentClustersDoNotConnect() {
         var one = node();
         var stranger = kept(TestNode.ofCluster("another"));
 
@@ -204,7 +204,7 @@ class NettyTransportTest {
     }
 
     @Test
-    void nodesOfClustersThatWereFoundedApartDoNotMeet() {
+    void separatelyBootstrappedClustersDoNotConnect() {
         var one = node();
         var other = node();
         var fresh = node();
@@ -214,13 +214,13 @@ class NettyTransportTest {
         one.send(other, Lane.CONTROL, "hello");
 
         await().atMost(Duration.ofMinutes(1)).until(() -> one.unreached.containsKey(other.peer.address()));
-        assertThat(one.unreached.get(other.peer.address()).text()).contains("founded apart");
+        assertThat(one.unreached.get(other.peer.address()).text()).contains("founded separately");
         fresh.reach(one, "which cluster is this?");
         fresh.reach(other, "and this?");
     }
 
     @Test
-    void aLaneThatIsFullRefusesMoreAndHoldsUpNoOther() throws InterruptedException {
+    void aFullLaneDropsFramesWithoutBlockingOthers() throws InterruptedException {
         var one = node();
         var other = node();
         var large = "x".repeat(Transport.MAX_FRAME);
@@ -249,7 +249,7 @@ class NettyTransportTest {
     }
 
     @Test
-    void whatIsCutOffBothWaysIsAsGone() {
+    void aTwoWayPartitionDropsFrames() {
         var one = node();
         var other = node();
         one.reach(other, "before");
@@ -267,7 +267,7 @@ class NettyTransportTest {
     }
 
     @Test
-    void noConnectionComesAboutWhileBothWaysAreCut() {
+    void noConnectionIsEstablishedDuringATwoWayPartition() {
         var one = node();
         var other = node();
         one.transport.block(address -> true, address -> true);
@@ -284,7 +284,7 @@ class NettyTransportTest {
     }
 
     @Test
-    void oneDirectionCanBeCutAlone() {
+    void outboundFramesCanBeBlockedAlone() {
         var one = node();
         var other = node();
         one.transport.block(other.peer.address()::equals, address -> false);
@@ -299,7 +299,7 @@ class NettyTransportTest {
     }
 
     @Test
-    void theOtherDirectionCanBeCutAlone() {
+    void inboundFramesCanBeBlockedAlone() {
         var one = node();
         var other = node();
         other.reach(one, "before");
@@ -318,7 +318,7 @@ class NettyTransportTest {
     }
 
     @Test
-    void afterItsEndNothingIsSentAndNothingKept() {
+    void framesSentAfterCloseAreReleased() {
         var one = TestNode.start();
         var other = node();
         one.reach(other, "before");
@@ -331,7 +331,7 @@ class NettyTransportTest {
     }
 
     @Test
-    void whatWasSentBeforeTheEndArrives() {
+    void framesSentBeforeCloseArrive() {
         var one = TestNode.start();
         var other = node();
         one.reach(other, "before");
@@ -346,18 +346,18 @@ class NettyTransportTest {
     }
 
     @Test
-    void framesHaveToBeOfTheRightSize() {
+    void anOversizedFrameIsRejected() {
         var one = node();
         var large = Unpooled.buffer().writeZero(Transport.MAX_FRAME + 1);
 
         assertThatThrownBy(() -> one.transport.send(one.peer.address(), Lane.BULK, large))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("a frame has 1 to 262144 bytes, not 262145");
+                .hasMessage("a frame must have 1 to 262144 bytes, but had 262145");
         assertThat(large.refCnt()).isZero();
     }
 
     @Test
-    void aPortThatIsTakenIsSaidSo() {
+    void aPortInUseIsReported() {
         var one = node();
 
         assertThatThrownBy(() -> TestNode.startAt(one.peer.address()))
@@ -379,7 +379,7 @@ class NettyTransportTest {
     }
 
     @Test
-    void aPeerThatIsRejectedHasToConnectAnew() {
+    void aRejectedPeerMustReconnect() {
         var one = node();
         var other = node();
         one.reach(other, "before");

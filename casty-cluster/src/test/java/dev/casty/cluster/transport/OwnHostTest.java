@@ -7,14 +7,14 @@ import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
 import org.junit.jupiter.api.Test;
 
-/** By which names a node knows itself. */
+/** Tests which host names a node recognizes as its own. */
 class OwnHostTest {
     private static OwnHost host(String told, String bound) {
         return OwnHost.of(told, new InetSocketAddress(NetUtil.createInetAddressFromIpAddressString(bound), 7100));
     }
 
     @Test
-    void aHostHasManyNames() {
+    void aHostHasManyAliases() {
         TestHosts.set("pod-0.shop.test", "10.0.0.5", "2001:db8::5");
         TestHosts.set("pod-0.test", "10.0.0.5");
         var pod = host("pod-0.shop.test", "10.0.0.5");
@@ -28,14 +28,14 @@ class OwnHostTest {
     }
 
     @Test
-    void aNameOfSeveralNodesIsTheNameOfNone() {
+    void aNameSharedBySeveralNodesIsNoAlias() {
         TestHosts.set("all.test", "10.0.0.5", "10.0.0.6");
 
         assertThat(host("10.0.0.5", "10.0.0.5").isCalled("all.test")).isFalse();
     }
 
     @Test
-    void whoListensAtOneFamilyMayBeNamedWithBoth() {
+    void aDualStackNameMatchesANodeBoundToOneFamily() {
         TestHosts.set("both.test", "127.0.0.1", "::1");
 
         assertThat(host("127.0.0.1", "127.0.0.1").isCalled("both.test")).isTrue();
@@ -43,7 +43,7 @@ class OwnHostTest {
     }
 
     @Test
-    void whoListensEverywhereHasAllAddressesOfTheMachine() {
+    void aWildcardBindMatchesAllLocalAddresses() {
         assertThat(host("shop.example.test", "0.0.0.0").isCalled("localhost")).isTrue();
         assertThat(host("shop.example.test", "0.0.0.0").isCalled("192.0.2.1")).isFalse();
     }

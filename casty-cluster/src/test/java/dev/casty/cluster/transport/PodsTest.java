@@ -10,7 +10,7 @@ import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
-/** Nodes as the pods of a StatefulSet: the name of the second one is not known before the first one is ready. */
+/** Tests nodes as the pods of a StatefulSet, where the second pod's name doesn't resolve until the first is ready. */
 @Slow
 class PodsTest {
     private final int[] ports = {FreePorts.reserve(), FreePorts.reserve()};

@@ -26,9 +26,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The forms in which authorities write keys. */
+/** Tests the private key formats that certificate authorities produce. */
 class PrivateKeyPemTest {
-    /** What PKCS #8 has in front of an RSA key whose lengths take two bytes. */
+    /** The length of the PKCS #8 prefix of an RSA key with two-byte lengths. */
     private static final int BEFORE_RSA = 26;
 
     private static String pem(String kind, byte[] content) {
@@ -56,17 +56,17 @@ class PrivateKeyPemTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1024, 2048})
-    void aKeyInPkcs1IsTheSameKey(int bits) throws IOException, GeneralSecurityException {
+    void aPkcs1KeyIsConverted(int bits) throws IOException, GeneralSecurityException {
         var key = rsa(bits);
         byte[] pkcs1 = Arrays.copyOfRange(key.getEncoded(), BEFORE_RSA, key.getEncoded().length);
 
         assertThat(read("RSA", pem("RSA PRIVATE KEY", pkcs1))).isEqualTo(key);
     }
 
-    /** As RFC 5915 has it: a version, the number, the curve, and no public key. */
+    /** Builds an RFC 5915 key with a version, the private value and the curve, but no public key. */
     @ParameterizedTest
     @CsvSource({"secp256r1, 06082a8648ce3d030107", "secp384r1, 06052b81040022", "secp521r1, 06052b81040023"})
-    void aKeyOfAnEllipticCurveIsTheSameKey(String curve, String name) throws IOException, GeneralSecurityException {
+    void anEllipticCurveKeyIsConverted(String curve, String name) throws IOException, GeneralSecurityException {
         var pairs = KeyPairGenerator.getInstance("EC");
         pairs.initialize(new ECGenParameterSpec(curve), new SecureRandom());
         var key = (ECPrivateKey) pairs.generateKeyPair().getPrivate();
@@ -81,7 +81,7 @@ class PrivateKeyPemTest {
                 .isEqualTo(key.getParams().getCurve());
     }
 
-    /** OpenSSL writes the curve in front, too. */
+    /** OpenSSL also writes the curve in a block before the key. */
     private static String curveBefore(String name) {
         return pem("EC PARAMETERS", fromHex(name));
     }
@@ -96,14 +96,14 @@ class PrivateKeyPemTest {
     }
 
     @Test
-    void aKeyInPkcs8StaysAsItIs() throws IOException, GeneralSecurityException {
+    void aPkcs8KeyIsUnchanged() throws IOException, GeneralSecurityException {
         var file = bytes("notes before it\n" + pem("PRIVATE KEY", rsa(1024).getEncoded()));
 
         assertThat(PrivateKeyPem.toPkcs8(file)).isEqualTo(file);
     }
 
     @Test
-    void whatCannotBeUsedIsSaidWithTheWayOut() {
+    void anUnusableKeyIsReportedWithAFix() {
         var password = pem("RSA PRIVATE KEY", new byte[100])
                 .replace("KEY-----\n", "KEY-----\nProc-Type: 4,ENCRYPTED\nDEK-Info: AES-128-CBC,00\n\n");
         for (var file : new String[] {
@@ -117,11 +117,11 @@ class PrivateKeyPemTest {
                     .hasMessageContaining("openssl pkcs8 -topk8 -nocrypt");
         }
         assertThatThrownBy(() -> PrivateKeyPem.toPkcs8(bytes(pem("CERTIFICATE", new byte[100]))))
-                .hasMessage("there is no private key in the key's file");
+                .hasMessage("the key file contains no private key");
     }
 
     @Test
-    void aDamagedKeyIsRefusedByName() throws GeneralSecurityException {
+    void aCorruptKeyIsRefusedWithAReason() throws GeneralSecurityException {
         var whole = fromHex(hex(
                 0x30, "020101" + hex(0x04, "%064x".formatted(BigInteger.TEN)) + "a00a06082a8648ce3d030107"));
         Seeds.forEach(Depth.scaled(10_000), seed -> {

@@ -44,7 +44,7 @@ class SendQueuesTest {
         return frames;
     }
 
-    /** What one run hands over. */
+    /** Writes one batch and returns its frames. */
     private List<Sent> run() {
         outgoing.write(channel);
         for (ByteBuf out = channel.readOutbound(); out != null; out = channel.readOutbound()) {
@@ -54,14 +54,14 @@ class SendQueuesTest {
         var sent = new ArrayList<Sent>();
         while (wire.isReadable()) {
             int bytes = wire.readUnsignedMedium();
-            sent.add(new Sent(LaneNumber.LANES.get(wire.readByte()), bytes));
+            sent.add(new Sent(Lane.BY_NUMBER.get(wire.readByte()), bytes));
             wire.skipBytes(bytes);
         }
         return sent;
     }
 
     @Test
-    void aFrameIsLengthAndLaneAndBytes() {
+    void aFrameConsistsOfLengthLaneAndPayload() {
         outgoing.offer(Lane.REPLICATION, Unpooled.wrappedBuffer(new byte[] {7, 8, 9}));
         outgoing.write(channel);
 
@@ -71,7 +71,7 @@ class SendQueuesTest {
     }
 
     @Test
-    void controlGoesBeforeAllThatWaits() {
+    void controlFramesOvertakeAllOthers() {
         for (var lane : List.of(Lane.MESSAGES, Lane.REPLICATION, Lane.BULK)) {
             fill(lane, 1_000);
         }
@@ -83,7 +83,7 @@ class SendQueuesTest {
     }
 
     @Test
-    void noMoreThanARunIsHandedOverAtOnce() {
+    void aBatchIsLimitedInSize() {
         fill(Lane.BULK, 10_000);
 
         assertThat(run()).hasSize(7);
@@ -91,7 +91,7 @@ class SendQueuesTest {
     }
 
     @Test
-    void lanesShareByBytesAndNotByFrames() {
+    void lanesShareBandwidthByBytesNotByFrames() {
         fill(Lane.MESSAGES, 100);
         fill(Lane.REPLICATION, 5_000);
         fill(Lane.BULK, 60_000);
@@ -114,7 +114,7 @@ class SendQueuesTest {
     }
 
     @Test
-    void aLaneThatHadNothingToSendDoesNotMakeUpForIt() {
+    void anIdleLaneEarnsNoCredit() {
         fill(Lane.BULK, 10_000);
         for (int i = 0; i < 20; i++) {
             run();
@@ -129,7 +129,7 @@ class SendQueuesTest {
     }
 
     @Test
-    void aMessageWaitsForOneFrameOfBulkAtMost() {
+    void aMessageWaitsForAtMostOneBulkFrame() {
         fill(Lane.BULK, Transport.MAX_FRAME);
         run();
 
@@ -139,7 +139,7 @@ class SendQueuesTest {
     }
 
     @Test
-    void aLaneIsFullByItsBytesAndWhatFramesTakeBeside() {
+    void laneCapacityIncludesPerFrameOverhead() {
         assertThat(fill(Lane.MESSAGES, 1)).isEqualTo(4 * 1024 * 1024 / 65);
         assertThat(fill(Lane.CONTROL, 960)).isEqualTo(1024);
         assertThat(counters.snapshot().dropped(Lane.MESSAGES)).isEqualTo(1);
@@ -147,7 +147,7 @@ class SendQueuesTest {
     }
 
     @Test
-    void whatIsDroppedIsReleasedAndCounted() {
+    void droppedFramesAreReleasedAndCounted() {
         var frame = frame(10);
         outgoing.offer(Lane.BULK, frame);
 
@@ -158,7 +158,7 @@ class SendQueuesTest {
     }
 
     @Test
-    void nothingIsHandedToAChannelThatIsNotReady() {
+    void nothingIsWrittenToAnUnwritableChannel() {
         outgoing.offer(Lane.CONTROL, frame(10));
         channel.config().setWriteBufferWaterMark(new WriteBufferWaterMark(1, 2));
         channel.write(Unpooled.wrappedBuffer(new byte[10]));

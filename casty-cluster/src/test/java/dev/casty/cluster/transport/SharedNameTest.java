@@ -16,7 +16,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** One name that stands for several nodes, as that of a headless service does. They are at loopback addresses of one port. */
+/**
+ * Tests a name that resolves to several nodes, like a headless service. The nodes share a port on different loopback
+ * addresses.
+ */
 class SharedNameTest {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
@@ -59,7 +62,7 @@ class SharedNameTest {
     }
 
     @Test
-    void theNameMayStandForOthersLater() {
+    void theNameMayResolveToOtherNodesLater() {
         TestHosts.set("moving.test", "127.0.0.2", "127.0.0.3");
         var one = node(2);
         reachesOthersThan(one, "moving.test", node(3));
@@ -70,7 +73,7 @@ class SharedNameTest {
     }
 
     @Test
-    void whyNobodyIsReachedIsToldForAllOfThemTogether() {
+    void oneFailureIsReportedForAllAddressesOfAName() {
         var one = node(2);
         TestHosts.set("mine.test", "127.0.0.3", "127.0.0.2");
         TestHosts.set("others.test", "127.0.0.3", "127.0.0.4");
@@ -91,7 +94,7 @@ class SharedNameTest {
     }
 
     @Test
-    void aNodeOfAnotherClusterBehindTheNameIsPassedOver() {
+    void aNodeOfAnotherClusterBehindTheNameIsSkipped() {
         TestHosts.set("mixed.test", "127.0.0.3", "127.0.0.4");
         var stranger =
                 TestNode.start(settings -> TransportSettings.builder("another", new NodeAddress("127.0.0.3", port)));

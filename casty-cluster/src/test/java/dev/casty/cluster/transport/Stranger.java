@@ -14,7 +14,7 @@ import java.net.SocketTimeoutException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Somebody with a socket, who sends what no node does. */
+/** A raw socket client that can violate the protocol. */
 final class Stranger implements AutoCloseable {
     private static final int PATIENCE_MILLIS = 20_000;
 
@@ -28,7 +28,7 @@ final class Stranger implements AutoCloseable {
         return connectFrom("127.0.0.1", node);
     }
 
-    /** One at another address of the loopback. */
+    /** Connects from another loopback address. */
     static Stranger connectFrom(String own, TestNode node) {
         try {
             var socket = new Socket(
@@ -40,12 +40,12 @@ final class Stranger implements AutoCloseable {
         }
     }
 
-    /** One whom a node takes for another one. */
+    /** Connects and completes a valid handshake. */
     static Stranger welcomedBy(TestNode node, int port) {
         return connectTo(node).welcomed(hello(node, port));
     }
 
-    /** Greets, and is answered that it may stay. */
+    /** Sends the hello and expects it to be accepted. */
     Stranger welcomed(byte[] hello) {
         send(hello);
         if (!(readAnswer() instanceof Answer.Accepted)) {
@@ -74,12 +74,12 @@ final class Stranger implements AutoCloseable {
                 Unpooled.buffer().writeMedium(length).writeByte(lane).writeZero(bytes));
     }
 
-    /** Sends as much as the other side takes. */
+    /** Sends as much as the node accepts. */
     void send(byte... bytes) {
         try {
             socket.getOutputStream().write(bytes);
         } catch (IOException e) {
-            // The other side has closed: that is what it is to do.
+            // The node has closed the connection, as expected.
         }
     }
 
@@ -99,12 +99,12 @@ final class Stranger implements AutoCloseable {
         }
     }
 
-    /** Waits until the other side has closed. */
+    /** Waits until the node closes the connection. */
     void awaitEnd() {
         long start = System.nanoTime();
         try {
             while (socket.getInputStream().read() >= 0) {
-                // What it says does not matter.
+                // Discard any data.
                 if (System.nanoTime() - start > TimeUnit.MILLISECONDS.toNanos(PATIENCE_MILLIS)) {
                     throw new AssertionError("the connection is still open");
                 }
@@ -112,7 +112,7 @@ final class Stranger implements AutoCloseable {
         } catch (SocketTimeoutException e) {
             throw new AssertionError("the connection is still open", e);
         } catch (IOException e) {
-            // Reset: closed as well.
+            // A reset also counts as closed.
         }
     }
 

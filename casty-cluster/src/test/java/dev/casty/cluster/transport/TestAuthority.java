@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.stream.Stream;
 
-/** An authority that vouches for nodes, also wrongly: for hosts that are none, and with certificates that have expired. */
+/** A certificate authority for tests, which also issues certificates that are expired or name invalid hosts. */
 final class TestAuthority {
     private final CertificateAuthority authority;
 
@@ -25,12 +25,12 @@ final class TestAuthority {
         return new Validity(now.minus(Duration.ofDays(2)), now.plus(length));
     }
 
-    /** Writes what a node of these hosts needs into a folder, over what is there. */
+    /** Writes the TLS files for a node with these hosts, overwriting existing ones. */
     Security.MutualTls issue(Path folder, String... hosts) {
         return issue(folder, Duration.ofDays(1), hosts);
     }
 
-    /** With a certificate that ends so long after now; it began two days before. */
+    /** Issues a certificate that is valid from two days ago until {@code validFor} from now. */
     Security.MutualTls issue(Path folder, Duration validFor, String... hosts) {
         var names = Stream.of(hosts).map(TestAuthority::hostName).toList();
         var node = authority.issue("a node", names, untilAfterNow(validFor));

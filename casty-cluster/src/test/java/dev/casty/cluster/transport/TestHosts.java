@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** The name service of the tests' JVM: the machine's own, and names under {@code .test} that tests give and change. Like a real one it does not mind upper case. */
+/** The DNS resolver of the test JVM, which adds configurable, case-insensitive names under {@code .test}. */
 public final class TestHosts extends InetAddressResolverProvider {
     private static final String ZONE = ".test";
     private static final Map<String, List<InetAddress>> HOSTS = new ConcurrentHashMap<>();
 
-    /** From now on a name under {@code .test} stands for these addresses. */
+    /** Maps a name under {@code .test} to these addresses. */
     static void set(String host, String... addresses) {
         HOSTS.put(
                 host,

@@ -16,7 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 
-/** A node that writes down what its transport tells it. */
+/** A node that records the frames and events that its transport delivers. */
 final class TestNode implements Transport.Receiver, AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final AtomicLong UIDS = new AtomicLong();
@@ -46,12 +46,11 @@ final class TestNode implements Transport.Receiver, AutoCloseable {
         return new TestNode(settings(id, 0).build());
     }
 
-    /** A node at the address of a former one. */
+    /** Starts a node on the port of an earlier one. */
     static TestNode startAt(NodeAddress address) {
         return new TestNode(settings("test", address.port()).build());
     }
 
-    /** A node that listens there. */
     static TestNode bindTo(NodeAddress address) {
         return new TestNode(settings("test", address).build());
     }
@@ -78,7 +77,7 @@ final class TestNode implements Transport.Receiver, AutoCloseable {
         return transport.send(to, lane, frame(text));
     }
 
-    /** Sends until it arrives, as the layer above would. */
+    /** Resends until the text arrives, as the session layer would. */
     void reach(TestNode to, String text) {
         await().atMost(PATIENCE).pollInterval(Duration.ofMillis(10)).until(() -> {
             send(to, Lane.MESSAGES, text);

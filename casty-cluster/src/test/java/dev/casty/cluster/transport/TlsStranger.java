@@ -13,7 +13,7 @@ import java.util.Arrays;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 
-/** Somebody who speaks TLS, and then does what no node does. */
+/** A raw TLS client that can violate the protocol. */
 final class TlsStranger implements AutoCloseable {
     private static final int PATIENCE_MILLIS = 20_000;
     private static final int RECORD_BYTES = 20_000;
@@ -33,7 +33,7 @@ final class TlsStranger implements AutoCloseable {
         }
     }
 
-    /** What a client of TLS says first. */
+    /** Returns a TLS ClientHello. */
     static byte[] firstFlight(SslContext context) throws SSLException {
         var engine = context.newEngine(ByteBufAllocator.DEFAULT);
         engine.beginHandshake();
@@ -42,17 +42,17 @@ final class TlsStranger implements AutoCloseable {
         return Arrays.copyOf(bytes.array(), bytes.position());
     }
 
-    /** Shakes hands and sends, as far as the other side lets it, and waits until that has closed. */
+    /** Handshakes and sends as far as the node allows, then waits until it closes the connection. */
     void sendAndAwaitEnd(byte[] bytes) {
         try {
             socket.getOutputStream().write(bytes);
             while (socket.getInputStream().read() >= 0) {
-                // What it says does not matter.
+                // Discard any data.
             }
         } catch (SocketTimeoutException e) {
             throw new AssertionError("the connection is still open", e);
         } catch (IOException e) {
-            // It has refused.
+            // The node refused the connection.
         }
     }
 

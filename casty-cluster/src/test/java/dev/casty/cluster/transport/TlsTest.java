@@ -57,7 +57,7 @@ class TlsTest {
     }
 
     @Test
-    void nodesWithCertificatesOfOneAuthorityMeet() {
+    void nodesWithCertificatesFromTheSameCaConnect() {
         var one = node("one", HERE);
         var other = node("other", "node.example", HERE);
 
@@ -71,7 +71,7 @@ class TlsTest {
 
     @Test
     @Slow
-    void muchGetsThrough() {
+    void largeVolumesAreDelivered() {
         var one = node("one", HERE);
         var other = node("other", HERE);
         var large = "x".repeat(100_000);
@@ -87,7 +87,7 @@ class TlsTest {
     }
 
     @Test
-    void aNodeKnownByAnotherNameIsReached() {
+    void aNodeIsReachableByAnAlias() {
         var one = node("one", HERE);
         var other = node("other", HERE);
 
@@ -97,7 +97,7 @@ class TlsTest {
     }
 
     @Test
-    void nobodyWithoutTheRightNameSendsItElsewhere() {
+    void aRedirectRequiresAMatchingCertificate() {
         var one = node("one", HERE);
         var other = node("other", "other.example");
 
@@ -110,15 +110,15 @@ class TlsTest {
     }
 
     @Test
-    void anAcceptorOfAnotherAuthorityIsNotTrusted() {
+    void anAcceptorFromAnotherCaIsNotTrusted() {
         var stranger = node(new TestAuthority("another").issue(files.resolve("stranger"), HERE));
 
         expectRefusal(Refusal.UNTRUSTED, node("one", HERE), stranger);
     }
 
-    /** The dialer trusts both authorities, so it is the acceptor who refuses. */
+    /** The dialer trusts both CAs, so the refusal comes from the acceptor. */
     @Test
-    void aDialerOfAnotherAuthorityIsNotTrusted() throws IOException {
+    void aDialerFromAnotherCaIsNotTrusted() throws IOException {
         var one = node("one", HERE);
         var stranger = new TestAuthority("another").issue(files.resolve("stranger"), HERE);
         Files.writeString(
@@ -130,7 +130,7 @@ class TlsTest {
     }
 
     @Test
-    void anAcceptorHasToStandForTheHostItWasDialedBy() {
+    void anAcceptorsCertificateMustMatchTheDialedHost() {
         expectRefusalByDialer(node("one", HERE), node("other", "127.0.0.2", "other.example"));
     }
 
@@ -144,17 +144,17 @@ class TlsTest {
     }
 
     @Test
-    void aDialerHasToStandForTheHostThatItNames() {
+    void aDialersCertificateMustMatchItsAdvertisedHost() {
         expectRefusal(Refusal.WRONG_IDENTITY, node("one", "127.0.0.2"), node("other", HERE));
     }
 
     @Test
-    void aNodeWithoutTlsIsToldThatItIsNeeded() {
+    void aPlaintextDialerLearnsThatTlsIsRequired() {
         expectRefusal(Refusal.TLS_REQUIRED, node(new Security.LoopbackOnly()), node("other", HERE));
     }
 
     @Test
-    void aNodeWithTlsIsToldThatTheOtherDoesNotSpeakIt() {
+    void aTlsDialerLearnsThatThePeerUsesPlaintext() {
         expectRefusal(Refusal.TLS_NOT_SPOKEN, node("one", HERE), node(new Security.LoopbackOnly()));
     }
 
@@ -176,11 +176,10 @@ class TlsTest {
     }
 
     @Test
-    void filesThatDoNotFitTogetherAreNotTaken() throws IOException {
+    void mismatchedFilesAreNotReloaded() throws IOException {
         var own = authority.issue(files.resolve("own"), HERE);
         var other = authority.issue(files.resolve("other"), HERE);
-        var tls = Tls.of(
-                TransportSettings.builder("test", new NodeAddress(HERE, 0)).build(), own);
+        var tls = Tls.of("test", 256, own);
         var before = tls.contexts();
 
         Files.copy(other.key(), own.key(), StandardCopyOption.REPLACE_EXISTING);
@@ -193,17 +192,17 @@ class TlsTest {
     }
 
     @Test
-    void aCertificateThatHasExpiredIsSaidToAtTheStart() {
+    void anExpiredCertificateFailsAtStartup() {
         var expired = authority.issue(files, Duration.ofHours(-1), HERE);
 
         assertThatThrownBy(() -> node(expired))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageStartingWith("casty cannot use TLS: the files " + expired.certificate())
+                .hasMessageStartingWith("casty cannot use TLS: " + expired.certificate())
                 .hasMessageEndingWith("the certificate has expired");
     }
 
     @Test
-    void aFileThatIsMissingIsNamed() {
+    void aMissingFileIsNamed() {
         var nothing = new Security.MutualTls(
                 files.resolve("a.pem"), files.resolve("a.key"), files.resolve("ca.pem"), Duration.ofSeconds(1));
 
@@ -213,14 +212,15 @@ class TlsTest {
     }
 
     @Test
-    void whatOthersCanReachNeedsTlsOrAWordThatItDoesNot() {
+    void aReachableAddressRequiresTlsOrInsecure() {
         var everywhere = TransportSettings.builder("test", new NodeAddress("0.0.0.0", 0))
                 .advertised(new NodeAddress("node.example", 7100));
 
         assertThatThrownBy(() -> NettyTransport.bind(everywhere.build()))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("casty would listen at 0.0.0.0:0, which other machines can reach: give it certificates with"
-                        + " tls(...), or say insecure() where the network is safe");
+                .hasMessage(
+                        "casty would listen at 0.0.0.0:0, which other machines can reach: configure certificates with"
+                                + " tls(...), or call insecure() if the network is trusted");
         NettyTransport.bind(everywhere.insecure().build()).close();
     }
 }

@@ -69,7 +69,7 @@ class MembershipViewTest {
     }
 
     @Test
-    void allSeeTheSameMembersAndTheSameHomeOfEachName() {
+    void allNodesAgreeOnMembersAndHomeNodes() {
         assertThat(third.view.members()).containsExactlyInAnyOrder(first.self, second.self, third.self);
         assertThat(third.view.others()).containsExactlyInAnyOrder(first.self, second.self);
         for (int number = 0; number < 100; number++) {
@@ -80,7 +80,7 @@ class MembershipViewTest {
     }
 
     @Test
-    void nothingBelongsToANodeThatIsGone() {
+    void aDeadNodeIsRemovedFromTheRing() {
         third.transport.cut(true);
         agenda.runUntil(60 * SECOND);
 

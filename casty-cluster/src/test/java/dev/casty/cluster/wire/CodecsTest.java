@@ -30,7 +30,7 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** What nodes say to each other comes back as it was; anything else is refused by name. */
+/** Checks that wire messages survive a round trip, and that any other input is rejected with a clear error. */
 class CodecsTest {
     private static final int RANDOM_INPUTS = Depth.scaled(200_000);
     private static final Peer ONE = new Peer(new NodeAddress("node-1.example", 7100), -5);
@@ -65,7 +65,7 @@ class CodecsTest {
             new QuorumUnavailableException("too few"));
 
     @Test
-    void messagesAboutMembersComeBackAsTheyWere() {
+    void membershipMessagesSurviveARoundTrip() {
         for (var message : MESSAGES) {
             var bytes = Unpooled.buffer();
             SwimCodec.write(bytes, message);
@@ -75,19 +75,19 @@ class CodecsTest {
     }
 
     @Test
-    void whatStandsBehindAMessageAboutMembersIsRefused() {
+    void trailingBytesAfterAMembershipMessageAreRejected() {
         for (var message : MESSAGES) {
             var bytes = Unpooled.buffer();
             SwimCodec.write(bytes, message);
             bytes.writeByte(0);
             assertThatThrownBy(() -> SwimCodec.read(bytes, ONE))
                     .isInstanceOf(MalformedException.class)
-                    .hasMessageContaining("1 bytes more");
+                    .hasMessageContaining("1 more bytes");
         }
     }
 
     @Test
-    void failuresComeBackAsTheSameException() {
+    void failuresSurviveARoundTrip() {
         for (var failure : FAILURES) {
             var bytes = Unpooled.buffer();
             FailureCodec.write(bytes, failure);
@@ -106,7 +106,7 @@ class CodecsTest {
     }
 
     @Test
-    void numbersTakeAsFewBytesAsTheyNeed() {
+    void varintsUseTheFewestBytes() {
         for (long number : new long[] {0, 1, 127, 128, 16_383, 16_384, Integer.MAX_VALUE, Long.MAX_VALUE}) {
             var bytes = Unpooled.buffer();
             Primitives.writeNumber(bytes, number);
@@ -122,7 +122,7 @@ class CodecsTest {
     }
 
     @Test
-    void whateverTheBytesAreTheyAreReadOrRefusedByName() {
+    void randomBytesAreDecodedOrRejectedCleanly() {
         Seeds.forEach(RANDOM_INPUTS, seed -> {
             var random = new SplittableRandom(seed);
             var bytes = new byte[random.nextInt(60)];
@@ -136,7 +136,7 @@ class CodecsTest {
     }
 
     @Test
-    void aMessageWithAByteChangedOrMissingIsReadOrRefusedByName() {
+    void aCorruptOrTruncatedMessageIsDecodedOrRejectedCleanly() {
         for (var message : MESSAGES) {
             var whole = Unpooled.buffer();
             SwimCodec.write(whole, message);
