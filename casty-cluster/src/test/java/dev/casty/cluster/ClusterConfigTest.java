@@ -60,7 +60,7 @@ class ClusterConfigTest {
         var everywhere = ClusterConfig.lan().bindHost("0.0.0.0").port(0).insecure();
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> ClusterSystem.start(everywhere.build()))
-                .withMessageContaining("0.0.0.0 is where to listen")
+                .withMessageContaining("0.0.0.0 is a wildcard address")
                 .withMessageContaining("advertisedHost(...)");
     }
 }

@@ -58,7 +58,7 @@ class SeedSearchTest {
         var search = new SeedSearch(SELF, List.of(ONE, SELF, OTHER));
         search.unreached(ONE, Unreached.NOBODY);
         assertThat(search.isFirst()).isFalse();
-        assertThat(search).hasToString("shop-1:7100: nobody listens there; shop-2:7100: there is no answer yet");
+        assertThat(search).hasToString("shop-1:7100: nothing is listening there; shop-2:7100: there is no answer yet");
     }
 
     @Test

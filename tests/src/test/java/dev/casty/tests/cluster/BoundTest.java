@@ -111,7 +111,7 @@ class BoundTest {
                     .isNotEmpty()
                     .allSatisfy(each -> assertThat(each)
                             .isInstanceOf(UnknownTypeException.class)
-                            .hasMessageContaining("can't be made on " + other.nodeId())
+                            .hasMessageContaining("can't be created on " + other.nodeId())
                             .hasMessageContaining("ClusterConfig.lan().journal(FileJournal.at(path))"));
         }
     }
@@ -132,7 +132,7 @@ class BoundTest {
             try (var other = ClusterSystem.start(at(port, first).build())) {
                 assertThatThrownBy(() -> safe(first, name).ask(new Safe.Put(1), Duration.ofMinutes(1)))
                         .isInstanceOf(UnknownTypeException.class)
-                        .hasMessageContaining("can't be made on " + other.nodeId());
+                        .hasMessageContaining("can't be created on " + other.nodeId());
             }
         }
     }

@@ -44,7 +44,7 @@ class UnsendableTest {
                 eventually(cluster, () -> assertThat(replies).allMatch(CompletableFuture::isDone));
                 assertThatThrownBy(replies.remove(5)::join)
                         .hasCauseInstanceOf(ActorFailedException.class)
-                        .hasMessageContaining("with what can't be sent to another node")
+                        .hasMessageContaining("with a reply that can't be sent to another node")
                         .hasMessageContaining("a " + text + " page");
                 assertThat(replies)
                         .allSatisfy(each -> assertThat(each.join().text()).isEqualTo("fine"));

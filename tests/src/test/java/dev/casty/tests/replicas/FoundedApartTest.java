@@ -46,7 +46,7 @@ class FoundedApartTest {
             assertThat(add(cluster, 0, 2)).as("the new cluster").containsExactly(2L);
             assertThatThrownBy(() -> cluster.restart(3))
                     .isInstanceOf(JoinTimeoutException.class)
-                    .hasMessageContaining("two clusters of one id that were founded apart")
+                    .hasMessageContaining("two clusters with the same id were founded separately")
                     .hasMessageContaining("start them with empty journals");
             assertThat(cluster.node(0).members()).hasSize(3);
             cluster.loseJournal(3);
