@@ -2,6 +2,7 @@ package dev.casty.cluster.messaging;
 
 import dev.casty.ActorFailedException;
 import dev.casty.ReplyTo;
+import dev.casty.SystemEvent;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.runtime.host.Effect;
 import dev.casty.runtime.host.Wording;
@@ -10,12 +11,12 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An asker on another node, whose {@link ReplyTo} has travelled here.
+ * A {@link ReplyTo} received from another node, which sends the reply back to the asker there.
  *
- * @param replies what writes to it
- * @param link where it is
- * @param number which one it is there
- * @param table what it waits for
+ * @param replies sends the reply
+ * @param link the link to the asker's node
+ * @param number the asker's export number on that node
+ * @param table the replies that the asker accepts
  */
 public record RemoteAsker(OutboundReplies replies, PeerLink link, long number, MessageTable table)
         implements ReplyTo<Object> {
@@ -35,15 +36,15 @@ public record RemoteAsker(OutboundReplies replies, PeerLink link, long number, M
     }
 
     private void drop(Object reply, String reason) {
-        replies.deadLetter(reply, reason);
+        replies.local().publish(new SystemEvent.DeadLetter("/asker", reply, reason));
     }
 
-    /** A reply that waits until what its handler has changed is safe. */
+    /** A reply that is held until the handler's state changes are durable. */
     private record Sending(RemoteAsker to, Object reply, BooleanSupplier saying) implements Effect {
         @Override
         public void release() {
             if (!saying.getAsBoolean()) {
-                to.drop(reply, to.link + " is taken for gone");
+                to.drop(reply, to.link + " was declared dead");
             }
         }
 

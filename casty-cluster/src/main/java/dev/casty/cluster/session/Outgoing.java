@@ -5,10 +5,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** The parts of a stream that were sent and not acknowledged, and those that have to wait for that. */
+/** The sending half of a session: a sliding window of unacknowledged chunks, and the chunks waiting to enter it. */
 final class Outgoing {
-    /** How many bytes may be on their way. */
+    /** The maximum number of unacknowledged bytes. */
     private static final int WINDOW = 4 * 1024 * 1024;
 
     private final Deque<Part> sent = new ArrayDeque<>();
@@ -16,31 +17,32 @@ final class Outgoing {
     private long lastNumber;
     private long sentBytes;
 
-    /** What becomes a part; whether something begins where it begins. */
+    /** A chunk that has no sequence number yet. {@code startsItem} is true if it starts at an item boundary. */
     private record Piece(ByteBuf bytes, boolean begins) {}
 
-    /** A part on its way. */
+    /** A chunk in flight. */
     record Part(long number, ByteBuf bytes, boolean begins) {}
 
-    /** Adds a part, and takes its reference over. */
+    /** Queues a chunk and takes ownership of it. */
     void add(ByteBuf part, boolean begins) {
         waiting.add(new Piece(part, begins));
     }
 
-    /** The next part that may go, if there is one: it is on its way then. */
-    List<Part> next() {
+    /** Moves the next chunk into the window and returns it, or returns null if there is none or it doesn't fit. */
+    @Nullable
+    Part next() {
         var first = waiting.peek();
         if (first == null || sentBytes > 0 && sentBytes + first.bytes().readableBytes() > WINDOW) {
-            return List.of();
+            return null;
         }
         waiting.remove();
         var part = new Part(++lastNumber, first.bytes(), first.begins());
         sent.add(part);
         sentBytes += first.bytes().readableBytes();
-        return List.of(part);
+        return part;
     }
 
-    /** All that is on its way, the oldest first. */
+    /** Returns the chunks in flight, oldest first. */
     Iterable<Part> unacknowledged() {
         return sent;
     }
@@ -49,7 +51,7 @@ final class Outgoing {
         return !sent.isEmpty();
     }
 
-    /** Everything up to this number has arrived. How many bytes of it were not known to. */
+    /** Releases the chunks up to a sequence number, and returns the number of newly acknowledged bytes. */
     long acknowledge(long number) {
         long freed = 0;
         for (var first = sent.peek(); first != null && first.number() <= number; first = sent.peek()) {
@@ -61,7 +63,7 @@ final class Outgoing {
         return freed;
     }
 
-    /** Gives up what has not arrived for sure, in order, from where something begins; the references go to the caller. */
+    /** Removes all unacknowledged chunks, and hands those from the first item boundary on to the caller, in order. */
     List<ByteBuf> giveUp() {
         var all = new ArrayList<Piece>();
         sent.forEach(each -> all.add(new Piece(each.bytes(), each.begins())));

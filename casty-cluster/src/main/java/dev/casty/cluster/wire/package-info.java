@@ -1,4 +1,4 @@
-/** What nodes say to each other, in bytes; those of a peer may be anything. */
+/** Binary codecs for the basic values, membership messages and failures that nodes exchange. All input is checked. */
 @NullMarked
 package dev.casty.cluster.wire;
 
