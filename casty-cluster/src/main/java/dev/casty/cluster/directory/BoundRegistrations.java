@@ -157,7 +157,7 @@ final class BoundRegistrations {
         journal.append(share.key, ++share.records, kind, ByteBufUtil.getBytes(out), new Receipt() {
             @Override
             public void safe() {
-                onLoop(() -> written(share));
+                loop.dispatch(() -> written(share));
             }
 
             @Override
@@ -182,20 +182,12 @@ final class BoundRegistrations {
     private void tryAgain(Share share) {
         var unused = journal.readAsync(share.key).whenComplete((stored, failure) -> {
             if (stored != null) {
-                onLoop(() -> {
+                loop.dispatch(() -> {
                     share.records = stored.sequence();
                     share.changed.putAll(share.registrations);
                     write(share);
                 });
             }
         });
-    }
-
-    private void onLoop(Runnable task) {
-        if (loop.isCurrent()) {
-            task.run();
-        } else {
-            loop.execute(task);
-        }
     }
 }

@@ -181,22 +181,14 @@ final class Activations {
         return new Receipt() {
             @Override
             public void safe() {
-                onLoop(() -> begun(key, running.get()));
+                loop.dispatch(() -> begun(key, running.get()));
             }
 
             @Override
             public void failed(JournalException cause) {
-                onLoop(() -> begun(key, new Outcome.NotNow(String.valueOf(cause.getMessage()))));
+                loop.dispatch(() -> begun(key, new Outcome.NotNow(String.valueOf(cause.getMessage()))));
             }
         };
-    }
-
-    private void onLoop(Runnable task) {
-        if (loop.isCurrent()) {
-            task.run();
-        } else {
-            loop.execute(task);
-        }
     }
 
     private Outcome run(OwnedCopies copies, ActivationRequest request, EncodedSpec encoded) {

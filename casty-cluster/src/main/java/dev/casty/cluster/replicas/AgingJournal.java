@@ -57,7 +57,7 @@ final class AgingJournal implements OpenJournal, StoreAge {
         journal.append(KEY, ++records, Entry.Kind.SNAPSHOT, bytes, new Receipt() {
             @Override
             public void safe() {
-                onLoop(() -> {
+                loop.dispatch(() -> {
                     age = Math.max(age, next);
                     then.accept(next);
                 });
@@ -65,7 +65,7 @@ final class AgingJournal implements OpenJournal, StoreAge {
 
             @Override
             public void failed(JournalException cause) {
-                onLoop(() -> reread(then));
+                loop.dispatch(() -> reread(then));
             }
         });
     }
@@ -74,18 +74,10 @@ final class AgingJournal implements OpenJournal, StoreAge {
     private void reread(LongConsumer then) {
         written = true;
         var unused = journal.readAsync(KEY)
-                .whenComplete((stored, failure) -> onLoop(() -> {
+                .whenComplete((stored, failure) -> loop.dispatch(() -> {
                     records = stored == null ? records : stored.sequence();
                     then.accept(age);
                 }));
-    }
-
-    private void onLoop(Runnable task) {
-        if (loop.isCurrent()) {
-            task.run();
-        } else {
-            loop.execute(task);
-        }
     }
 
     @Override

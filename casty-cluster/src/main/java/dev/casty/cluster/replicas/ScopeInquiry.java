@@ -87,7 +87,7 @@ public final class ScopeInquiry implements ScopeCheck {
         }
         asked.add(self);
         inquiries.put(number, new Inquiry(asked, then));
-        var unused = states.findOther(path, type).thenAccept(found -> onLoop(() -> answered(number, self, found)));
+        var unused = states.findOther(path, type).thenAccept(found -> loop.dispatch(() -> answered(number, self, found)));
         if (asked.size() > 1) {
             loop.schedule(ANSWER_NANOS, () -> giveUp(number));
         }
@@ -119,14 +119,6 @@ public final class ScopeInquiry implements ScopeCheck {
         if (found != null || inquiry.missing().isEmpty()) {
             inquiries.remove(number);
             inquiry.then().accept(found == null ? null : new Found(found, by));
-        }
-    }
-
-    private void onLoop(Runnable task) {
-        if (loop.isCurrent()) {
-            task.run();
-        } else {
-            loop.execute(task);
         }
     }
 

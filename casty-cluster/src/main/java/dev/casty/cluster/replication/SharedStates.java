@@ -70,15 +70,7 @@ public final class SharedStates {
     }
 
     private <T> void tell(CompletableFuture<T> result, Consumer<@Nullable T> answer) {
-        var unused = result.whenComplete((value, failure) -> onLoop(() -> answer.accept(value)));
-    }
-
-    private void onLoop(Runnable task) {
-        if (loop.isCurrent()) {
-            task.run();
-        } else {
-            loop.execute(task);
-        }
+        var unused = result.whenComplete((value, failure) -> loop.dispatch(() -> answer.accept(value)));
     }
 
     /** Reads a state and reports it on the loop, or null if the journal doesn't respond. */

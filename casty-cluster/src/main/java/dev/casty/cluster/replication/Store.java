@@ -161,7 +161,7 @@ public final class Store {
     private void reread(Shard shard, Holding holding) {
         holding.uncertain++;
         var unused = journal.readAsync(EPOCH + shard)
-                .whenComplete((stored, failure) -> onLoop(() -> {
+                .whenComplete((stored, failure) -> loop.dispatch(() -> {
                     if (stored != null) {
                         holding.epochRecords = stored.sequence();
                     }
@@ -209,7 +209,7 @@ public final class Store {
     void read(String key, Consumer<Copy> reader) {
         var unused = journal.readAsync(COPY + key).whenComplete((stored, failure) -> {
             if (stored != null) {
-                onLoop(() -> reader.accept(CopyRecord.copyOf(stored)));
+                loop.dispatch(() -> reader.accept(CopyRecord.copyOf(stored)));
             }
         });
     }
@@ -282,7 +282,7 @@ public final class Store {
         kept.uncertain = true;
         holding.uncertain++;
         var unused = journal.readAsync(COPY + key)
-                .whenComplete((stored, failure) -> onLoop(() -> {
+                .whenComplete((stored, failure) -> loop.dispatch(() -> {
                     // If the journal can't be read, the key keeps rejecting writes.
                     if (stored != null) {
                         kept.records = stored.sequence();
@@ -291,14 +291,6 @@ public final class Store {
                     }
                     certain(holding);
                 }));
-    }
-
-    private void onLoop(Runnable task) {
-        if (loop.isCurrent()) {
-            task.run();
-        } else {
-            loop.execute(task);
-        }
     }
 
     /** Reports the outcome of a journal write on the loop. */
@@ -311,12 +303,12 @@ public final class Store {
 
         @Override
         public void safe() {
-            onLoop(() -> written.done(true));
+            loop.dispatch(() -> written.done(true));
         }
 
         @Override
         public void failed(JournalException cause) {
-            onLoop(() -> written.done(false));
+            loop.dispatch(() -> written.done(false));
         }
     }
 }

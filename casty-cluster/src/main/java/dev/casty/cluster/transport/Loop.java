@@ -7,6 +7,15 @@ public interface Loop {
     /** Runs a task after those submitted earlier. The task is dropped if the loop has ended. */
     void execute(Runnable task);
 
+    /** Runs a task immediately if the caller is on this loop, and otherwise submits it like {@link #execute}. */
+    default void dispatch(Runnable task) {
+        if (isCurrent()) {
+            task.run();
+        } else {
+            execute(task);
+        }
+    }
+
     /** Runs a task after a delay. The task is dropped if the loop has ended. */
     Cancellable schedule(long delayNanos, Runnable task);
 

@@ -179,7 +179,7 @@ public final class Acceptor {
         journal.append(PREFIX + name, ++slot.records, Entry.Kind.SNAPSHOT, slot.toBytes(), new Receipt() {
             @Override
             public void safe() {
-                onLoop(() -> {
+                loop.dispatch(() -> {
                     slot.written = accepted;
                     written.run();
                 });
@@ -187,7 +187,7 @@ public final class Acceptor {
 
             @Override
             public void failed(JournalException cause) {
-                onLoop(() -> reread(name, slot));
+                loop.dispatch(() -> reread(name, slot));
             }
         });
     }
@@ -202,19 +202,11 @@ public final class Acceptor {
         }
         slot.uncertain = true;
         var unused = journal.readAsync(PREFIX + name)
-                .whenComplete((stored, failure) -> onLoop(() -> {
+                .whenComplete((stored, failure) -> loop.dispatch(() -> {
                     if (stored != null) {
                         slot.records = stored.sequence();
                         slot.uncertain = false;
                     }
                 }));
-    }
-
-    private void onLoop(Runnable task) {
-        if (loop.isCurrent()) {
-            task.run();
-        } else {
-            loop.execute(task);
-        }
     }
 }

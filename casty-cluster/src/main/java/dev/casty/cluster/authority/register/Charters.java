@@ -91,7 +91,7 @@ public final class Charters {
         journal.append(KEY, records + 1, entry.kind(), entry.payload(), new Receipt() {
             @Override
             public void safe() {
-                onLoop(() -> {
+                loop.dispatch(() -> {
                     records++;
                     newest = newer;
                     writing = false;
@@ -101,7 +101,7 @@ public final class Charters {
 
             @Override
             public void failed(JournalException cause) {
-                onLoop(Charters.this::reread);
+                loop.dispatch(Charters.this::reread);
             }
         });
     }
@@ -109,19 +109,11 @@ public final class Charters {
     /** Reads the record count back after a failed write. If that fails too, writing stays disabled. */
     private void reread() {
         var unused = journal.readAsync(KEY)
-                .whenComplete((stored, failure) -> onLoop(() -> {
+                .whenComplete((stored, failure) -> loop.dispatch(() -> {
                     if (stored != null) {
                         records = stored.sequence();
                         writing = false;
                     }
                 }));
-    }
-
-    private void onLoop(Runnable task) {
-        if (loop.isCurrent()) {
-            task.run();
-        } else {
-            loop.execute(task);
-        }
     }
 }
