@@ -131,11 +131,16 @@ public final class HomeSearch implements ActorSearch {
     }
 
     private void locateAgain(NamedTarget target) {
-        if (!searches.locateAgain(target)) {
-            searches.lose(
-                    target,
-                    () -> new NodeUnreachableException("could not locate " + target.path()
-                            + ": its home node in the directory is not responding"));
+        if (searches.locateAgain(target)) {
+            return;
+        }
+        searches.end(target);
+        target.notFound(() -> new NodeUnreachableException(
+                "could not locate " + target.path() + ": its home node in the directory is not responding"));
+        // Other nodes may rely on a spawn, and its caller can't be notified, so it is retried until a home responds.
+        var spec = target.wanted();
+        if (spec != null) {
+            target.make(spec);
         }
     }
 
