@@ -1,15 +1,14 @@
 package dev.casty.runtime.durable;
 
-import dev.casty.runtime.recording.EditRecorder;
 import dev.casty.spi.StateType;
 import org.jspecify.annotations.Nullable;
 
-/** A primitive: it has changed if its bits have. */
+/** Detects changes to a primitive field by comparing its bits. */
 final class BitsMemory<A> extends FieldMemory<A> {
     private long bits;
 
-    BitsMemory(StateType<A> type, int field, Encoder encoder, EditRecorder recorder) {
-        super(type, field, encoder, recorder);
+    BitsMemory(StateType<A> type, int field, Encoder encoder) {
+        super(type, field, encoder);
     }
 
     @Override

@@ -5,12 +5,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the handlers of an actor have changed, as an entry of the journal.
+ * An encoded journal entry with the state changes of one or more handlers.
  *
- * @param own what the last handler has changed
- * @param all the same, or that and what was waiting to be written
- * @param payload the entry, which says all
- * @param queryable gives the state that it leads to, as databases keep it, until the next handler begins; null if the actor's class does not ask for that
+ * @param own the changes of the last handler
+ * @param all the same changes, merged with those of a pending entry if the two were coalesced
+ * @param payload the encoded form of {@code all}
+ * @param queryable supplies the resulting state for SQL queries, and is valid until the next handler starts; null if
+ *     the actor's class is not queryable
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record ChangeEntry(
@@ -18,15 +19,15 @@ public record ChangeEntry(
         StateDelta all,
         byte[] payload,
         @Nullable Supplier<QueryableState> queryable) {
-    /** To join is to write again what was waiting, which is not worth it for more. */
+    /** Coalescing re-encodes the pending changes, which only pays off up to this size. */
     static final int MAX_JOINT_BYTES = 512;
 
-    /** Whether others may join. */
+    /** Whether later changes may be coalesced with this entry. */
     public boolean isSmall() {
         return payload.length <= MAX_JOINT_BYTES;
     }
 
-    /** Whether it also says what was waiting. */
+    /** Whether this entry includes the changes of a pending entry. */
     public boolean isJoint() {
         return own != all;
     }

@@ -1,6 +1,5 @@
 package dev.casty.runtime.durable;
 
-import dev.casty.codec.Key;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.journal.WakeTime;
@@ -16,13 +15,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The number of the last delivery that a durable actor has accepted from each {@link Sequence}. A mark is written with
- * the handler's change, so a repeated delivery is recognized. Once the sender has closed the sequence, the mark is kept
- * for as long as a delayed copy could still arrive. For the actor's own thread.
+ * Stores the number of the last delivery that a durable actor has accepted from each {@link Sequence}, to detect
+ * duplicates. This high-water mark is written with the handler's change. Once the sender has closed the sequence, the
+ * mark is kept for as long as a delayed copy could still arrive. Confined to the actor's thread.
  */
 public final class DeduplicationTable implements StatePart {
-    static final Key KEY = Key.of(EntryWriter.MARKS);
-
     /** Longer than a message can be in transit. */
     private static final long RETENTION_MILLIS = 600_000;
 
@@ -87,8 +84,8 @@ public final class DeduplicationTable implements StatePart {
     }
 
     /**
-     * Adds or removes a mark that no sender closes, and returns whether that is a change. Like any open mark it keeps the
-     * actor's tombstone in the journal, and older versions preserve it.
+     * Adds or removes a mark that no sender closes, and returns whether that is a change. Like any open mark it keeps
+     * the actor's tombstone in the journal, and older versions preserve it.
      */
     public boolean hold(String holder, boolean isHeld) {
         long id =
@@ -173,11 +170,6 @@ public final class DeduplicationTable implements StatePart {
             marks.remove(mark.sequence);
             recent = null;
         }
-    }
-
-    @Override
-    public Key key() {
-        return KEY;
     }
 
     @Override

@@ -6,17 +6,22 @@ import dev.casty.spi.StateType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A collection that records its own edits. It is written whole for the first time, if another one stands in the field, if that
- * came from a field of another type, and if the edits are more than it; else the edits are written. Its value is nowhere but in the actor and in the journal. One of
- * which it is not known that all its edits can be recorded is encoded each time.
+ * Detects changes to a collection field by wrapping the collection so that it logs its own edits.
+ *
+ * <p>Normally only the edits are written. The whole collection is written the first time, when the field is assigned
+ * another collection, when the collection came from a field of another type, and when the edits outnumber its elements.
+ * The tracker keeps no copy of the value, which exists only in the actor and in the journal. A collection that can't be
+ * tracked reliably is encoded after every handler instead.
  */
 final class EditsMemory<A> extends EncodingMemory<A> {
+    private final EditRecorder recorder;
     private @Nullable Object collection;
-    /** Whether it writes its elements as another field has them. */
+    /** Whether the collection encodes its elements with another field's codec. */
     private boolean foreign;
 
     EditsMemory(StateType<A> type, int field, Encoder encoder, EditRecorder recorder) {
-        super(type, field, encoder, recorder);
+        super(type, field, encoder);
+        this.recorder = recorder;
     }
 
     @Override
@@ -58,7 +63,7 @@ final class EditsMemory<A> extends EncodingMemory<A> {
         try {
             return new FieldChange(encoder.encode(recording::writeEdits), true);
         } catch (ClassCastException e) {
-            // It was asked to remove something of another class that equals what was in it.
+            // A removal was given an object that equals an element but is of another class.
             return new FieldChange(encode(actor), false);
         }
     }

@@ -4,33 +4,36 @@ import dev.casty.runtime.dispatch.Runner;
 import dev.casty.runtime.host.Effect;
 import org.jspecify.annotations.Nullable;
 
-/** Whoever keeps back what it does to the world: a durable actor while its handler runs. */
+/** A task that can defer its side effects, which in practice is a durable actor while its handler runs. */
 public interface EffectHolder {
-    /** Whether it keeps effects back now. Asked on its own thread. */
+    /** Whether effects are being deferred now. Called on the holder's own thread. */
     boolean isHolding();
 
-    /** Keeps back an effect. Only while it {@link #isHolding}. */
+    /** Defers an effect. Allowed only while {@link #isHolding} is true. */
     void hold(Effect effect);
 
-    /** Lets out what its handler has sent so far, because that waits for somebody who may need it. Until {@link #comeBack}. */
+    /**
+     * Releases the messages that the handler has sent so far, because it is about to block on an actor that may need
+     * them. Must be followed by {@link #comeBack}.
+     */
     void letOut();
 
-    /** Its handler goes on. */
+    /** Signals that the handler is running again. */
     void comeBack();
 
-    /** The one whose handler the current thread runs; null if that is nobody's, or nobody's who keeps anything back. */
+    /** Returns the holder whose handler is running on the current thread, or null if effects are not being deferred. */
     static @Nullable EffectHolder current() {
         return InUse.inUse && Runner.currentTask() instanceof EffectHolder holder && holder.isHolding() ? holder : null;
     }
 
-    /** From now on some actor may hold effects back. */
+    /** Enables {@link #current}. Called before a durable actor first runs. */
     static void announce() {
         InUse.inUse = true;
     }
 
     /**
-     * Whether there ever was a durable actor in this JVM. Until then no sender need look up whose handler it runs in. Plain,
-     * because the one who finds its own effects sent at once is a durable actor, and that has seen the announcement.
+     * Records whether this JVM has ever had a durable actor, so that senders can skip the lookup until then. The field
+     * need not be volatile: a stale read only matters to a durable actor, which has already seen the write.
      */
     final class InUse {
         private static boolean inUse;

@@ -7,19 +7,19 @@ import java.util.List;
 import java.util.Queue;
 
 /**
- * The effects of one actor that are not released yet, in order. For the actor's own thread.
+ * Queues one actor's effects, in order, until they can be released. Confined to the actor's thread.
  *
- * <p>The running handler's effects are kept separately, because they are discarded if it fails. When it returns, they wait
- * until the last change before them is durable.
+ * <p>The running handler's effects are kept separately, because they are discarded if it fails. When it returns, they
+ * wait until the last change before them is durable.
  */
 final class EffectQueue {
     /** The reason given for a failed handler's effects. */
     static final String HANDLER_FAILED = "the handler that sent it has failed";
 
-    /** The reason given for effects that depend on a change that the journal has refused. */
-    static final String UNWRITTEN = "what it changed before could not be written";
+    /** The reason given for effects that depend on a change that the journal has rejected. */
+    static final String UNWRITTEN = "an earlier state change could not be written";
 
-    /** More effects are released on the actor's thread, so that they don't delay the journal's other callbacks. */
+    /** Larger batches are released on the actor's thread, so that they don't delay the journal's other callbacks. */
     private static final int MOST_SIMPLE = 64;
 
     /** Starts small, because most actors are idle. */
@@ -105,7 +105,7 @@ final class EffectQueue {
         }
     }
 
-    /** Releases the effects of all changes up to {@code safe}, which are durable. */
+    /** Releases the effects that wait for changes up to the given durable one. */
     void release(long safe) {
         for (var first = waiting.peek(); first != null && first.change() <= safe; first = waiting.peek()) {
             waiting.remove();

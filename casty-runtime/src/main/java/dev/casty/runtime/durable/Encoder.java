@@ -13,10 +13,13 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Encodes an actor's fields. The buffer for it is the worker's: one for each actor would be cold, and idle most of the time. Any thread. */
+/**
+ * Encodes parts of an actor's state into byte arrays. It borrows the worker thread's buffer, because a buffer per actor
+ * would be idle most of the time and cold in the CPU cache. Thread-safe.
+ */
 final class Encoder {
     private static final int INITIAL_BYTES = 256;
-    /** A larger buffer is not kept for the next time. */
+    /** A larger buffer is not reused. */
     private static final int MAX_KEPT_BYTES = 16 << 10;
 
     private final Surroundings surroundings;
@@ -25,7 +28,6 @@ final class Encoder {
         this.surroundings = surroundings;
     }
 
-    /** What {@code writing} writes. */
     byte[] encode(Consumer<Packer> writing) {
         return Objects.requireNonNull(encodeIfOther(writing, null), "encoding");
     }
@@ -40,7 +42,7 @@ final class Encoder {
                 });
     }
 
-    /** As {@link #encode}; null if that is more than so many bytes. */
+    /** Like {@link #encode}, but returns null if the result would exceed {@code maxBytes}. */
     byte @Nullable [] encodeUpTo(int maxBytes, Consumer<Packer> writing) {
         var out = Unpooled.buffer(INITIAL_BYTES, maxBytes);
         try {
@@ -51,10 +53,10 @@ final class Encoder {
         return ByteBufUtil.getBytes(out);
     }
 
-    /** As {@link #encode}; null if it is just what is known. */
+    /** Like {@link #encode}, but returns null if the result equals the given previous encoding. */
     byte @Nullable [] encodeIfOther(Consumer<Packer> writing, byte @Nullable [] known) {
         var runner = Runner.current();
-        // Taken away, because a codec of the user's may do anything, also what encodes.
+        // The buffer is taken from the worker, because a user's codec may call this method recursively.
         var left = runner == null ? null : runner.takeBuffer();
         var out = left == null ? Unpooled.buffer(INITIAL_BYTES) : left.clear();
         writing.accept(new Packer(out, surroundings));
@@ -73,7 +75,7 @@ final class Encoder {
                 : Arrays.copyOfRange(out.array(), start, end);
     }
 
-    /** What is in two arrays, in one. */
+    /** Concatenates the elements of two MessagePack arrays. */
     byte[] concat(byte[] array, byte[] more) {
         var first = reader(array);
         var second = reader(more);
@@ -85,7 +87,6 @@ final class Encoder {
         });
     }
 
-    /** For what was encoded. */
     Unpacker reader(byte[] encoding) {
         return new Unpacker(Unpooled.wrappedBuffer(encoding), surroundings);
     }

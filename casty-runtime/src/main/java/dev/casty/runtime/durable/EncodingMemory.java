@@ -1,16 +1,17 @@
 package dev.casty.runtime.durable;
 
-import dev.casty.runtime.recording.EditRecorder;
 import dev.casty.spi.StateType;
 import org.jspecify.annotations.Nullable;
 
-/** Anything that can change in place: it is encoded each time, and has changed if the bytes have. */
+/**
+ * Detects changes to a field that may be mutated in place, by encoding it after every handler and comparing the bytes.
+ */
 class EncodingMemory<A> extends FieldMemory<A> {
-    EncodingMemory(StateType<A> type, int field, Encoder encoder, EditRecorder recorder) {
-        super(type, field, encoder, recorder);
+    EncodingMemory(StateType<A> type, int field, Encoder encoder) {
+        super(type, field, encoder);
     }
 
-    /** As this version writes it. Another one may have written it otherwise, and that is no change. */
+    /** Re-encodes the value, because a different encoding by another version must not count as a change. */
     @Override
     final void begin(A actor) {
         encoding = null;

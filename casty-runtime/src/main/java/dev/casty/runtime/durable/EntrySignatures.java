@@ -5,15 +5,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The values of an entry that is being read, in their order: in that order the entry says behind them what they were written as, if it does. */
+/**
+ * Matches the values of an entry that is being read with their type signatures. The entry stores the signatures, if it
+ * has any, as one string in the order of the values.
+ */
 final class EntrySignatures {
     private final List<Value> values = new ArrayList<>();
 
     /**
      * A value that was read.
      *
-     * @param expected its signature, if its type is what it was: then nothing has to be looked at
-     * @param taker who wants to know
+     * @param expected the signature if the type is unchanged, which avoids parsing
+     * @param taker receives the stored signature
      */
     private record Value(String expected, Consumer<String> taker) {}
 
@@ -21,12 +24,12 @@ final class EntrySignatures {
         values.add(new Value(expected, taker));
     }
 
-    /** A value that nobody needs any more. */
+    /** Adds a value whose signature is ignored. */
     void skip() {
         add(Signatures.UNKNOWN, any -> {});
     }
 
-    /** Gives each value what is said of it: one signature stands behind the other. */
+    /** Splits the concatenated signatures, and passes each to its value's callback. */
     void tell(String signatures) {
         int at = 0;
         for (var each : values) {

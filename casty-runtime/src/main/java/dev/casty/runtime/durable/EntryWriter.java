@@ -4,27 +4,30 @@ import dev.casty.codec.Key;
 import dev.casty.codec.Packer;
 import dev.casty.runtime.signature.Signatures;
 import dev.casty.spi.StateType;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the entries of a journal. An entry is a map from the names of fields to their values, in MessagePack; a change has those that have changed, the
- * first one and a snapshot all. These keys can be no field's name:
+ * Encodes an actor's state as a journal entry. An entry is a MessagePack map from field names to values. A change
+ * contains the modified fields; the first entry and snapshots contain all fields. These keys are reserved:
  *
  * <ul>
- *   <li>{@value #TYPE}: the class
+ *   <li>{@value #TYPE}: the actor's class
  *   <li>{@value #VERSION}: the state's version if it is above 1, in a second map after each entry that names the class
- *   <li>{@value #SIGNATURES}: the {@linkplain Signatures signatures} of the values, one behind the other in their order; in the first entry, in snapshots, and
- *       where one is another than before
- *   <li>{@value #EDITS}: a map from the names of fields to what was done to the collections in them
- *   <li>{@value #BEHAVIORS}: the stack of behaviours, the lowest first
- *   <li>{@value #REMINDERS}: the {@link Reminders}
- *   <li>{@value #OUTBOX}: the {@link Outbox}, and {@value #MARKS}: the {@link DeduplicationTable}
- *   <li>{@value #INBOX}: the {@link Inbox}, and {@value #TOMBSTONE}: the {@link Tombstone}; both need the {@link FormatGuard}
- *   <li>{@value #RECIPE}: how the actor is made to be reminded
+ *   <li>{@value #SIGNATURES}: the concatenated {@linkplain Signatures signatures} of the values; present in the first
+ *       entry, in snapshots, and whenever a signature has changed
+ *   <li>{@value #EDITS}: a map from field names to the edits of their collections
+ *   <li>{@value #BEHAVIORS}: the behavior stack, bottom first
+ *   <li>{@value #REMINDERS}: the reminders
+ *   <li>{@value #OUTBOX}: the outbox, and {@value #MARKS}: the deduplication table
+ *   <li>{@value #INBOX}: the stashed deliveries, and {@value #TOMBSTONE}: the tombstone; both need the
+ *       {@link FormatGuard}
+ *   <li>{@value #RECIPE}: the spec from which the actor is reactivated
  * </ul>
  *
- * <p>Before the map may stand a {@link dev.casty.journal.WakeTime}, which is a map as well. All entries of an actor have one as long as it is to be woken, and so
- * have those that say anything of what it is to do later.
+ * <p>The map may be preceded by a {@link dev.casty.journal.WakeTime}, which is also a map. An entry has one if the
+ * actor has a pending wake-up, or if the entry contains any of the {@linkplain #PART_KEYS parts}.
  */
 final class EntryWriter {
     static final String TYPE = "@type";
@@ -39,12 +42,23 @@ final class EntryWriter {
     static final String INBOX = "@inbox";
     static final String TOMBSTONE = "@tombstone";
 
+    /** The keys of the state's parts, in the order in which an entry contains them. */
+    static final List<Key> PART_KEYS = Stream.of(RECIPE, REMINDERS, OUTBOX, MARKS, INBOX, TOMBSTONE)
+            .map(Key::of)
+            .toList();
+    /** This part and all later ones require the {@link FormatGuard}. */
+    static final int FIRST_GUARDED_PART = partIndex(INBOX);
+
     private static final Key TYPE_KEY = Key.of(TYPE);
     private static final Key SIGNATURES_KEY = Key.of(SIGNATURES);
     private static final Key EDITS_KEY = Key.of(EDITS);
     private static final Key BEHAVIORS_KEY = Key.of(BEHAVIORS);
 
     private EntryWriter() {}
+
+    static int partIndex(String key) {
+        return PART_KEYS.stream().map(Key::name).toList().indexOf(key);
+    }
 
     static byte[] write(StateType<?> type, StateDelta difference, Encoder encoder) {
         var changes = difference.fields();
@@ -90,8 +104,8 @@ final class EntryWriter {
     }
 
     /**
-     * That of a {@code @SaveState} method's value stands among the edits, of which there are none. Versions that know no signatures take any other key beside
-     * the value for a field, and refuse the state.
+     * Writes the signatures. That of a {@code @SaveState} value goes into the otherwise empty map of edits, because
+     * versions without signatures would take any other key for a field and reject the state.
      */
     private static void write(StateType<?> type, String signatures, Packer out) {
         if (type.numberOf(StateType.CUSTOM) >= 0) {
@@ -102,7 +116,7 @@ final class EntryWriter {
         out.packString(signatures);
     }
 
-    /** Of the values that are written whole, in their order. */
+    /** Concatenates the signatures of the values that are written in full. */
     private static String signatures(StateType<?> type, @Nullable FieldChange[] changes, boolean hasBehaviors) {
         var all = new StringBuilder();
         for (int field = 0; field < changes.length; field++) {

@@ -1,10 +1,10 @@
 package dev.casty.runtime.durable;
 
 /**
- * What is different in a field.
+ * An encoded change to one field.
  *
- * @param value the value that it has now, or the edits that made it so
- * @param isEdits which of the two
+ * @param value the field's new value, or the edits that led to it
+ * @param isEdits whether {@code value} holds edits
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 record FieldChange(byte[] value, boolean isEdits) {}

@@ -12,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one field of an actor held when the last handler ended, and how it is noticed that it holds something else.
+ * Remembers the value of one actor field as of the last handler, and detects when it changes (dirty checking).
  *
  * @param <A> the actor's class
  */
@@ -20,33 +20,31 @@ abstract class FieldMemory<A> {
     final StateType<A> type;
     final int field;
     final Encoder encoder;
-    final EditRecorder recorder;
-    /** The whole value as it was encoded last; null if that is not known. */
+    /** The most recent encoding of the whole value, or null if it is unknown. */
     byte @Nullable [] encoding;
-    /** As what the value was written that the entries have; null if no entry has the field. */
+    /** The signature of the value in the journal, or null if no entry contains the field. */
     private @Nullable String written;
-    /** What has come after {@link #encoding}, until it is restored. */
+    /** The stored edits that follow {@link #encoding}, until the field is restored. */
     private @Nullable List<byte[]> edits;
 
-    /** A value that won't change any more. */
+    /** An immutable copy of a field's value. */
     interface Copy {
-        /** Encodes it. Any thread. */
+        /** May be called on any thread. */
         byte[] encode(Encoder encoder);
     }
 
-    FieldMemory(StateType<A> type, int field, Encoder encoder, EditRecorder recorder) {
+    FieldMemory(StateType<A> type, int field, Encoder encoder) {
         this.type = type;
         this.field = field;
         this.encoder = encoder;
-        this.recorder = recorder;
     }
 
     static <A> FieldMemory<A> of(StateType<A> type, int field, Encoder encoder, EditRecorder recorder) {
         return switch (type.detection(field)) {
-            case BITS -> new BitsMemory<>(type, field, encoder, recorder);
-            case IDENTITY -> new IdentityMemory<>(type, field, encoder, recorder);
+            case BITS -> new BitsMemory<>(type, field, encoder);
+            case IDENTITY -> new IdentityMemory<>(type, field, encoder);
             case EDITS -> new EditsMemory<>(type, field, encoder, recorder);
-            case ENCODING -> new EncodingMemory<>(type, field, encoder, recorder);
+            case ENCODING -> new EncodingMemory<>(type, field, encoder);
         };
     }
 
@@ -54,22 +52,21 @@ abstract class FieldMemory<A> {
         return written != null;
     }
 
-    /** As what the field is written. */
     final String signature() {
         return type.signature(field);
     }
 
-    /** Whether the entries say something else of the field's type than is true from now on. */
+    /** Whether the field's current signature differs from the one in the journal. */
     final boolean isSignatureNews() {
         return !signature().equals(written == null ? Signatures.UNKNOWN : written);
     }
 
-    /** Whether edits may follow what the entries have: they are of the type that the field has now. */
+    /** Whether edits may be appended to the stored value, which requires that the field's type is unchanged. */
     final boolean isEditable() {
         return written != null && (written.equals(Signatures.UNKNOWN) || !isSignatureNews());
     }
 
-    // ---- reading
+    // ---- recovery
 
     final void load(byte[] value) {
         encoding = value;
@@ -77,7 +74,6 @@ abstract class FieldMemory<A> {
         written = written == null ? Signatures.UNKNOWN : written;
     }
 
-    /** As what the values were written that were loaded. */
     final void loadSignature(String signature) {
         written = signature;
     }
@@ -88,7 +84,7 @@ abstract class FieldMemory<A> {
         edits = all;
     }
 
-    /** Gives a new instance what is known, and begins to watch. */
+    /** Sets the field of a new instance to the loaded value, and starts tracking it. */
     final void restore(A actor) {
         checkSignature();
         try {
@@ -97,10 +93,9 @@ abstract class FieldMemory<A> {
             } else if (encoding != null && written != null) {
                 type.read(actor, field, encoder.reader(encoding));
             }
-        } catch (RuntimeException e) { // a codec's, or that of a constructor that was given what was read
+        } catch (RuntimeException e) { // from a codec, or from the constructor of a decoded value
             throw new StateException(
-                    label() + " of " + type.name() + " can't be read back: " + StateMemory.reason(e)
-                            + ". Has its type changed?",
+                    label() + " of " + type.name() + " can't be read back: " + reason(e) + ". Has its type changed?",
                     e);
         }
         try {
@@ -110,15 +105,15 @@ abstract class FieldMemory<A> {
         }
     }
 
-    /** Bytes of another type may be read without a word: an {@code Instant} and a {@code Duration} look alike. */
+    /** Needed because bytes of another type may decode without error, such as an {@code Instant} as a duration. */
     private void checkSignature() {
         try {
             Signatures.requireReadable(written == null ? Signatures.UNKNOWN : written, signature());
         } catch (CodecException e) {
             throw new StateException(
                     label() + " of " + type.name() + " can't be read back: " + e.getMessage()
-                            + ". Put the new type into a field of another name, or name a codec that reads the old one"
-                            + " with @EncodedBy",
+                            + ". Give the field a new name,"
+                            + " or use @EncodedBy with a codec that reads the old type",
                     e);
         }
     }
@@ -126,16 +121,24 @@ abstract class FieldMemory<A> {
     private void replay(A actor, List<byte[]> all) {
         var whole = encoding;
         if (whole == null) {
-            throw new IllegalStateException("it was written as edits of a collection, and there is none");
+            throw new IllegalStateException("the journal has edits, but no collection to apply them to");
         }
         var replay = new EditReplay(
                 encoder.reader(whole), all.stream().map(encoder::reader).toList());
         type.recorded(actor, field, replay);
-        if (type.detection(field) != Detection.EDITS) { // it was such a field when the edits were written
+        // the field was a tracked collection when the edits were written
+        if (type.detection(field) != Detection.EDITS) {
             type.read(actor, field, encoder.reader(encoder.encode(replay::write)));
         }
         edits = null;
         encoding = null;
+    }
+
+    /** Describes an exception, with its class if it comes from user code, whose message may be missing or vague. */
+    static @Nullable String reason(RuntimeException thrown) {
+        return thrown instanceof CodecException || thrown instanceof StateException
+                ? thrown.getMessage()
+                : thrown.toString();
     }
 
     private String label() {
@@ -143,20 +146,20 @@ abstract class FieldMemory<A> {
         return name.equals(StateType.CUSTOM) ? "the state" : "the field " + name;
     }
 
-    /** Notes what the field of a new instance holds. */
+    /** Takes the baseline value from a newly restored instance. */
     void begin(A actor) {
         watch(actor);
     }
 
-    /** Notes what the field of an instance holds. */
+    /** Takes the field's current value as the baseline for the next comparison. */
     abstract void watch(A actor);
 
-    // ---- noticing
+    // ---- change detection
 
-    /** What is different since the last time; null if nothing is. Does not count as known before {@link #accept}. */
+    /** Returns the change from the baseline, or null if there is none. Only {@link #accept} moves the baseline. */
     abstract @Nullable FieldChange detect(A actor);
 
-    /** As {@link #detect}, and says which field it is that can't be written. */
+    /** Like {@link #detect}, but names the field if encoding fails. */
     final @Nullable FieldChange change(A actor) {
         try {
             return detect(actor);
@@ -165,7 +168,7 @@ abstract class FieldMemory<A> {
         }
     }
 
-    /** All of it, whether it has changed or not. */
+    /** Encodes the whole value, whether or not it has changed. */
     final FieldChange whole(A actor) {
         try {
             return new FieldChange(encode(actor), false);
@@ -178,20 +181,20 @@ abstract class FieldMemory<A> {
         return new CodecException(label() + " of " + type.name() + " can't be written: " + e.getMessage(), e);
     }
 
-    /** What was detected counts as known. */
+    /** Makes a detected change the new baseline. */
     void accept(A actor, FieldChange change) {
         encoding = change.value();
         written = change.isEdits() ? written : signature();
         watch(actor);
     }
 
-    /** The whole value, as it was when it was last accepted, which is what the actor holds. */
+    /** Copies the last accepted value, which the actor must still hold. */
     Copy copy(A actor) {
         var known = encoding == null ? encode(actor) : encoding;
         return any -> known;
     }
 
-    /** The same value at once; null if it is not known by now, and takes more than so many bytes. */
+    /** Returns the encoded value, or null if it is not cached and would exceed {@code maxBytes}. */
     final byte @Nullable [] valueUpTo(int maxBytes, A actor) {
         var known = encoding;
         return known == null ? encoder.encodeUpTo(maxBytes, out -> type.write(actor, field, out.ofField())) : known;

@@ -10,34 +10,34 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What other threads do in a durable actor's name: they use a {@code ReplyTo}, or complete a stage. It counts as done at the step in which it was given:
- * while a handler runs, it is the handler's.
+ * Accepts effects that other threads produce on a durable actor's behalf, by using a {@code ReplyTo} or completing a
+ * stage. An effect belongs to the step in which it is submitted, so one that arrives while a handler runs shares that
+ * handler's outcome.
  *
- * <p>For the actor's own thread, but for {@link #whenSafe}.
+ * <p>Confined to the actor's thread, except for {@link #whenSafe}.
  */
 final class ForeignEffects {
     private final String key;
     private final OpenJournal journal;
     private final JournalAppender appends;
-    /** Has the actor {@linkplain #admitTo admit} what was given, soon. */
+    /** Asks the actor to {@linkplain #admitTo drain} the submitted effects soon. */
     private final Runnable tellActor;
 
-    /** Odd while a handler or hook runs; goes up at its beginning and its end. Written by the actor's own thread alone. */
+    /** Incremented when a handler or hook starts and ends, so it is odd while one runs. Only the actor writes it. */
     private volatile long step;
-    /** Whether the actor has stopped or left memory, and looks at nothing here any more. */
+    /** Whether the actor has stopped or been passivated, and no longer drains the queue. */
     private volatile boolean over;
-    /** Whether the handler waits in an ask, before which all changes were safe. */
+    /** Whether the handler is blocked in an ask, with all earlier changes durable. */
     private volatile boolean away;
-    /** What was given before this step may rely on changes that were refused. */
+    /** Effects submitted before this step may depend on changes that the journal rejected. */
     private volatile long firstStep;
-    /** Why they were. */
+    /** The cause of that rejection. */
     private volatile @Nullable JournalException refusal;
-    /** The last handler that failed, and with what. */
+    /** The step of the last handler that failed. */
     private long failedStep;
 
     private @Nullable Throwable failedWith;
 
-    /** What the actor has not looked at. */
     private final Queue<GivenEffect> given = new ConcurrentLinkedQueue<>();
 
     ForeignEffects(String key, OpenJournal journal, JournalAppender appends, Runnable tellActor) {
@@ -47,9 +47,9 @@ final class ForeignEffects {
         this.tellActor = tellActor;
     }
 
-    // ---- what the actor does meanwhile
+    // ---- called by the actor
 
-    /** A handler or hook begins, or ends. */
+    /** Records that a handler or hook starts or ends. */
     void nextStep() {
         nextStep(1);
     }
@@ -59,7 +59,7 @@ final class ForeignEffects {
         step = next;
     }
 
-    /** Whether a handler or hook runs. */
+    /** Whether a handler or hook is running. */
     boolean isHandling() {
         return isHandling(step);
     }
@@ -68,42 +68,41 @@ final class ForeignEffects {
         return (step & 1) != 0;
     }
 
-    /** The handler that runs has failed. */
+    /** Records that the running handler has failed. */
     void fail(Throwable cause) {
         failedStep = step;
         failedWith = cause;
     }
 
-    /** Whether the handler waits for another actor, all changes before it being safe. */
     void away(boolean now) {
         away = now;
     }
 
-    /** Changes were refused, and what was given by now may rely on them. */
+    /** Records that the journal has rejected changes, which invalidates all effects submitted so far. */
     void refused(JournalException cause) {
         refusal = cause;
         nextStep(2);
         firstStep = step;
     }
 
-    /** The actor has stopped, or left memory: whoever gives something from now on sees that. */
+    /** Records that the actor has stopped or been passivated, visibly to every thread that submits an effect later. */
     void end() {
         over = true;
         VarHandle.fullFence();
     }
 
-    /** Why the state is not here any more; null if it is. Any thread. */
+    /** Returns why this node no longer owns the state, or null if it still does. Thread-safe. */
     @Nullable
     JournalException lost() {
         return journal.lost(key);
     }
 
-    // ---- what others give
+    // ---- effects from other threads
 
     /** See {@link HeldEffects#whenSafe}. */
     void whenSafe(Effect effect) {
         long now = step;
-        // In this order, and the step once more: what comes after a refused change counts anew.
+        // The order of the reads matters. The step is read again because entry numbers are reused after a rejection.
         if (!isHandling(now) && appends.changed() <= appends.safe() && now == step && lost() == null) {
             effect.release();
             return;
@@ -114,7 +113,7 @@ final class ForeignEffects {
         if (!allWasSafe && !over) {
             tellActor.run();
         } else if (given.remove(mine)) {
-            // The actor can't look now, or not any more.
+            // The actor is blocked or has ended, so this thread decides.
             var lost = lost();
             if (lost != null) {
                 effect.refuse(EffectQueue.UNWRITTEN, lost);
@@ -126,7 +125,7 @@ final class ForeignEffects {
         }
     }
 
-    /** Lets the actor's queue have what was given, or refuses it. */
+    /** Moves the submitted effects to the actor's queue, and rejects those that are no longer valid. */
     void admitTo(EffectQueue queue) {
         for (var each = given.poll(); each != null; each = given.poll()) {
             admit(each, queue);

@@ -8,8 +8,9 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * The marker in front of an entry that contains an {@link Inbox} or a {@link Tombstone}. Versions that know neither
- * read it as the name of another actor class and refuse the state, instead of dropping those parts.
+ * Writes and recognizes the markers that stop older Casty versions from misreading a journal entry. One marker precedes
+ * every entry that contains stashed deliveries or a tombstone. Versions that know neither read it as the name of
+ * another actor class and reject the state, instead of dropping those parts.
  */
 public final class FormatGuard {
     private static final String NAME = "(Casty with tombstones and stashed deliveries)";

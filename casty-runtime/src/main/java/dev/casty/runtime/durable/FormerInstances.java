@@ -7,20 +7,20 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The instances of a durable actor from before its restarts: what they have begun may still go on, and knows their fields. For the
- * actor's own thread.
+ * Runs callbacks that refer to an actor instance from before a restart, and fails them if they modify that instance.
+ * Confined to the actor's thread.
  */
 public final class FormerInstances {
     private final PersistentActor actor;
     private final KnownState state;
     private final Consumer<Throwable> discard;
-    /** The one with which something goes on now; null if there is none. */
+    /** The stale instance whose callback is running, or null. */
     private @Nullable Incarnation running;
 
     /**
-     * Of one actor.
+     * Creates the guard for one actor.
      *
-     * @param discard undoes what was done since the actor's turn has begun
+     * @param discard rolls back everything that was done in the actor's current turn
      */
     FormerInstances(PersistentActor actor, KnownState state, Consumer<Throwable> discard) {
         this.actor = actor;
@@ -28,7 +28,10 @@ public final class FormerInstances {
         this.discard = discard;
     }
 
-    /** Whose code runs: that of this instance, or of one from before a restart. Null if there is no state that one could lose. */
+    /**
+     * Returns the instance whose code is running, which is the given one unless a stale callback is in progress.
+     * Returns null if the actor has no durable state to lose.
+     */
     public @Nullable Incarnation running(Object instance) {
         if (!state.isKept()) {
             return null;
@@ -38,10 +41,10 @@ public final class FormerInstances {
     }
 
     /**
-     * Runs something that may still know an instance from before a restart. What it changes there is lost, so nobody must hear that it
-     * was done.
+     * Runs a callback that may refer to a stale instance. Changes to that instance are lost, so if there are any, the
+     * callback's effects are discarded too.
      *
-     * @return what is wrong with it if it has changed something; else null
+     * @return the error to report if the callback has modified the instance, otherwise null
      */
     public @Nullable IllegalStateException run(Incarnation former, Runnable body) {
         running = former;
@@ -52,15 +55,14 @@ public final class FormerInstances {
         } finally {
             running = null;
         }
-        var change = new IllegalStateException("what " + actor.path()
-                + " went on with has changed fields of the instance from before a restart, which is"
-                + " gone. In ctx.pipeToSelf(...) send self a message, and change them in its"
-                + " handler");
+        var change = new IllegalStateException("a callback of " + actor.path()
+                + " modified fields of the instance from before a restart, so the changes"
+                + " are lost. In ctx.pipeToSelf(...), send a message to self and modify the fields in its handler");
         discard.accept(change);
         return change;
     }
 
-    /** A behaviour that another instance has made, as one of this instance. */
+    /** Recreates a stale instance's behavior for the given instance. */
     public Restored<?> remake(Behavior behavior, Object instance) {
         return state.of(List.of()).remake(instance, behavior);
     }

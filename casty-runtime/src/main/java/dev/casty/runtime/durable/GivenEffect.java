@@ -2,7 +2,9 @@ package dev.casty.runtime.durable;
 
 import dev.casty.runtime.host.Effect;
 
-/** An effect that another thread has given in an actor's name. Compared by identity, so not a record. */
+/**
+ * An effect that another thread has submitted on an actor's behalf. Not a record, because it is compared by identity.
+ */
 final class GivenEffect {
     private final long step;
     private final Effect effect;
@@ -12,7 +14,7 @@ final class GivenEffect {
         this.effect = effect;
     }
 
-    /** When it was given; see {@link ForeignEffects}. */
+    /** Returns the step in which it was submitted; see {@link ForeignEffects}. */
     long step() {
         return step;
     }

@@ -7,18 +7,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a durable actor does to the world, kept back until the changes before it are safe.
+ * Defers a durable actor's side effects until the state changes that precede them are durable (output commit).
  *
- * <p>All that waits lies in the queue and is released or refused on the actor's own thread. What other threads do in the
- * actor's name (they use a {@code ReplyTo}, or complete a stage) is brought there through {@link ForeignEffects}.
+ * <p>Effects wait in a queue, and are released or rejected on the actor's thread. Those that other threads produce on
+ * the actor's behalf reach the queue through {@link ForeignEffects}.
  *
- * <p>For the actor's own thread, but for {@link #whenSafe}.
+ * <p>Confined to the actor's thread, except for {@link #whenSafe}.
  */
 public final class HeldEffects {
-    /** Who does more than this before a change is safe waits for the disk, and so do those who send to him. */
+    /** An actor with more deferred effects blocks until the journal has caught up, which slows down its senders too. */
     private static final int MAX_HELD_EFFECTS = 4096;
 
-    /** What waits for this change waits until it is refused. */
+    /** A change that never becomes durable, so that effects waiting for it can only be rejected. */
     private static final long NEVER = Long.MAX_VALUE;
 
     private final JournalAppender appends;
@@ -34,37 +34,36 @@ public final class HeldEffects {
 
     // ---- while a handler or a hook runs
 
-    /** A handler or a hook begins. */
+    /** Called when a handler or hook starts. */
     void begin() {
         foreign.nextStep();
     }
 
-    /** Whether what the actor does to the world is kept back: a handler or hook runs. */
+    /** Whether effects are being deferred, which is the case while a handler or hook runs. */
     public boolean isHolding() {
         return foreign.isHandling();
     }
 
-    /** Keeps an effect back. */
     public void hold(Effect effect) {
         queue.add(effect);
     }
 
     /**
-     * Lets an effect happen once what was changed so far is safe, also by a handler that is still running. Any thread but
-     * the actor's own while that {@link #isHolding}.
+     * Releases an effect once all changes so far are durable, including those of a running handler. May be called on
+     * any thread, except the actor's while {@link #isHolding} is true.
      */
     public void whenSafe(Effect effect) {
         foreign.whenSafe(effect);
     }
 
     /**
-     * Before the handler waits for another actor: lets out what it has sent so far, once the changes of earlier handlers are
-     * safe. Until {@link #comeBack} that is so for what other threads do as well: the reply that the handler waits for may
-     * depend on it.
+     * Called before the handler blocks on another actor. Waits until earlier changes are durable, and then releases the
+     * messages that the handler has sent so far. Until {@link #comeBack}, effects from other threads are released
+     * immediately too, because the awaited reply may depend on them.
      */
     public void letOut() {
         if (!isHolding()) {
-            return; // a constructor: it knows nothing of the state
+            return; // called from a constructor, which has not seen the state
         }
         appends.await();
         var cause = appends.failure();
@@ -77,12 +76,12 @@ public final class HeldEffects {
         queue.letOut();
     }
 
-    /** The reply is there, or will not come. */
+    /** Called when the awaited reply has arrived or failed. */
     public void comeBack() {
         foreign.away(false);
     }
 
-    // ---- its end
+    // ---- when it ends
 
     /** See {@link EffectQueue#takeSimple}. */
     List<Effect> takeSimple() {
@@ -90,9 +89,10 @@ public final class HeldEffects {
     }
 
     /**
-     * The handler has ended normally: what it did waits for the last change.
+     * Called when the handler has returned normally. Its effects now wait for the last change.
      *
-     * @param isWritten whether changes are still written. After a refused one they are not, and nobody settles what comes then
+     * @param isWritten whether changes are still being written. After a rejected write they are not, and no later
+     *     {@link #settle} would handle the effects
      */
     void end(boolean isWritten) {
         var lost = foreign.lost();
@@ -100,7 +100,7 @@ public final class HeldEffects {
             appends.lose(lost);
         }
         foreign.nextStep();
-        // Also what was safe once must not be told when the state is somebody else's.
+        // Once another node owns the state, even effects of durable changes must not be released.
         queue.close(lost == null ? appends.changed() : NEVER, appends.safe());
         expectReceipts();
         var cause = isWritten ? null : appends.failure();
@@ -112,7 +112,7 @@ public final class HeldEffects {
         }
     }
 
-    /** What was done since the handler or hook has begun will not happen. */
+    /** Discards the effects produced since the handler or hook started. */
     void discard(Throwable cause) {
         queue.discard(cause);
         if (isHolding()) {
@@ -120,7 +120,7 @@ public final class HeldEffects {
         }
     }
 
-    /** The handler has ended with a failure, and what it did is {@linkplain #discard discarded}. */
+    /** Called when the handler has failed, after its effects were {@linkplain #discard discarded}. */
     void endFailed() {
         if (isHolding()) {
             foreign.nextStep();
@@ -131,19 +131,19 @@ public final class HeldEffects {
 
     // ---- settling
 
-    /** Has the actor told when what waits may happen. */
+    /** Ensures that the actor is notified when a waiting effect can be released. */
     private void expectReceipts() {
         appends.expect(!queue.isEmpty());
         if (queue.hasSafe(appends.safe())) {
-            request.run(); // it came before anybody expected it
+            request.run(); // the receipt arrived before notifications were enabled
         }
     }
 
-    /** Releases what has become safe, and refuses what can't. Why a change was refused; null if none was. */
+    /** Releases the effects of durable changes, and rejects those of failed ones. Returns the failure, or null. */
     @Nullable
     JournalException settle() {
         request.taken();
-        // In this order: a change that is safe before one that is refused has been acknowledged.
+        // Read the failure first, so that every change that became durable before it is seen as durable.
         var cause = appends.failure();
         foreign.admitTo(queue);
         queue.release(appends.safe());
@@ -154,7 +154,7 @@ public final class HeldEffects {
         return cause;
     }
 
-    /** Before the numbers of entries go back: who compares them now, on another thread, sees that they are not of his step. */
+    /** Must be called before entry numbers are reset, so that a thread that is comparing them sees its step is over. */
     void forgetRefused() {
         var cause = appends.failure();
         if (cause != null) {
@@ -162,12 +162,12 @@ public final class HeldEffects {
         }
     }
 
-    /** The actor has stopped, or left memory: who gives something from now on sees that. */
+    /** Called when the actor has stopped or been passivated. */
     void stop() {
         foreign.end();
     }
 
-    /** Whether nothing waits for the journal. If something does, the actor is told when that may have changed. */
+    /** Whether nothing is waiting for the journal. If something is, the actor is notified of each receipt. */
     boolean areSettled() {
         appends.expect(true);
         return queue.isEmpty() && appends.areAnswered();

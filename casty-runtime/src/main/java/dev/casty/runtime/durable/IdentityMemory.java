@@ -1,17 +1,16 @@
 package dev.casty.runtime.durable;
 
-import dev.casty.runtime.recording.EditRecorder;
 import dev.casty.spi.StateType;
 import org.jspecify.annotations.Nullable;
 
-/** A value that can't change itself: it is looked at if another object stands in the field. */
+/** Detects changes to a field of an immutable type, by encoding it only when the field refers to another object. */
 final class IdentityMemory<A> extends FieldMemory<A> {
     private @Nullable Object value;
-    /** Whether this version has encoded it. In what was read may be components that another one had. */
+    /** Whether this version produced the encoding. A loaded one may contain components that have since been removed. */
     private boolean own;
 
-    IdentityMemory(StateType<A> type, int field, Encoder encoder, EditRecorder recorder) {
-        super(type, field, encoder, recorder);
+    IdentityMemory(StateType<A> type, int field, Encoder encoder) {
+        super(type, field, encoder);
     }
 
     @Override
@@ -28,7 +27,7 @@ final class IdentityMemory<A> extends FieldMemory<A> {
         }
         var change = encodeIfOther(actor, encoding);
         if (change == null) {
-            value = now; // an equal one
+            value = now; // a different but equal object
         }
         return change;
     }

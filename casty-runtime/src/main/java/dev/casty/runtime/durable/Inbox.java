@@ -1,6 +1,5 @@
 package dev.casty.runtime.durable;
 
-import dev.casty.codec.Key;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.journal.WakeTime;
@@ -12,12 +11,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The deliveries and replies that a durable actor has stashed. Their senders have been confirmed, so this is the only
- * copy. For the actor's own thread.
+ * Stores the deliveries and replies that a durable actor has stashed. They have already been confirmed to their
+ * senders, so this is the only copy. Confined to the actor's thread.
  */
 public final class Inbox implements StatePart {
-    static final Key KEY = Key.of(EntryWriter.INBOX);
-
     private static final int REMOVED = 1;
     private static final int ADDED = 5;
 
@@ -77,11 +74,6 @@ public final class Inbox implements StatePart {
     }
 
     @Override
-    public Key key() {
-        return KEY;
-    }
-
-    @Override
     public void load(Unpacker in) {
         boolean isRemoved = in.unpackArrayHeader() == REMOVED;
         var id = in.unpackString();
@@ -125,7 +117,7 @@ public final class Inbox implements StatePart {
                 items().stream().<Consumer<Packer>>map(each -> each::write).toList());
     }
 
-    /** At once: the actor may have unstashed a message just before it ended. */
+    /** Returns zero (immediately) unless empty, because the actor may have unstashed a message just before it ended. */
     @Override
     public long wakeMillis() {
         return items.size() > removed.size() ? 0 : WakeTime.NEVER;

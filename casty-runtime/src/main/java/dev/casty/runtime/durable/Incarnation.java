@@ -5,16 +5,17 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * An instance and its behaviours, whose fields may be known to what it has begun.
+ * An actor instance with its behavior stack, which a callback may still refer to after the actor has restarted.
  *
- * @param instance the actor's instance until a restart
- * @param behaviors those that it had then, the lowest first
+ * @param instance the object that handled the actor's messages
+ * @param behaviors its behavior stack at the time, bottom first
  */
 public record Incarnation(Object instance, List<Behavior> behaviors) {
     /**
-     * Runs something that may still know this instance. Whether that has changed it.
+     * Runs a callback that may refer to this instance, and returns whether it modified the instance.
      *
-     * @param current who has the actor's state now: this one may hold what is undone, and tell it
+     * @param current the live instance, whose fields are copied first so that the callback can't expose rolled-back
+     *     values
      */
     boolean isChangedBy(Runnable body, Object current, StateMemory<Object> state) {
         state.copy(current, instance);

@@ -9,28 +9,29 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Changes of an actor that are one entry of the journal, and the effects that wait for it alone. */
+/**
+ * A journal entry that absorbs an actor's later changes until it is written, with the effects that wait only for it.
+ */
 final class JointEntry implements Draft {
-    /** Who has to wait for the disk should do so in the journal's queue, which is bounded. */
+    /** Limits coalescing, so that an actor that outruns the disk waits in the journal's bounded queue. */
     private static final int MAX_CHANGES = 32;
-    /** With all that may join, generously. */
+    /** A generous upper bound for the size of a coalesced entry. */
     private static final int MAX_BYTES = 4096;
 
     private final JournalAppender appends;
     private final long sequence;
     private volatile @Nullable ChangeEntry changes;
-    /** That of the last change. */
+    /** The state after the last change. */
     private volatile @Nullable QueryableState queryableState;
 
     private List<Effect> effects;
     private int size = 1;
 
     /**
-     * The first change.
+     * Creates an entry for its first change.
      *
-     * @param sequence the number of the entry
-     * @param changes null if nothing can join
-     * @param queryableState as {@link #queryableState()} has it
+     * @param sequence the entry's number
+     * @param changes null if the entry can't be coalesced
      */
     JointEntry(
             JournalAppender appends,
@@ -45,13 +46,13 @@ final class JointEntry implements Draft {
         this.effects = effects;
     }
 
-    /** What others may join; null if nothing can, as when the entry is being written. */
+    /** Returns the changes so far, or null if no more can be added, for example because the entry is being written. */
     @Nullable
     ChangeEntry changes() {
         return changes;
     }
 
-    /** Replaces the changes by others that contain them. False if it is too late, or enough. */
+    /** Replaces the changes with a superset. Returns false if the entry is full or is already being written. */
     synchronized boolean join(ChangeEntry joint, @Nullable QueryableState leadsTo, List<Effect> more) {
         if (changes == null || size == MAX_CHANGES || !joint.isSmall()) {
             return false;

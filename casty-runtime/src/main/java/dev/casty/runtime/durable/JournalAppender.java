@@ -16,32 +16,32 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries of one actor on their way into the journal: what was appended, and what the journal has said of it. For the
- * actor's own thread; receipts come on any.
+ * Appends one actor's entries to the journal, and tracks which of them are durable or have failed. Confined to the
+ * actor's thread, except for receipts, which arrive on any thread.
  */
 final class JournalAppender {
     private static final long CHECK_NANOS = 100_000_000;
 
     private final OpenJournal journal;
     private final Dispatcher dispatcher;
-    /** Called after a receipt that somebody expects. */
+    /** Called after a failure, and after each receipt while notifications are enabled. */
     private final Runnable answered;
 
-    /** The number of the last entry that was appended. */
+    /** The number of the last appended entry. */
     private long last;
-    /** The last change among them. Behind it there may be a snapshot. */
+    /** The number of the last appended change. A snapshot may follow it. */
     private volatile long changed;
-    /** How many of them the journal has said nothing of yet. Counted, because a journal that closes may not keep their order. */
+    /** The number of outstanding receipts. They are counted because a closing journal may send them out of order. */
     private final AtomicInteger unanswered = new AtomicInteger();
-    /** The last entry that is safe, and all before it. */
+    /** All entries up to this number are durable. */
     private volatile long safe;
 
     private volatile @Nullable JournalException failure;
-    /** Whether to be told of receipts that bring no failure. */
+    /** Whether successful receipts are reported too. */
     private volatile boolean expecting;
 
     private volatile @Nullable Thread waiter;
-    /** The last entry, if others may join it. */
+    /** The last entry, if it may still be coalesced. */
     private @Nullable JointEntry latest;
 
     JournalAppender(OpenJournal journal, Dispatcher dispatcher, Runnable answered) {
@@ -51,10 +51,10 @@ final class JournalAppender {
     }
 
     /**
-     * Hands an entry to the journal.
+     * Appends an entry.
      *
-     * @param effects what waits for this entry alone; released by whoever brings the receipt, who need not wake the actor
-     *     for it first
+     * @param effects the effects that wait only for this entry. The thread that delivers the receipt releases them,
+     *     without having to wake the actor
      */
     void append(String path, Entry.Kind kind, byte[] payload, List<Effect> effects) {
         append(path, kind, payload, null, effects);
@@ -76,7 +76,7 @@ final class JournalAppender {
         }
     }
 
-    /** As {@link #append(String, Entry.Kind, byte[], List)}, of changes that later ones may {@link #join}. */
+    /** Appends changes that later ones may be {@linkplain #join coalesced} with. */
     void append(String path, ChangeEntry changes, List<Effect> effects) {
         var state = queryableState(changes.queryable());
         if (!changes.isSmall()) {
@@ -94,23 +94,23 @@ final class JournalAppender {
         return new JointEntry(this, ++last, changes, state, effects);
     }
 
-    /** Made here, where the actor pays for it, and not by the journal's thread, which all actors share. */
+    /** Computes the state on the actor's thread, rather than on the journal's, which all actors share. */
     private @Nullable QueryableState queryableState(@Nullable Supplier<QueryableState> state) {
         return state != null && journal.keepsQueryableStates() ? state.get() : null;
     }
 
-    /** The changes that the next ones may join; null if there are none. */
+    /** Returns the pending changes that the next ones may be coalesced with, or null. */
     @Nullable
     ChangeEntry waiting() {
         return latest == null ? null : latest.changes();
     }
 
-    /** What comes next is an entry of its own. */
+    /** Makes the next change start a new entry. */
     void endJoining() {
         latest = null;
     }
 
-    /** Puts changes in the place of those that are {@link #waiting}, which they contain. False if it is too late for that. */
+    /** Replaces the {@linkplain #waiting pending} changes with a superset. Returns false if it is too late. */
     boolean join(ChangeEntry joint, List<Effect> effects) {
         return latest != null
                 && latest.changes() != null
@@ -123,7 +123,7 @@ final class JournalAppender {
         try {
             effects.forEach(Effect::releaseOrRefuse);
         } finally {
-            // Not before: what the actor's own thread releases comes behind them.
+            // Published last, so that effects released on the actor's thread can't overtake these.
             safe = sequence;
             received();
         }
@@ -132,8 +132,8 @@ final class JournalAppender {
     void failed(JournalException cause, List<Effect> effects) {
         var first = failure == null ? cause : failure;
         failure = first;
-        // Of what comes behind a refused entry a journal says no more than that. Who has lost the state says what
-        // became of each.
+        // Entries after a rejected one fail with a generic error, so report the first cause. A lost state is the
+        // exception: the journal then reports each entry's own outcome.
         var why = cause instanceof StateLostException ? cause : first;
         try {
             effects.forEach(each -> each.refuse(EffectQueue.UNWRITTEN, why));
@@ -142,7 +142,7 @@ final class JournalAppender {
         }
     }
 
-    /** What was appended counts no more, nor what was read. */
+    /** Records that the state is lost, which invalidates everything that was read or appended. */
     void lose(JournalException cause) {
         if (failure == null) {
             failure = cause;
@@ -156,15 +156,16 @@ final class JournalAppender {
         if (thread != null) {
             dispatcher.unpark(thread);
         }
-        // After the receipt is seen: who begins to expect it looks for it afterwards. One of the two sees the other.
+        // Read the flag after publishing the receipt. expect()'s callers do the reverse, so one side sees the other.
         if (expecting || failure != null) {
             answered.run();
         }
     }
 
     /**
-     * Whether to be told of each receipt from now on, or only of failures: to have a turn for what nobody waits for is half of
-     * the work. Who begins to expect one has to look whether it has come.
+     * Sets whether every receipt is reported, or only failures. An extra turn for a receipt that nothing waits for
+     * would double the actor's work. After enabling this, the caller must check whether the receipt has already
+     * arrived.
      */
     void expect(boolean receipts) {
         if (expecting != receipts) {
@@ -172,35 +173,38 @@ final class JournalAppender {
         }
     }
 
-    /** The number of the last change that was appended: what effects wait for. It grows from run to run. Any thread. */
+    /** Returns the number of the last appended change, which keeps growing across restarts. Thread-safe. */
     long changed() {
         return changed;
     }
 
-    /** The last entry that is safe, and all before it. Any thread. */
+    /** Returns the number up to which all entries are durable. Thread-safe. */
     long safe() {
         return safe;
     }
 
-    /** Why an entry was refused, if one was: so are all after it. Any thread. */
+    /** Returns why an entry was rejected, or null. All later entries are rejected too. Thread-safe. */
     @Nullable
     JournalException failure() {
         return failure;
     }
 
-    /** Whether the journal has said of each entry what became of it. */
+    /** Whether every appended entry has its receipt. */
     boolean areAnswered() {
         return unanswered.get() == 0;
     }
 
-    /** Waits for that. Not ended by an interrupt: the journal answers within the time of a write. The flag stays up. */
+    /**
+     * Blocks until every entry has its receipt, which takes no longer than a write. An interrupt does not end the wait,
+     * but the interrupt status is preserved.
+     */
     void await() {
         waiter = Thread.currentThread();
         parkUntil(this::areAnswered);
         waiter = null;
     }
 
-    /** Waits until the journal has read, in the same way: in a simulated cluster others have to run for that. */
+    /** Blocks until a read completes. It parks through the dispatcher, so that a simulation can run other tasks. */
     void await(CompletableFuture<Stored> read) {
         var thread = Thread.currentThread();
         var unused = read.whenComplete((stored, failure) -> dispatcher.unpark(thread));
@@ -218,7 +222,7 @@ final class JournalAppender {
         }
     }
 
-    /** Goes on behind the last entry that the journal has, when all are answered. What was refused is forgotten. */
+    /** Resumes numbering after the journal's last entry, and clears any failure. All receipts must have arrived. */
     void goOnAfter(long sequence) {
         last = sequence;
         latest = null;

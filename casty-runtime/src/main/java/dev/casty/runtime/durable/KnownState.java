@@ -8,11 +8,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a durable actor has in memory of its state: its fields as the last handler has left them, and what it is to do later. For
- * the actor's own thread.
+ * Holds a durable actor's in-memory copy of its stored state: the fields as of the last handler, and the
+ * {@link StateParts}. Confined to the actor's thread.
  *
- * <p>Nothing is known before the first recovery, when what is in memory may be more than what is in the journal, and when the state
- * is deleted. Nothing is written then, so what is added to it is lost.
+ * <p>It is empty before the first recovery, after a failed write (when memory may be ahead of the journal), and after
+ * the state is deleted. Nothing is written while it is empty, so anything added to it then is lost.
  */
 public final class KnownState {
     private final PersistentActor actor;
@@ -24,42 +24,41 @@ public final class KnownState {
         this.type = type;
     }
 
-    /** Whether the actor keeps anything that one could lose. */
+    /** Whether the actor has durable state at all. */
     boolean isKept() {
         return !(type instanceof NoState);
     }
 
-    /** Null if nothing is known. */
+    /** Returns null if the state is not loaded. */
     @Nullable
     StateMemory<Object> memory() {
         return memory;
     }
 
-    /** It was read from the journal. */
     void know(StateMemory<Object> read) {
         memory = read;
     }
 
-    /** Whether something was known. */
+    /** Unloads the state, and returns whether it was loaded. */
     boolean forget() {
         boolean wasKnown = memory != null;
         memory = null;
         return wasKnown;
     }
 
-    /** The state in these entries, the oldest first. */
+    /** Decodes the state in the given entries, oldest first. */
     StateMemory<Object> of(List<Entry> entries) {
         var state = new StateMemory<>(type, actor.surroundings());
         entries.forEach(each -> state.load(each.payload()));
         return state;
     }
 
-    /** Encodes what is to be a part of it. */
+    /** Encodes a value that will be stored in the state. */
     public byte[] encode(Consumer<Packer> writing) {
         return memory == null ? new Encoder(actor.surroundings()).encode(writing) : memory.encode(writing);
     }
 
-    /** Gives an instance that is not the actor's the state of these entries. */
+    /** Restores the state in the given entries into a scratch instance of the actor's class. */
     public void restore(Object other, List<Entry> entries) {
         of(entries).restore(other);
     }
@@ -69,7 +68,7 @@ public final class KnownState {
         return type.queryable() != null;
     }
 
-    /** Returns the parts, or null if the state has none or is not known. */
+    /** Returns the parts, or null if the state has none or is not loaded. */
     public @Nullable StateParts partsIfAny() {
         return memory == null ? null : memory.partsIfAny();
     }

@@ -5,11 +5,11 @@ import dev.casty.codec.Unpacker;
 import dev.casty.spi.Detection;
 import dev.casty.spi.StateType;
 
-/** Of an actor that begins anew each time, and yet must not be answered for where it belongs to another node by now. */
+/** The state type of an actor that stores no fields, but must still stop replying once another node owns it. */
 public final class NoState extends StateType<Object> {
     private final String name;
 
-    /** Of the class of this stable name. */
+    /** Takes the stable name of the actor's class. */
     public NoState(String name) {
         this.name = name;
     }
@@ -35,6 +35,6 @@ public final class NoState extends StateType<Object> {
     }
 
     private IllegalArgumentException none(int field) {
-        return new IllegalArgumentException(name + " keeps no field " + field);
+        return new IllegalArgumentException(name + " has no durable field " + field);
     }
 }

@@ -1,6 +1,5 @@
 package dev.casty.runtime.durable;
 
-import dev.casty.codec.Key;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.journal.WakeTime;
@@ -16,20 +15,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The deliveries that a durable actor has committed to, grouped into {@linkplain Sequence sequences}.
+ * Stores the deliveries that a durable actor has committed to, grouped into {@linkplain Sequence sequences} (a
+ * transactional outbox).
  *
  * <p>Additions belong to the running handler: they are written with its state change, or rolled back with it. Outcomes
- * are facts that no rollback undoes. They wait for the next journal entry unless {@link #writeSoon} is called. For the
- * actor's own thread.
+ * are facts that no rollback undoes. They wait for the next journal entry unless {@link #writeSoon} is called. Confined
+ * to the actor's thread.
  */
 public final class Outbox implements StatePart {
-    static final Key KEY = Key.of(EntryWriter.OUTBOX);
-
     private final Map<Long, Sequence> sequences = new LinkedHashMap<>();
     private int pending;
     /** The number of sequences that have pending deliveries or have yet to be closed. */
     private int unfinished;
-    /** Zero, meaning at once, until the sender has resumed: the start hook may write an entry before that. */
+    /** Zero (immediately) until the sender has resumed, because the start hook may write an entry before that. */
     private long wakeMillis;
 
     private final List<Consumer<Packer>> outcomes = new ArrayList<>();
@@ -141,7 +139,7 @@ public final class Outbox implements StatePart {
     }
 
     private void adopt(Sequence ours, Sequence theirs, long after) {
-        // The last confirmed delivery comes along, so that the sequence has a message to close it with.
+        // The last confirmed delivery is copied too, because the request to close the sequence needs a message.
         var carrier = theirs.isDone() ? Stream.ofNullable(theirs.lastConfirmed) : Stream.<OutboxEntry>empty();
         Stream.of(theirs.deadLetters.stream().map(Sequence.DeadLetter::entry), carrier, theirs.pending.stream())
                 .flatMap(each -> each)
@@ -196,7 +194,7 @@ public final class Outbox implements StatePart {
         outcomes.add(out -> OutboxFormat.writeDeadLetter(entry, reason, out));
     }
 
-    /** Forgets a sequence whose receiver knows that nothing more will come. */
+    /** Removes a sequence whose receiver knows that no more deliveries will follow. */
     public void close(Sequence sequence) {
         remove(sequence.id());
         outcomes.add(out -> OutboxFormat.writeClosed(sequence, out));
@@ -208,8 +206,8 @@ public final class Outbox implements StatePart {
     }
 
     /**
-     * Has the actor reactivated at once, whatever the wall clock says, if it ends with this sequence unfinished. Returns
-     * whether that needs a journal entry.
+     * Requests immediate reactivation, regardless of the wall clock, if the actor ends with this sequence unfinished.
+     * Returns whether that needs a journal entry.
      */
     public boolean wakeAtOnce(Sequence sequence) {
         if (wakeMillis == 0) {
@@ -220,7 +218,7 @@ public final class Outbox implements StatePart {
         return true;
     }
 
-    /** Makes sure that there is something to write, so that the next entry stores the wake time. */
+    /** Ensures that there is something to write, so that the next entry stores the wake time. */
     private void restate(Sequence sequence) {
         noteProgress(sequence, sequence.settledUpTo());
     }
@@ -230,7 +228,7 @@ public final class Outbox implements StatePart {
         return !outcomes.isEmpty() || !progressed.isEmpty();
     }
 
-    /** Makes the unwritten outcomes reason enough for a journal entry. */
+    /** Makes the unwritten outcomes trigger a journal entry of their own. */
     public void writeSoon() {
         isUrgent = hasUnwritten();
     }
@@ -258,11 +256,6 @@ public final class Outbox implements StatePart {
     // ---- as a part of the state
 
     @Override
-    public Key key() {
-        return KEY;
-    }
-
-    @Override
     public void load(Unpacker in) {
         int kind = in.unpackArrayHeader();
         long id = in.unpackLong();
@@ -283,7 +276,7 @@ public final class Outbox implements StatePart {
         }
     }
 
-    /** An operator's resend or drop has the actor woken at once, so the next entry must restate the wake time. */
+    /** An operator's resend or drop wakes the actor immediately, so the next entry must restate the wake time. */
     private void load(Sequence sequence, int kind, long number, Unpacker in) {
         if (kind == OutboxFormat.CONFIRMED) {
             sequence.confirmUpTo(number);

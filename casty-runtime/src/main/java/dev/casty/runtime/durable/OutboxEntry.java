@@ -5,7 +5,7 @@ import dev.casty.runtime.host.DeliveryNumber;
 import io.netty.buffer.ByteBufUtil;
 import org.jspecify.annotations.Nullable;
 
-/** One delivery in an {@link Outbox}. For the actor's own thread. */
+/** One delivery in an {@link Outbox}. Confined to the actor's thread. */
 public final class OutboxEntry {
     private final Sequence sequence;
     private final long number;

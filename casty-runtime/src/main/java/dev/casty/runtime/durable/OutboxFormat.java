@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The stored form of an {@link Outbox}: a list of elements, each an array that begins with a sequence's id. The length
- * of the array identifies the kind of element.
+ * Encodes an {@link Outbox} as a list of elements, each an array that begins with a sequence's id. The length of the
+ * array identifies the kind of element.
  */
 public final class OutboxFormat {
     static final int CLOSED = 1;

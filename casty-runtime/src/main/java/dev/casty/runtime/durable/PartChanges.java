@@ -5,17 +5,17 @@ import dev.casty.journal.WakeTime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is different in the {@linkplain StatePart parts} of an actor's state that are no fields.
+ * The encoded changes to an actor's reminders, outbox and other state that is not held in its fields.
  *
- * @param values by the numbers of the parts; null for one that is the same
- * @param wakeMillis when the actor is to be woken from now on
- * @param isNews whether it is reason enough for an entry
+ * @param values indexed like {@link EntryWriter#PART_KEYS}; null for an unchanged part
+ * @param wakeMillis the actor's new wake time
+ * @param isNews whether these changes alone justify a journal entry
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 record PartChanges(byte[] @Nullable [] values, long wakeMillis, boolean isNews) {
     private static final byte[] NEVER = WakeTime.put(WakeTime.NEVER, new byte[0]);
 
-    /** How many keys it takes. */
+    /** Returns the number of changed parts. */
     int count() {
         int count = 0;
         for (var each : values) {
@@ -24,7 +24,7 @@ record PartChanges(byte[] @Nullable [] values, long wakeMillis, boolean isNews) 
         return count;
     }
 
-    /** What both come to. */
+    /** Returns these changes merged with earlier ones. */
     PartChanges after(@Nullable PartChanges before, Encoder encoder) {
         if (before == null) {
             return this;
@@ -38,10 +38,10 @@ record PartChanges(byte[] @Nullable [] values, long wakeMillis, boolean isNews) 
         return new PartChanges(all, wakeMillis, isNews || before.isNews);
     }
 
-    /** Writes what precedes the entry's map: the wake time, and the {@link FormatGuard} if it is needed. */
+    /** Writes the entry's prefix: the wake time, and the {@link FormatGuard} if it is needed. */
     void writePrefix(Packer out) {
         out.buffer().writeBytes(NEVER, 0, WakeTime.BYTES - Long.BYTES).writeLong(wakeMillis);
-        for (int part = StateParts.FIRST_GUARDED; part < values.length; part++) {
+        for (int part = EntryWriter.FIRST_GUARDED_PART; part < values.length; part++) {
             if (values[part] != null) {
                 FormatGuard.write(out);
                 return;
@@ -54,7 +54,7 @@ record PartChanges(byte[] @Nullable [] values, long wakeMillis, boolean isNews) 
         for (int part = 0; part < values.length; part++) {
             var value = values[part];
             if (value != null) {
-                out.packKey(StateParts.KEYS.get(part));
+                out.packKey(EntryWriter.PART_KEYS.get(part));
                 out.buffer().writeBytes(value);
             }
         }

@@ -13,17 +13,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What makes an actor durable: after each handler what has changed goes to the journal, and what the handler did to the world
- * waits until that is safe. The actor goes on meanwhile.
+ * Makes one actor durable: it recovers the state, appends each handler's changes to the journal, and defers the
+ * handler's effects until those changes are durable. The actor keeps processing messages in the meantime.
  *
- * <p>This class says what happens at which moment of an actor's life. {@link StateReading} reads the journal and {@link StateWriter}
- * writes it, {@link KnownState} is what is in memory between them, and {@link HeldEffects} is what waits.
+ * <p>This class coordinates the steps. {@link StateReading} reads the journal, {@link StateWriter} writes it,
+ * {@link KnownState} holds the state in memory, and {@link HeldEffects} holds the effects.
  *
- * <p>For the actor's own thread.
+ * <p>Confined to the actor's thread.
  */
 public final class Persistence {
     private final PersistentActor actor;
-    /** The actor's path. Kept, because the journal finds it sooner if it is the same object. */
+    /** The actor's path, cached because the journal's lookups are faster with the same string instance. */
     private final String key;
 
     private final OpenJournal journal;
@@ -32,28 +32,26 @@ public final class Persistence {
     private final KnownState state;
     private final StateWriter writer;
     private final HeldEffects effects;
-    /** Made when something first goes on later: most actors wait for nothing. */
+    /** Created on first use, because most actors register no callbacks. */
     private @Nullable FormerInstances formerInstances;
 
-    /** What the journal had before the first turn; null if that was taken. */
+    /** The read that was started before the first turn; null once its result has been used. */
     private @Nullable StateReading reading;
 
-    /** Whether the last recovery found what nobody can make good by trying again. */
     private boolean unreadable;
-    /** Whether the last handler failed: the instance holds what is undone. */
+    /** Whether the last handler failed, so that the instance holds rolled-back changes. */
     private boolean undone;
-    /** Whether the state is to be deleted when the handler has ended. */
+    /** Whether the state will be deleted when the handler ends. */
     private boolean deleting;
-    /** Whether it was, without leaving a tombstone. */
+    /** Whether the state was deleted without leaving a tombstone. */
     private boolean deleted;
-    /** Whether the known state has been read but not yet given to an instance. */
+    /** Whether the state has been loaded but not yet restored into an instance. */
     private boolean isUnused;
-    /** Whether the hook that runs is the last one before the actor leaves memory. */
+    /** Whether the running hook is the last one before passivation. */
     private boolean leaving;
 
     private boolean isAwaitedByStop;
 
-    /** Of an actor that has not begun. */
     public Persistence(PersistentActor actor, OpenJournal journal, StateType<Object> type, Dispatcher dispatcher) {
         this.actor = actor;
         key = actor.path();
@@ -67,17 +65,14 @@ public final class Persistence {
         EffectHolder.announce();
     }
 
-    /** What is in memory of the actor's state. */
     public KnownState state() {
         return state;
     }
 
-    /** What the actor did to the world, and waits. */
     public HeldEffects effects() {
         return effects;
     }
 
-    /** Those from before its restarts. */
     public FormerInstances formerInstances() {
         var known = formerInstances;
         if (known == null) {
@@ -89,14 +84,14 @@ public final class Persistence {
 
     // ---- recovery
 
-    /** Has the journal read the state, before the actor has its first turn; and says when that may be. */
+    /** Starts reading the state before the actor's first turn, and runs the callback when the read has completed. */
     public void readAhead(Runnable whenRead) {
         var begun = new StateReading(journal, key);
         reading = begun;
         begun.whenDone(whenRead);
     }
 
-    /** Gives a new instance its state, and returns its behaviors, the lowest first. */
+    /** Restores the state into a new instance, and returns its behavior stack, bottom first. */
     public List<Restored<?>> recover(Object instance) {
         var known = loaded();
         undone = false;
@@ -109,7 +104,7 @@ public final class Persistence {
         loaded();
     }
 
-    /** Whether the state is in memory: it has been read, and has been neither deleted nor refused since. */
+    /** Whether the state has been read, and has been neither deleted nor invalidated by a failed write since. */
     public boolean isLoaded() {
         return state.memory() != null;
     }
@@ -141,20 +136,20 @@ public final class Persistence {
         return known != null && known.isDeleted();
     }
 
-    /** Whether the journal has an entry of this actor, or is about to. */
+    /** Whether the journal has an entry for this actor, or is about to. */
     public boolean isStored() {
         return writer.isStored();
     }
 
-    /** Whether the state could not be read back because of what it is, so that the next instance could not have it either. */
+    /** Whether the last recovery failed because of the state's content, so that a retry would fail too. */
     public boolean isUnreadable() {
         return unreadable;
     }
 
     private StateMemory<Object> read() {
-        // Before the wait, or one that is encoded by now would be on its way when the journal is read.
+        // Cancel before waiting. Otherwise a snapshot that finishes encoding now could be appended during the read.
         snapshots.forget();
-        // What was appended before a failure comes back as refused; then the journal says what it has.
+        // Entries appended before a failure must get their receipts before the journal is read.
         appends.await();
         actor.refused(settle());
         var begun = reading == null ? new StateReading(journal, key) : reading;
@@ -163,7 +158,7 @@ public final class Persistence {
         var read = state.of(stored.entries());
         var previous = state.memory();
         if (previous != null) {
-            read.keepPartsOf(previous); // no entry was refused, so they are at least as new as the journal's
+            read.keepPartsOf(previous); // no entry was rejected, so they are at least as new as the journal's
         }
         writer.goOnAfter(stored.entries());
         effects.forgetRefused();
@@ -173,12 +168,12 @@ public final class Persistence {
 
     // ---- handling
 
-    /** A handler or a hook begins. */
+    /** Called when a handler or hook starts. */
     public void begin() {
         effects.begin();
     }
 
-    /** It has ended normally: what it changed goes to the journal, and what it did waits for that. */
+    /** Called when a handler or hook has returned normally. Appends its changes, which its effects then wait for. */
     public void end(Object instance) {
         if (deleting) {
             delete();
@@ -190,7 +185,7 @@ public final class Persistence {
 
     private void write(Object instance) {
         var known = state.memory();
-        // What a failed handler has changed is still in the instance when its last hook runs.
+        // The stop hook after a failed handler sees that handler's changes, which must not be written.
         if (known != null && !undone && state.isKept()) {
             writer.write(known, instance, effects);
             if (leaving) {
@@ -255,7 +250,7 @@ public final class Persistence {
         deleted = true;
     }
 
-    /** It has failed: what it did to the world will not happen. What it changed is forgotten with the instance. */
+    /** Called when a handler or hook has failed. Discards its effects; its changes are discarded with the instance. */
     public void fail(Throwable cause) {
         undone = true;
         discard(cause);
@@ -268,12 +263,12 @@ public final class Persistence {
         effects.discard(cause);
     }
 
-    /** Deletes the state when the handler or hook that runs has ended normally; then the actor stops. */
+    /** Deletes the state and stops the actor if the running handler or hook returns normally. */
     public void deleteAtEnd() {
         deleting = true;
     }
 
-    /** Whether the state was deleted, so that the actor leaves nothing. */
+    /** Whether the state was deleted without leaving a tombstone. */
     public boolean isDeleted() {
         return deleted;
     }
@@ -283,19 +278,19 @@ public final class Persistence {
         leaving = true;
     }
 
-    // ---- what the journal says
+    // ---- journal queries
 
-    /** The number of the last entry with a change: it grows from run to run. */
+    /** Returns the number of the last entry with a change, which keeps growing across restarts. */
     public long lastChange() {
         return appends.changed();
     }
 
-    /** Whether the journal says when the actor is due. */
+    /** Whether the journal tracks wake times and reports the actors that are due. */
     public boolean wakesActors() {
         return journal.wakesActors();
     }
 
-    /** Why the state is not here any more; null if it is. */
+    /** Returns why this node no longer owns the state, or null if it still does. */
     public @Nullable JournalException lost() {
         return journal.lost(key);
     }
@@ -305,17 +300,18 @@ public final class Persistence {
         return journal.generation(key);
     }
 
-    /** 0 if nobody agrees on the owner of this state. */
+    /** Returns the fencing token, or 0 if ownership of this state is not coordinated. */
     public long fencingToken() {
         try {
             return journal.fencingToken(key);
         } catch (JournalException e) {
-            throw new IllegalStateException(key + " is owned by another node by now: " + e.getMessage(), e);
+            throw new IllegalStateException(key + " is now owned by another node: " + e.getMessage(), e);
         }
     }
 
     /**
-     * Lets the current thread, which waits for what this actor was asked, write what it has changed. Whether it is worth to look some microseconds longer.
+     * Lets the current thread, which is waiting for this actor's reply, write the pending changes itself. Returns
+     * whether it is worth spinning a few microseconds longer.
      */
     public boolean help(BooleanSupplier done) {
         return journal.help(done);
@@ -323,7 +319,10 @@ public final class Persistence {
 
     // ---- settling
 
-    /** Releases what has become safe, and refuses what can't. What went wrong, the first time; else null. */
+    /**
+     * Releases the effects of durable changes, and rejects those of failed ones. Returns a write failure the first time
+     * it is seen, otherwise null.
+     */
     public @Nullable JournalException settle() {
         var cause = effects.settle();
         if (cause == null) {
@@ -334,17 +333,21 @@ public final class Persistence {
     }
 
     /**
-     * The actor has stopped, or left memory: who gives something from now on sees that, and what was given before is settled here, as in {@link #settle}.
+     * Called when the actor has stopped or been passivated. {@linkplain #settle Settles} the effects submitted so far;
+     * later ones are handled by the threads that submit them.
      */
     public @Nullable JournalException stopped() {
         effects.stop();
         var cause = settle();
-        // Whoever has an old ref would keep it.
+        // Otherwise a stale ref would keep the state in memory.
         state.forget();
         return cause;
     }
 
-    /** Whether nothing waits for the journal, so that the actor may end. If something does, the actor is told when that may have changed. */
+    /**
+     * Whether nothing is waiting for the journal, so that the actor may end. If something is, the actor is notified of
+     * each receipt.
+     */
     public boolean isSettled() {
         snapshots.forget();
         return effects.areSettled();

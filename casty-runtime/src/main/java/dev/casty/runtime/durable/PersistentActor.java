@@ -7,21 +7,23 @@ import dev.casty.journal.OpenJournal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What its {@link Persistence} needs of an actor. On the actor's own thread, but for what says otherwise. */
+/**
+ * The view of a durable actor that its {@link Persistence} needs. Methods are called on the actor's thread unless
+ * noted.
+ */
 public interface PersistentActor {
-    /** Under which its state is kept. */
+    /** Returns the key under which the state is stored. */
     String path();
 
-    /** How refs in its state are written and read. */
+    /** Returns the context for encoding and decoding refs in the state. */
     Surroundings surroundings();
 
-    /** The instance that handles messages. */
+    /** Returns the instance that handles messages. */
     Object instance();
 
-    /** The behaviours that it has now, the lowest first. */
+    /** Returns the behavior stack, bottom first. */
     List<Behavior> behaviors();
 
-    /** Stops it. */
     void requestStop();
 
     /** Called within the deleting handler's change, just before the state is deleted. */
@@ -41,12 +43,12 @@ public interface PersistentActor {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Remains(boolean isPermanent, byte @Nullable [] recipe) {}
 
-    /** An entry is on its way to the journal that says when it is to be woken, in milliseconds since 1970. */
+    /** Called when an entry with this wake time, in epoch milliseconds, has been appended. */
     void wakeAt(long wakeMillis, OpenJournal journal);
 
-    /** Has {@link Persistence#settle} called soon, in a turn of the actor. Any thread. */
+    /** Schedules a turn in which the actor calls {@link Persistence#settle}. Thread-safe. */
     void settleSoon();
 
-    /** If there is a cause, a change of its was not written. */
+    /** Reports that a change could not be written. Does nothing if the cause is null. */
     void refused(@Nullable JournalException cause);
 }

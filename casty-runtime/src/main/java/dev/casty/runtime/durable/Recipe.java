@@ -1,20 +1,20 @@
 package dev.casty.runtime.durable;
 
-import dev.casty.codec.Key;
 import dev.casty.codec.Unpacker;
 import dev.casty.journal.WakeTime;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** How an actor is made again that is to be woken: its topmost parent's spec. Kept only while there is something to wake it for. */
+/**
+ * Stores the spec of an actor's top-level ancestor, from which the actor is reactivated when a reminder or delivery is
+ * due. It is kept only while the actor has such work.
+ */
 public final class Recipe implements StatePart {
-    static final Key KEY = Key.of(EntryWriter.RECIPE);
-
     private byte @Nullable [] written;
     private byte @Nullable [] current;
-    /** Whether it counts by itself. */
+    /** Whether snapshots include the spec even without pending work. */
     private boolean isKept;
-    /** Whether it is reason enough for an entry. */
+    /** Whether a changed spec alone justifies a journal entry. */
     private boolean isUrgent;
 
     Recipe() {}
@@ -24,17 +24,17 @@ public final class Recipe implements StatePart {
         return current;
     }
 
-    /** From now on it is made in this way; null if somebody else knows how. */
+    /** Sets the encoded spec, or null if the cluster or the application reactivates the actor. */
     public void set(byte @Nullable [] recipe) {
         current = recipe;
     }
 
-    /** From now on it counts, whatever the actor is to do later. */
+    /** Keeps the spec in snapshots even if the actor has no pending work. */
     public void keep() {
         isKept = true;
     }
 
-    /** If no entry has it yet, it gets one of its own. */
+    /** Makes an unwritten spec trigger a journal entry of its own. */
     public void writeSoon() {
         isUrgent = true;
     }
@@ -43,15 +43,10 @@ public final class Recipe implements StatePart {
         return isKept;
     }
 
-    /** A snapshot leaves it out. */
+    /** Called when a snapshot omits the spec. */
     void forget() {
         written = null;
         current = null;
-    }
-
-    @Override
-    public Key key() {
-        return KEY;
     }
 
     @Override

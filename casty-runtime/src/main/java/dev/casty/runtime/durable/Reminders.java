@@ -1,6 +1,5 @@
 package dev.casty.runtime.durable;
 
-import dev.casty.codec.Key;
 import dev.casty.codec.Unpacker;
 import dev.casty.journal.WakeTime;
 import java.util.HashMap;
@@ -11,20 +10,18 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The messages that a durable actor sends itself later. For its own thread. */
+/** Stores a durable actor's reminders, by name and in order of due time. Confined to the actor's thread. */
 public final class Reminders implements StatePart {
-    static final Key KEY = Key.of(EntryWriter.REMINDERS);
-
     private final Map<String, Reminder> byName = new HashMap<>();
     private final TreeSet<Reminder> inOrder = new TreeSet<>(Reminder.ORDER);
-    /** Of the names for which something is different now, what was there before. */
+    /** The previous reminder for each name that the running handler has changed. */
     private final Map<String, @Nullable Reminder> before = new LinkedHashMap<>();
 
     private long lastNumber;
 
     Reminders() {}
 
-    // ---- what handlers do
+    // ---- called by handlers
 
     /** Returns the reminder of this name, or null. */
     public @Nullable Reminder get(String name) {
@@ -61,14 +58,14 @@ public final class Reminders implements StatePart {
         return WakeTime.NEVER;
     }
 
-    /** Cancels the one of this name. Whether there was one. */
+    /** Cancels a reminder, and returns whether it existed. */
     public boolean cancel(String name) {
         return byName.containsKey(name) && change(name, null);
     }
 
     private boolean change(String name, @Nullable Reminder now) {
         var first = before.containsKey(name) ? before.remove(name) : byName.get(name);
-        before.put(name, first); // behind the others: an entry has them in the order in which they come
+        before.put(name, first); // moved to the end, because an entry lists reminders in firing order
         replace(name, now);
         return true;
     }
@@ -83,7 +80,7 @@ public final class Reminders implements StatePart {
         }
     }
 
-    /** Takes in what another version has, name by name. See {@link Reminder#unite}. */
+    /** Merges the reminders of another version of the state, name by name. See {@link Reminder#unite}. */
     void unite(Reminders base, Reminders theirs) {
         var names = new TreeSet<>(byName.keySet());
         names.addAll(theirs.byName.keySet());
@@ -96,9 +93,9 @@ public final class Reminders implements StatePart {
         }
     }
 
-    // ---- when they are due
+    // ---- firing
 
-    /** The first one that is due by now and may come; null if there is none. */
+    /** Returns the earliest due reminder that the predicate accepts, or null. */
     public @Nullable Reminder due(long nowMillis, Predicate<Reminder> mayCome) {
         for (var each : inOrder) {
             if (each.dueMillis() > nowMillis) {
@@ -110,12 +107,15 @@ public final class Reminders implements StatePart {
         return null;
     }
 
-    /** Whether this one is still to come. */
+    /** Whether this reminder has been neither canceled nor replaced. */
     public boolean has(Reminder reminder) {
         return byName.get(reminder.name()) == reminder;
     }
 
-    /** Its message is about to be handled: it is over, or due another time. False if it was cancelled, or set anew. */
+    /**
+     * Removes a reminder that is about to fire, or advances it if it repeats. Returns false if it has been canceled or
+     * replaced.
+     */
     public boolean take(Reminder due) {
         return has(due)
                 && change(
@@ -125,7 +125,7 @@ public final class Reminders implements StatePart {
                                 : due.at(due.dueMillis() + due.intervalMillis(), ++lastNumber));
     }
 
-    /** Its message is put aside, and is to be handled later: it is due as before, unless it was set anew. */
+    /** Reverts {@link #take} for a reminder whose message was stashed, unless the handler has replaced it. */
     public void putBack(Reminder due) {
         var now = byName.get(due.name());
         if (before.get(due.name()) == due && (now == null || now.message() == due.message())) {
@@ -142,11 +142,6 @@ public final class Reminders implements StatePart {
     // ---- as a part of the state
 
     @Override
-    public Key key() {
-        return KEY;
-    }
-
-    @Override
     public void load(Unpacker in) {
         boolean isCanceled = Reminder.isCanceled(in.unpackArrayHeader());
         var name = in.unpackString();
@@ -156,7 +151,7 @@ public final class Reminders implements StatePart {
     @Override
     public byte @Nullable [] change(Encoder encoder) {
         if (before.isEmpty()) {
-            return null; // as with most changes of an actor that delivers something
+            return null; // the common case
         }
         before.entrySet().removeIf(each -> each.getValue() == byName.get(each.getKey()));
         return before.isEmpty()

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A run of consecutively numbered deliveries to one receiver, under a random id. Only the activation that opened a
- * sequence adds to it, so a state that is restored from a backup can never issue a number twice. For the actor's own
- * thread.
+ * sequence adds to it, so a state that is restored from a backup can never issue a number twice. Confined to the
+ * actor's thread.
  */
 public final class Sequence {
     private final long id;
@@ -30,7 +30,7 @@ public final class Sequence {
 
     boolean isCountedUnfinished;
 
-    /** The number up to which deliveries are confirmed, while the journal does not have that yet. */
+    /** The number up to which deliveries are confirmed, until that is written to the journal. */
     long unwrittenProgress;
 
     boolean hasUnwrittenProgress;
@@ -87,7 +87,7 @@ public final class Sequence {
         return pending.isEmpty() ? lastNumber : pending.getFirst().number() - 1;
     }
 
-    /** Returns a task that restores the present contents. */
+    /** Returns a task that restores the current contents. */
     Runnable checkpoint() {
         var savedPending = List.copyOf(pending);
         var savedDeadLetters = deadLetters();
@@ -119,7 +119,7 @@ public final class Sequence {
         }
     }
 
-    /** Moves a dead letter behind the pending deliveries. Does nothing in an older replica that lacks it. */
+    /** Moves a dead letter to the end of the pending deliveries. Does nothing in an older replica that lacks it. */
     void resend(long firstNumber, StoredMessage message) {
         if (deadLetters.removeIf(each -> each.entry().firstNumber() == firstNumber)) {
             pending.addLast(new OutboxEntry(this, ++lastNumber, firstNumber, message));

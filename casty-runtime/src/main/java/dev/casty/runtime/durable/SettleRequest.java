@@ -3,7 +3,10 @@ package dev.casty.runtime.durable;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 
-/** Has a durable actor look soon at what waits for its journal. Any thread may run it: the actor is told once, until it looks. */
+/**
+ * Asks a durable actor to process its journal receipts. Any thread may run it; requests are coalesced until the actor
+ * has responded.
+ */
 final class SettleRequest implements Runnable {
     private static final VarHandle TOLD;
 
@@ -16,7 +19,6 @@ final class SettleRequest implements Runnable {
     }
 
     private final PersistentActor actor;
-    /** Whether the actor was told, and has not looked yet. */
     private volatile boolean told;
 
     SettleRequest(PersistentActor actor) {
@@ -30,7 +32,7 @@ final class SettleRequest implements Runnable {
         }
     }
 
-    /** The actor looks now: for what comes from here on it is told again. */
+    /** Called when the actor starts to settle, so that any later request notifies it again. */
     void taken() {
         told = false;
     }

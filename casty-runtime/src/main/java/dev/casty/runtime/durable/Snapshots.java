@@ -13,17 +13,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * When the whole state of a durable actor is written, after which no entry before is needed: when the changes since the last time are larger than it. So
- * recovery reads no more than a few times what there is, and a change costs no more than twice its size.
+ * Decides when to snapshot a durable actor's state, and writes the snapshot, which supersedes all earlier entries.
  *
- * <p>A large state is encoded by another worker while the actor goes on. What is changed meanwhile is written as always, and once more behind the snapshot, in the
- * same entry: that one stands for all before it. For the actor's own thread.
+ * <p>A snapshot is due when the changes since the last one are larger than it. Recovery therefore reads a small
+ * multiple of the state's size, and write amplification is at most two.
+ *
+ * <p>A large state is encoded on another worker while the actor keeps running. Changes made in the meantime are written
+ * as usual, and repeated after the snapshot in the same entry. Confined to the actor's thread.
  */
 final class Snapshots {
     private static final long MAX_SMALL_STATE_BYTES = 4096;
-    /** About what an entry takes in a journal beside its key and what is in it: to write little is not to take little room. */
+    /** The approximate overhead of a journal entry in addition to its key and payload. */
     private static final int ENTRY_BYTES = 32;
-    /** The changes since the last one are larger than the state was then, so it has twice as much at most: some 100 us. */
+    /**
+     * Up to this many bytes of changes, a snapshot is encoded on the actor's thread. The changes are larger than the
+     * previous snapshot, so the state is at most twice this size and takes about 100 us to encode.
+     */
     private static final int MAX_BYTES_AT_ONCE = 32 << 10;
 
     private static final byte[] FAILED = {};
@@ -37,13 +42,13 @@ final class Snapshots {
     private long bytesSince;
     private long bytes;
     private @Nullable Encoding underWay;
-    /** Whether the next one is written at once, however large: the last could not be, or the changes outran it. */
+    /** Whether the next snapshot is encoded inline regardless of size, because the last one failed or fell behind. */
     private boolean atOnce;
 
     /**
-     * Of one actor.
+     * Creates the snapshot writer for one actor.
      *
-     * @param encoded called by any thread when {@link #write()} has something to do
+     * @param encoded called on any thread when a background snapshot is ready for {@link #write()}
      */
     Snapshots(String key, OpenJournal journal, JournalAppender appends, Dispatcher dispatcher, Runnable encoded) {
         this.key = key;
@@ -53,7 +58,7 @@ final class Snapshots {
         this.encoded = encoded;
     }
 
-    /** One that is being encoded, and the changes since. */
+    /** A snapshot that is being encoded in the background, with the changes made since it was taken. */
     private final class Encoding implements Task {
         private final Supplier<byte[]> snapshot;
         private final List<byte[]> since = new ArrayList<>();
@@ -69,7 +74,7 @@ final class Snapshots {
             try {
                 bytes = snapshot.get();
             } catch (RuntimeException e) {
-                Log.LOG.debug("the snapshot of {} could not be encoded; the actor will try", key, e);
+                Log.LOG.debug("Encoding the snapshot of {} in the background failed; the actor will retry", key, e);
             } finally {
                 result = bytes;
                 encoded.run();
@@ -86,14 +91,14 @@ final class Snapshots {
         }
     }
 
-    /** Nothing is known of the journal any more. */
+    /** Resets the byte counts, and abandons any background snapshot. */
     void forget() {
         bytesSince = 0;
         bytes = 0;
         underWay = null;
     }
 
-    /** An entry is in the journal, or on its way. The first change of all is as good as a snapshot. */
+    /** Counts an entry that was loaded or appended. The very first change counts as a snapshot. */
     void count(Entry.Kind kind, byte[] payload) {
         int size = payload.length + key.length() + ENTRY_BYTES;
         if (kind == Entry.Kind.SNAPSHOT || bytes == 0) {
@@ -104,7 +109,7 @@ final class Snapshots {
         }
     }
 
-    /** A change was appended. */
+    /** Counts an appended change. */
     void changed(byte[] payload) {
         count(Entry.Kind.CHANGE, payload);
         if (underWay != null) {
@@ -112,7 +117,7 @@ final class Snapshots {
         }
     }
 
-    /** The last change has grown, while it waited. */
+    /** Counts the growth of the last change when another one is coalesced with it. */
     void grown(byte[] before, byte[] payload) {
         bytesSince += payload.length - before.length;
         if (underWay != null) {
@@ -120,20 +125,19 @@ final class Snapshots {
         }
     }
 
-    /** Whether a small state is in several entries. */
+    /** Whether the state is small but spread over several entries. */
     boolean isScattered() {
         return underWay == null && bytesSince > 0 && bytes + bytesSince <= MAX_SMALL_STATE_BYTES;
     }
 
-    /** Whether it is time for the next. */
     boolean isDue() {
         return underWay == null && bytesSince > Math.max(journal.snapshotThresholdBytes(), bytes);
     }
 
     /**
-     * Writes the state as it is now, or has it encoded first.
+     * Writes a snapshot of the current state, or starts encoding it in the background.
      *
-     * @param isKnown whether there is nothing to encode, only to copy
+     * @param isKnown whether all fields are already encoded and only need to be copied
      */
     void take(Supplier<byte[]> snapshot, boolean isKnown) {
         if (isKnown || atOnce || bytesSince <= MAX_BYTES_AT_ONCE) {
@@ -141,14 +145,14 @@ final class Snapshots {
             write(snapshot.get());
             return;
         }
-        // What changes from now on belongs behind it.
+        // Later changes must follow the snapshot, so they can't be coalesced with an earlier entry.
         appends.endJoining();
         var encoding = new Encoding(snapshot);
         underWay = encoding;
         dispatcher.executeLater(encoding);
     }
 
-    /** Writes what was encoded, if that is done. */
+    /** Writes the background snapshot if it is ready. */
     void write() {
         var done = underWay;
         var result = done == null ? null : done.result;
@@ -158,7 +162,7 @@ final class Snapshots {
         underWay = null;
         int behind = done.bytesSince();
         boolean hasRoom = behind <= journal.maxPayloadBytes(key) - result.length;
-        // What stands behind it may be superseded, and takes room until the next one.
+        // The repeated changes may be obsolete, and would take up space until the next snapshot.
         if (result == FAILED || behind > result.length / 2 || behind > 0 && !hasRoom) {
             atOnce = true;
             return;
@@ -167,7 +171,7 @@ final class Snapshots {
         write(WakeTime.join(done.since));
     }
 
-    /** One that is too large would be refused, and the actor with it: then the changes are all that there is. */
+    /** Skips an oversized snapshot, because the journal would reject it and the actor would fail. */
     private void write(byte[] snapshot) {
         count(Entry.Kind.SNAPSHOT, snapshot);
         int max = journal.maxPayloadBytes(key);
@@ -176,14 +180,14 @@ final class Snapshots {
             return;
         }
         Log.LOG.warn(
-                "the state of {} has {} bytes, and the journal takes {} at once: no snapshot of it can be written, so"
-                        + " the journal grows with each change. Split the state over several actors",
+                "The state of {} takes {} bytes, but a journal entry is limited to {}. No snapshot can be written, so"
+                        + " the journal grows with every change. Split the state across several actors",
                 key,
                 snapshot.length,
                 max);
     }
 
-    /** Made when there is something to log. */
+    /** Defers creating the logger until it is needed. */
     private static final class Log {
         private static final Logger LOG = LoggerFactory.getLogger(Snapshots.class);
     }

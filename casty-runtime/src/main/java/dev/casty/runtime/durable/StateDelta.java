@@ -3,13 +3,13 @@ package dev.casty.runtime.durable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is different in an actor.
+ * The difference between an actor's state and its last journal entry.
  *
- * @param fields by their numbers; null for one that is the same
- * @param behaviors the stack of behaviours; null if it is the same
- * @param hasType whether the actor's class is to be named, since no entry has done so
- * @param hasSignatures whether it is to be said as what the values are written, since the last entries said something else, or nothing
- * @param parts what is different beside fields and behaviours; null if there is nothing to say
+ * @param fields indexed by field number; null for an unchanged field
+ * @param behaviors the encoded behavior stack, or null if it is unchanged
+ * @param hasType whether the entry must name the actor's class, because no earlier entry does
+ * @param hasSignatures whether the entry must include signatures, because the stored ones are different or missing
+ * @param parts the changes to everything other than fields and behaviors, or null if there are none
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 record StateDelta(
@@ -18,7 +18,7 @@ record StateDelta(
         boolean hasType,
         boolean hasSignatures,
         @Nullable PartChanges parts) {
-    /** What both come to; null if that can't be said in one entry, or would take longer to write than two. */
+    /** Merges this delta with an earlier one. Returns null if that is impossible, or slower than writing both. */
     @Nullable
     StateDelta after(StateDelta before, Encoder encoder) {
         var all = fields.clone();

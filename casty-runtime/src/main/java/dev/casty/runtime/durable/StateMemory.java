@@ -23,16 +23,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an actor's fields held when the last handler ended: so it is seen what a handler changes, and what a failed one has
- * changed is forgotten. For the actor's own thread.
+ * Converts between an actor's fields and journal entries: it restores an instance from stored entries, and detects and
+ * encodes what each handler changes. Confined to the actor's thread.
  *
- * <p>{@link EntryWriter} says what an entry of the journal looks like. A field that the class has got since is in the next change, whatever that changes.
+ * <p>{@link EntryWriter} describes the entry format. A field that was added to the class is written with the next
+ * change to any part of the state.
  *
  * @param <A> the actor's class
  */
 public final class StateMemory<A> {
     private static final byte[] NO_BEHAVIORS = {(byte) 0x90};
-    /** The key of the time in a {@link WakeTime}, which is for journals. */
+    /** The key of the time in a {@link WakeTime}, which only journals read. */
     private static final String WAKE_TIME = "";
 
     private final StateType<A> type;
@@ -41,22 +42,17 @@ public final class StateMemory<A> {
     private final List<FieldMemory<A>> fields;
     private final boolean isWhole;
     private byte[] behaviors = NO_BEHAVIORS;
-    /** As what the entries say that the behaviours were written. */
+    /** The signature of the behaviors in the journal. */
     private String behaviorSignature = Signatures.UNKNOWN;
 
     private boolean typeSaved;
 
-    /** The version of the loaded entries. All fields in a state's entries have the same version. */
-    private int storedVersion = 1;
-    /** Holds the loaded fields of a versioned class until they are first restored; otherwise null. */
+    /** Present only for a versioned state, from loading until the journal has it in the class's version. */
     private @Nullable StateMigration migration;
-    /** Whether the fields were migrated, and the journal still has them in the old version. */
-    private boolean isMigrated;
 
-    /** What it is to do later; null as long as there was nothing. */
+    /** Created on first use. */
     private @Nullable StateParts parts;
 
-    /** Of an actor that has no state yet. */
     public StateMemory(StateType<A> type, Surroundings surroundings) {
         this.type = type;
         encoder = new Encoder(surroundings);
@@ -68,9 +64,12 @@ public final class StateMemory<A> {
         migration = type.version() > 1 ? new StateMigration(type, encoder) : null;
     }
 
-    // ---- reading
+    // ---- recovery
 
-    /** Takes in an entry of the journal; the oldest comes first. Behind a snapshot may be changes, as if they were entries of their own. */
+    /**
+     * Loads a journal entry; entries must be loaded oldest first. A snapshot may be followed by changes in the same
+     * entry, which are loaded as if they were separate entries.
+     */
     public void load(byte[] entry) {
         var in = encoder.reader(entry);
         try {
@@ -78,7 +77,7 @@ public final class StateMemory<A> {
                 loadNext(in, entry);
             } while (in.hasRemaining());
         } catch (CodecException e) {
-            throw new StateException("the state of a " + type.name() + " is not in the form that Casty writes", e);
+            throw new StateException("the stored state of " + type.name() + " is not in Casty's format", e);
         }
     }
 
@@ -91,7 +90,7 @@ public final class StateMemory<A> {
             switch (key) {
                 case EntryWriter.TYPE -> writer = loadType(in.unpackString());
                 case EntryWriter.VERSION -> {
-                    storedVersion = in.unpackInt();
+                    loadVersion(in.unpackInt());
                     values.skip(); // an imported state has it among the fields, with a signature
                 }
                 case EntryWriter.BEHAVIORS -> {
@@ -122,6 +121,15 @@ public final class StateMemory<A> {
         }
     }
 
+    private void loadVersion(int version) {
+        if (migration == null && version > 1) {
+            migration = new StateMigration(type, encoder); // it will reject the state as too new
+        }
+        if (migration != null) {
+            migration.loadVersion(version);
+        }
+    }
+
     private void loadField(String name, byte[] value, EntrySignatures values) {
         if (migration != null) {
             migration.load(name, value, values);
@@ -136,7 +144,7 @@ public final class StateMemory<A> {
                         values::skip);
     }
 
-    /** The signatures that stand among the edits; empty if there are none. */
+    /** Loads the edits of collections, and returns any signatures that are stored among them. */
     private String loadEdits(Unpacker in, byte[] entry) {
         var signatures = "";
         for (int left = in.unpackMapHeader(); left > 0; left--) {
@@ -159,7 +167,7 @@ public final class StateMemory<A> {
         return Arrays.copyOfRange(entry, start, in.offset());
     }
 
-    /** The field of this name; none if the class has lost it. */
+    /** Returns the tracker of a field, unless the class no longer has the field. */
     private Optional<FieldMemory<A>> field(String name) {
         int number = type.numberOf(name);
         return number < 0 ? Optional.empty() : Optional.of(fields.get(number));
@@ -177,35 +185,35 @@ public final class StateMemory<A> {
         if (!written.equals(type.name())) {
             throw new StateException(
                     "the state under this name was written by an actor of the class " + written + ", not " + type.name()
-                            + ": use another name, delete that state, or, if the class was renamed, say"
+                            + ". Use another name or delete that state; if the class was renamed, annotate it with"
                             + " @StableName(\"" + written + "\")",
                     null);
         }
     }
 
-    /** Fields may come and go; but a state of fields and one of a method have nothing in common. */
+    /** Fields may be added and removed, but a class can't switch between fields and a {@code @SaveState} method. */
     private void checkShape(String key) {
         boolean written = key.equals(StateType.CUSTOM);
         if (written != (type.numberOf(StateType.CUSTOM) >= 0)) {
             throw new StateException(
                     "the state of " + type.name() + " was written "
                             + (written
-                                    ? "by a @SaveState method, and the class has none now"
-                                    : "field by field, and the class has a @SaveState method now")
-                            + ": go back to that, or delete the state",
+                                    ? "by a @SaveState method, but the class no longer has one"
+                                    : "field by field, but the class now has a @SaveState method")
+                            + ". Revert that change, or delete the state",
                     null);
         }
     }
 
     /**
-     * Whether it could make the state again by itself. If not, a new instance needs another memory, which has read the
-     * journal.
+     * Whether this tracker holds an encoded copy of every field. If not, the journal must be read again to restore
+     * another instance.
      */
     public boolean isWhole() {
         return isWhole;
     }
 
-    /** Gives a new instance what is known, and begins to watch its fields. Its behaviours, the lowest first. */
+    /** Restores the state into a new instance and starts tracking it. Returns its behavior stack, bottom first. */
     public List<Restored<?>> restore(A actor) {
         migrate();
         fields.forEach(each -> each.restore(actor));
@@ -214,37 +222,25 @@ public final class StateMemory<A> {
     }
 
     private void migrate() {
-        if (storedVersion > type.version() && !isDeleted()) {
-            throw new StateException(
-                    "the stored state of " + type.name() + " has version " + storedVersion + ", but this class has"
-                            + " version " + type.version() + ". The state is unchanged; run the release that wrote it,"
-                            + " or a later one",
-                    null);
-        }
-        // A later version's tombstone must not keep the state that replaces it from being restored.
-        storedVersion = Math.min(storedVersion, type.version());
-        var loaded = migration;
-        if (loaded == null) {
+        var pending = migration;
+        if (pending == null || pending.needsSnapshot()) {
             return;
         }
-        boolean isOutdated = storedVersion < type.version();
-        if (!loaded.isEmpty()) {
-            loaded.migrateInto(fields, storedVersion);
-            isMigrated = isOutdated;
-        } else if (isOutdated) {
-            typeSaved = false; // nothing to convert, but the first fields must be written with their version
+        pending.migrateInto(fields, isDeleted());
+        if (!pending.needsSnapshot()) {
+            typeSaved &= !pending.isOutdated(); // no fields to convert, but the first ones must carry their version
+            migration = null;
         }
-        migration = null;
     }
 
     /** Whether the next entry with fields must be a snapshot, because the journal has an older version of them. */
     boolean isMigrated() {
-        return isMigrated;
+        return migration != null && migration.needsSnapshot();
     }
 
     /** Records that a snapshot of the migrated state is being written. */
     void migrationWritten() {
-        isMigrated = false;
+        migration = null;
     }
 
     private List<Restored<?>> readBehaviors(A actor, byte[] stack, String signature) {
@@ -255,39 +251,33 @@ public final class StateMemory<A> {
             for (int left = in.unpackArrayHeader(); left > 0; left--) {
                 restored.add(type.readBehavior(actor, in));
             }
-        } catch (RuntimeException e) { // a codec's, or that of a behaviour's constructor
-            throw new StateException("a behaviour of " + type.name() + " can't be made again: " + reason(e), e);
+        } catch (RuntimeException e) { // from a codec, or from the constructor of a behavior
+            throw new StateException(
+                    "a behavior of " + type.name() + " can't be restored: " + FieldMemory.reason(e), e);
         }
         return restored;
     }
 
-    /** Makes a behaviour again, as one of this actor. */
+    /** Recreates a behavior for the given instance. */
     public Restored<?> remake(A actor, Behavior behavior) {
         return readBehaviors(actor, encoder.encode(out -> write(List.of(behavior), out)), type.behaviorSignature())
                 .getFirst();
     }
 
-    /** What to say of an exception. One of the actor's own code may have no message, or one that means little without its class. */
-    static @Nullable String reason(RuntimeException thrown) {
-        return thrown instanceof CodecException || thrown instanceof StateException
-                ? thrown.getMessage()
-                : thrown.toString();
-    }
-
-    // ---- noticing
+    // ---- change detection
 
     /**
-     * What has changed since the last time; null if nothing has. From then on it counts as known.
+     * Returns the changes since the last call and makes them the new baseline, or returns null if there are none.
      *
-     * @param stack the behaviours, the lowest first
-     * @param waiting an entry before that may still wait to be written: these changes join it if they can
-     * @throws CodecException if something can't be written; then nothing counts as known
+     * @param stack the behavior stack, bottom first
+     * @param waiting an earlier entry that may not have been written yet; the changes are coalesced with it if possible
+     * @throws CodecException if a value can't be encoded, in which case the baseline is unchanged
      */
     public @Nullable ChangeEntry changes(A actor, List<Behavior> stack, @Nullable ChangeEntry waiting) {
         var changed = detect(actor);
         var newBehaviors = encodeIfOther(stack);
         var news = parts == null ? null : parts.changes(encoder);
-        if (!isMigrated && changed == null && newBehaviors == null && (news == null || !news.isNews())) {
+        if (!isMigrated() && changed == null && newBehaviors == null && (news == null || !news.isNews())) {
             return null;
         }
         var known = changed == null ? new @Nullable FieldChange[fields.size()] : changed;
@@ -301,7 +291,7 @@ public final class StateMemory<A> {
             behaviors = newBehaviors;
             behaviorSignature = type.behaviorSignature();
         }
-        // Last, because one collection may stand in two fields.
+        // Accept only after all fields are encoded, because two fields may share a collection.
         for (int field = 0; field < known.length; field++) {
             var change = known[field];
             if (change != null) {
@@ -314,9 +304,9 @@ public final class StateMemory<A> {
         return changes;
     }
 
-    // ---- what it is to do later
+    // ---- parts
 
-    /** From now on there is something. */
+    /** Returns the parts, creating them if necessary. */
     StateParts parts() {
         var known = parts;
         if (known == null) {
@@ -326,13 +316,12 @@ public final class StateMemory<A> {
         return known;
     }
 
-    /** The same; null if there never was anything. */
     @Nullable
     StateParts partsIfAny() {
         return parts;
     }
 
-    /** Takes over the parts from the memory that this one replaces. They include outcomes that are not written yet. */
+    /** Takes over the parts of the tracker that this one replaces, because they include unwritten outcomes. */
     void keepPartsOf(StateMemory<A> previous) {
         parts = previous.parts;
     }
@@ -362,12 +351,11 @@ public final class StateMemory<A> {
                 type, new StateDelta(new FieldChange[fields.size()], null, hasType, false, changes), encoder);
     }
 
-    /** Encodes what is to be a part of it. */
     byte[] encode(Consumer<Packer> writing) {
         return encoder.encode(writing);
     }
 
-    /** Whether the entries say something else of what is written now, or nothing. */
+    /** Whether any value that is being written has a different signature in the journal, or none. */
     private boolean isSignatureNews(@Nullable FieldChange[] changes, byte @Nullable [] stack) {
         for (int field = 0; field < changes.length; field++) {
             var change = changes[field];
@@ -379,19 +367,19 @@ public final class StateMemory<A> {
     }
 
     /**
-     * The first entry has all fields, and the first one of a later version of the class those that are new: what the constructor gives them may
-     * be another value the next time, such as a time or a random number.
+     * Adds the fields that the journal doesn't have yet, even if they are unchanged, because the constructor may
+     * initialize them differently next time, for example with a timestamp or a random number.
      */
     private void addUnsaved(A actor, @Nullable FieldChange[] changes) {
         for (int field = 0; field < changes.length; field++) {
             var memory = fields.get(field);
-            if (changes[field] == null && (isMigrated || !memory.isSaved())) {
+            if (changes[field] == null && (isMigrated() || !memory.isSaved())) {
                 changes[field] = memory.whole(actor);
             }
         }
     }
 
-    /** These changes without those that they have joined: for an entry behind that one. */
+    /** Re-encodes the last handler's changes as a separate entry, after coalescing has failed. */
     ChangeEntry alone(ChangeEntry joint) {
         var own = joint.own();
         return new ChangeEntry(own, own, EntryWriter.write(type, own, encoder), joint.queryable());
@@ -428,9 +416,11 @@ public final class StateMemory<A> {
         stack.forEach(each -> type.writeBehavior(each, out));
     }
 
-    // ---- all of it
+    // ---- the whole state
 
-    /** Gives one instance the fields of another. Not what a {@code @LoadState} method takes, which expects a new instance. */
+    /**
+     * Copies the fields of one instance to another. Skips a {@code @LoadState} method, which expects a new instance.
+     */
     public void copy(A from, A to) {
         if (type.numberOf(StateType.CUSTOM) < 0) {
             for (int field = 0; field < fields.size(); field++) {
@@ -440,19 +430,20 @@ public final class StateMemory<A> {
         }
     }
 
-    /** What the fields of an instance and of its behaviours hold, whoever's they are; null if that can't be written. */
+    /** Encodes the fields and behaviors of any instance, or returns null if that fails. */
     public byte @Nullable [] encodeAll(A actor, List<Behavior> stack) {
         try {
             var all = fields.stream().map(each -> each.whole(actor)).toArray(FieldChange[]::new);
             return EntryWriter.write(
                     type, new StateDelta(all, encoder.encode(out -> write(stack, out)), false, false, null), encoder);
-        } catch (RuntimeException e) { // a codec's, or that of a @SaveState method
+        } catch (RuntimeException e) { // from a codec, or from a @SaveState method
             return null;
         }
     }
 
     /**
-     * All that ever changed, as an entry that stands for all before it. The actor holds what was changed last; it may go on while any thread encodes the entry.
+     * Captures a snapshot of the state, which must have no undetected changes. The returned supplier encodes it, and
+     * may run on any thread while the actor continues.
      */
     public Supplier<byte[]> snapshot(A actor) {
         var copies = new @Nullable Copy[fields.size()];
@@ -465,7 +456,7 @@ public final class StateMemory<A> {
         return () -> encode(copies, stack, all);
     }
 
-    /** Whether the class was compiled by a version of Casty that gives it signatures. */
+    /** Whether the class was compiled by a version of Casty that generates signatures. */
     private boolean hasSignatures() {
         return !type.behaviorSignature().equals(Signatures.UNKNOWN)
                 || fields.stream().anyMatch(each -> !each.signature().equals(Signatures.UNKNOWN));

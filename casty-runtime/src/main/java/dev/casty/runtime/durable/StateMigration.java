@@ -23,6 +23,10 @@ final class StateMigration implements StoredFields {
     private final StateType<?> type;
     private final Encoder encoder;
     private final Map<String, StoredField> fields;
+    /** All fields in a state's entries have the same version. */
+    private int storedVersion = 1;
+
+    private boolean needsSnapshot;
 
     /** A field's last complete value, the edits that followed it, and the signature of its type. */
     private static final class StoredField {
@@ -55,14 +59,34 @@ final class StateMigration implements StoredFields {
         fields.computeIfAbsent(name, any -> new StoredField()).edits.add(edits);
     }
 
-    boolean isEmpty() {
-        return fields.isEmpty();
+    void loadVersion(int version) {
+        storedVersion = version;
     }
 
-    /** Migrates the fields from the given version to the current one, and loads the result into the trackers. */
-    void migrateInto(List<? extends FieldMemory<?>> trackers, int version) {
+    boolean isOutdated() {
+        return storedVersion < type.version();
+    }
+
+    /** Whether fields have been migrated, so that the journal's copy of them is outdated. */
+    boolean needsSnapshot() {
+        return needsSnapshot;
+    }
+
+    /** Migrates the stored fields to the class's version, and loads the result into the trackers. */
+    void migrateInto(List<? extends FieldMemory<?>> trackers, boolean isTombstone) {
+        // A later version's tombstone must not keep the state that replaces it from being restored.
+        if (storedVersion > type.version() && !isTombstone) {
+            throw new StateException(
+                    "the stored state of " + type.name() + " has version " + storedVersion + ", but this class has"
+                            + " version " + type.version() + ". The state is unchanged; run the release that wrote it,"
+                            + " or a later one",
+                    null);
+        }
+        if (fields.isEmpty()) {
+            return;
+        }
         var copy = new StateMigration(type, encoder, new HashMap<>(fields));
-        for (int from = version; from < type.version(); from++) {
+        for (int from = storedVersion; from < type.version(); from++) {
             copy.migrate(from);
         }
         copy.fields.forEach((name, field) -> {
@@ -71,6 +95,8 @@ final class StateMigration implements StoredFields {
                 load(field, trackers.get(number));
             }
         });
+        fields.clear();
+        needsSnapshot = isOutdated();
     }
 
     private static void load(StoredField field, FieldMemory<?> tracker) {

@@ -1,39 +1,39 @@
 package dev.casty.runtime.durable;
 
-import dev.casty.codec.Key;
 import dev.casty.codec.Unpacker;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a durable actor is to do later, as a part of its state that is no field: its reminders, say. Handlers change it by what they call on their context.
+ * A part of a durable actor's state that is not one of its fields, such as its reminders or its outbox. Handlers modify
+ * it through their context.
  *
- * <p>Entries have it under a key of its own, as an array. A change has the elements that are new, and a snapshot all that still count. So two changes are
- * one with the elements of both, in their order. For the actor's own thread.
+ * <p>Each part is stored as an array under its own key. A change contains the new elements and a snapshot all live
+ * ones, so two changes are merged by concatenating their elements. Confined to the actor's thread.
  */
 interface StatePart {
-    /** Under which entries have it; no field has such a name. */
-    Key key();
-
-    /** Takes in an element of what an entry has. */
+    /** Loads one element of a stored array. */
     void load(Unpacker in);
 
-    /** What is different since the last {@link #accept}, as an array; null if nothing is. */
+    /** Encodes the changes since the last {@link #accept} as an array, or returns null if there are none. */
     byte @Nullable [] change(Encoder encoder);
 
-    /** Whether what is different may wait for the next entry: it is no reason for one. */
+    /** Whether the changes may wait for the next entry instead of triggering one. */
     default boolean canWait() {
         return false;
     }
 
-    /** What was different counts as known. */
+    /** Makes the changes the new baseline. */
     void accept();
 
-    /** What was different is forgotten: the handler has failed. */
+    /** Rolls back the changes of a failed handler. */
     void undo();
 
-    /** All that counts, as an array; null if nothing is left. */
+    /** Encodes all live elements as an array, or returns null if there are none. */
     byte @Nullable [] whole(Encoder encoder);
 
-    /** When the actor has to run for this, in milliseconds since 1970; {@link dev.casty.journal.WakeTime#NEVER} if it hasn't to. */
+    /**
+     * Returns when the actor must next run for this part, in epoch milliseconds, or
+     * {@link dev.casty.journal.WakeTime#NEVER}.
+     */
     long wakeMillis();
 }

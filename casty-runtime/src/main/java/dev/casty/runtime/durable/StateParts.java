@@ -1,6 +1,5 @@
 package dev.casty.runtime.durable;
 
-import dev.casty.codec.Key;
 import dev.casty.codec.Unpacker;
 import dev.casty.journal.Entry;
 import dev.casty.journal.WakeTime;
@@ -12,25 +11,19 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@linkplain StatePart parts} of a durable actor's state that are not its fields. Most actors have none, so each
- * is created on first use. For the actor's own thread.
+ * Holds the {@linkplain StatePart parts} of a durable actor's state that are not its fields: reminders, outbox,
+ * deduplication marks and so on. Most actors have none, so each is created on first use. Confined to the actor's
+ * thread.
  */
 public final class StateParts {
-    /** In the order in which entries contain them. */
-    static final List<Key> KEYS =
-            List.of(Recipe.KEY, Reminders.KEY, Outbox.KEY, DeduplicationTable.KEY, Inbox.KEY, Tombstone.KEY);
+    private static final int RECIPE = EntryWriter.partIndex(EntryWriter.RECIPE);
+    private static final int REMINDERS = EntryWriter.partIndex(EntryWriter.REMINDERS);
+    private static final int OUTBOX = EntryWriter.partIndex(EntryWriter.OUTBOX);
+    private static final int MARKS = EntryWriter.partIndex(EntryWriter.MARKS);
+    private static final int INBOX = EntryWriter.partIndex(EntryWriter.INBOX);
+    private static final int TOMBSTONE = EntryWriter.partIndex(EntryWriter.TOMBSTONE);
 
-    /** The index of the first part that requires the {@link FormatGuard}. */
-    static final int FIRST_GUARDED = KEYS.indexOf(Inbox.KEY);
-
-    private static final int RECIPE = KEYS.indexOf(Recipe.KEY);
-    private static final int REMINDERS = KEYS.indexOf(Reminders.KEY);
-    private static final int OUTBOX = KEYS.indexOf(Outbox.KEY);
-    private static final int MARKS = KEYS.indexOf(DeduplicationTable.KEY);
-    private static final int INBOX = KEYS.indexOf(Inbox.KEY);
-    private static final int TOMBSTONE = KEYS.indexOf(Tombstone.KEY);
-
-    private final @Nullable StatePart[] all = new StatePart[KEYS.size()];
+    private final @Nullable StatePart[] all = new StatePart[EntryWriter.PART_KEYS.size()];
 
     StateParts() {}
 
@@ -106,7 +99,7 @@ public final class StateParts {
         return all[INBOX] != null;
     }
 
-    /** Whether the state has anything but a recipe. */
+    /** Whether the state has any part other than an activation record or a tombstone. */
     public boolean hasEffects() {
         return hasReminders() || hasOutbox() || hasMarks() || hasInbox();
     }
@@ -178,7 +171,7 @@ public final class StateParts {
 
     /** Whether the state has a part that older versions would drop. */
     public boolean needsFormatGuard() {
-        return Arrays.stream(all, FIRST_GUARDED, all.length).anyMatch(Objects::nonNull);
+        return Arrays.stream(all, EntryWriter.FIRST_GUARDED_PART, all.length).anyMatch(Objects::nonNull);
     }
 
     /** Reads the value of a key. Returns false, having read nothing, if the key is not that of a part. */
@@ -201,7 +194,7 @@ public final class StateParts {
         return true;
     }
 
-    /** Returns what the next entry has to contain, or null if that is nothing. */
+    /** Returns the changes for the next entry, or null if there are none. */
     @Nullable
     PartChanges changes(Encoder encoder) {
         var values = new byte[all.length] @Nullable [];
@@ -216,7 +209,7 @@ public final class StateParts {
         return unlessEmpty(values, isNews);
     }
 
-    /** Returns what a snapshot has to contain, or null. A recipe is left out if nothing needs it. */
+    /** Returns the parts for a snapshot, or null. The activation record is omitted if nothing needs it. */
     @Nullable
     PartChanges whole(Encoder encoder) {
         if (all[TOMBSTONE] != null) {

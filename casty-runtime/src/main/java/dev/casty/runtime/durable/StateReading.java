@@ -7,23 +7,22 @@ import dev.casty.journal.Stored;
 import dev.casty.runtime.host.StateLostException;
 import java.util.concurrent.CompletableFuture;
 
-/** What a journal reads of an actor, which may begin long before somebody waits for it. */
+/** An asynchronous read of an actor's journal entries, which may start long before its result is needed. */
 final class StateReading {
     private final String key;
     private final CompletableFuture<Stored> stored;
 
-    /** Begins to read. */
+    /** Starts the read. */
     StateReading(OpenJournal journal, String key) {
         this.key = key;
         stored = journal.readAsync(key);
     }
 
-    /** Says when it is read, or can't be. On any thread, also at once. */
+    /** Runs a callback when the read succeeds or fails, on any thread and possibly immediately. */
     void whenDone(Runnable then) {
         var unused = stored.whenComplete((any, failure) -> then.run());
     }
 
-    /** Waits for what the journal has. */
     Stored await(JournalAppender appends) {
         if (!stored.isDone()) {
             appends.await(stored);

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Writes what the handlers of a durable actor change, and now and then its whole state. For the actor's own thread. */
+/** Appends a durable actor's changes to the journal, and a snapshot when one is due. Confined to the actor's thread. */
 final class StateWriter {
     private static final byte[] NOTHING = {};
 
@@ -17,7 +17,6 @@ final class StateWriter {
     private final OpenJournal journal;
     private final JournalAppender appends;
     private final Snapshots snapshots;
-    /** Whether the journal has, or will have, something of it. */
     private boolean stored;
 
     StateWriter(PersistentActor actor, String key, OpenJournal journal, JournalAppender appends, Snapshots snapshots) {
@@ -28,16 +27,16 @@ final class StateWriter {
         this.snapshots = snapshots;
     }
 
-    /** The journal has these entries, and no others. */
+    /** Initializes the writer with the entries that recovery has read. */
     void goOnAfter(List<Entry> entries) {
         entries.forEach(each -> snapshots.count(each.kind(), each.payload()));
         stored = !entries.isEmpty();
     }
 
     /**
-     * Writes what has changed, if anything has.
+     * Writes the handler's changes, if there are any.
      *
-     * @param effects what the handler did; simple effects go with the entry if nothing else waits
+     * @param effects the handler's effects; simple ones are attached to the entry if no earlier effect is waiting
      */
     void write(StateMemory<Object> state, Object instance, HeldEffects effects) {
         var waiting = appends.waiting();
@@ -72,7 +71,7 @@ final class StateWriter {
         replace(state, state.snapshot(instance).get(), first.queryable());
     }
 
-    /** Writes what has changed in the parts, without looking at the fields. */
+    /** Writes the changes of the parts, without checking the fields. */
     void writeParts(StateMemory<Object> state) {
         var payload = stored ? state.partChanges() : null;
         if (payload == null) {
@@ -106,7 +105,7 @@ final class StateWriter {
         }
     }
 
-    /** Whether the journal has an entry of the actor, or is about to. */
+    /** Whether the journal has an entry for the actor, or is about to. */
     boolean isStored() {
         return stored;
     }
@@ -117,14 +116,16 @@ final class StateWriter {
         appends.append(key, changes, simple);
     }
 
-    /** Writes a small state whole, if it is in several entries: so it comes back with one read, and the journal has little to remember. */
+    /**
+     * Snapshots a small state that is spread over several entries, so that reactivation takes a single read and the
+     * journal's index stays small.
+     */
     void condense(StateMemory<Object> state, Object instance) {
         if (snapshots.isScattered() && !state.isDeleted()) {
             snapshots.take(state.snapshot(instance), state.isWhole());
         }
     }
 
-    /** Deletes what the journal has. */
     void delete() {
         if (stored) {
             appends.append(key, Entry.Kind.DELETION, NOTHING, List.of());

@@ -26,7 +26,7 @@ public record StoredMessage(String type, String signature, byte[] bytes) {
         var codecs = receiver.codecs();
         int number = MessageCodecs.numberOfStored(receiver, type);
         if (number < 0) {
-            throw new CodecException(receiver.name() + " takes no " + type + " any more");
+            throw new CodecException(receiver.name() + " no longer accepts " + type + " messages");
         }
         Signatures.requireReadable(signature, codecs.signature(number));
         return codecs.message(number).read(new Unpacker(Unpooled.wrappedBuffer(bytes), surroundings));

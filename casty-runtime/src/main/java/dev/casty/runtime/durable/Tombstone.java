@@ -1,6 +1,5 @@
 package dev.casty.runtime.durable;
 
-import dev.casty.codec.Key;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.journal.WakeTime;
@@ -16,16 +15,12 @@ import org.jspecify.annotations.Nullable;
  * It is stored in snapshots only. The first write of the next incarnation is a snapshot, which ends the deletion.
  */
 final class Tombstone implements StatePart {
-    static final Key KEY = Key.of(EntryWriter.TOMBSTONE);
-
     private static final int FLAGS = 2;
 
     private boolean isDeleted;
     private boolean isPermanent;
     /** The sequences whose deliveries were made by a deleted incarnation. */
     private final Set<Long> orphans = new TreeSet<>();
-
-    Tombstone() {}
 
     /** Whether no incarnation has written anything since the deletion. */
     boolean isDeleted() {
@@ -53,17 +48,12 @@ final class Tombstone implements StatePart {
         isPermanent = false;
     }
 
-    /** Forgets the orphans that can't get a reply any more. */
+    /** Removes the orphans that can no longer receive a reply. */
     void retainOrphans(Collection<Sequence> sequences) {
         orphans.retainAll(sequences.stream()
                 .filter(each -> !each.isDone())
                 .map(Sequence::id)
                 .collect(Collectors.toSet()));
-    }
-
-    @Override
-    public Key key() {
-        return KEY;
     }
 
     @Override

@@ -17,8 +17,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state that the effect components of one activation share. Closed when the actor stops, passivates, moves, deletes its
- * state or has to read it again; nothing is retried after that. For the actor's own thread.
+ * The context that the delivery and reminder components share during one activation of a durable actor. It is closed
+ * when the actor stops, passivates, moves, deletes its state or has to read it again; nothing is retried after that.
+ * Confined to the actor's thread.
  */
 final class Activation {
     /** Odd, so that different entries give different products, and far from small numbers. */
@@ -59,7 +60,7 @@ final class Activation {
         return system.clock().wallMillis();
     }
 
-    /** Whether effects may still be carried out: the activation is open, and the journal has refused none of its entries. */
+    /** Whether effects may still be carried out: the activation is open, and the journal has rejected no entry. */
     boolean isCurrent() {
         return !isClosed && host.persistence().state().partsIfAny() == parts;
     }
@@ -75,7 +76,7 @@ final class Activation {
         List.copyOf(alarms).forEach(Alarm::cancel);
     }
 
-    /** The alarms that are set. */
+    /** Returns the timers that are set. */
     Set<Alarm> alarms() {
         return alarms;
     }
@@ -113,7 +114,7 @@ final class Activation {
         host.commit(then);
     }
 
-    /** Stores how the actor is reactivated, if that is possible and has not been done. */
+    /** Stores the spec from which the actor is reactivated, if it can be encoded and is not stored yet. */
     void storeRecipe() {
         if (parts.recipe().bytes() == null) {
             try {
@@ -145,7 +146,7 @@ final class Activation {
     StoredMessage encode(Object message, ActorType<?, ?> receiver) {
         int number = receiver.messages().indexOf(message.getClass());
         if (number < 0) {
-            throw new IllegalArgumentException(receiver.name() + " takes no " + Wording.name(message));
+            throw new IllegalArgumentException(receiver.name() + " does not accept " + Wording.name(message));
         }
         var codecs = receiver.codecs();
         var codec = codecs.message(number);
@@ -158,7 +159,9 @@ final class Activation {
         return RetryPolicy.durable(host.plan().supervision());
     }
 
-    /** Keeps a message that this actor could not handle as a dead letter to itself, and returns the id to resend it by. */
+    /**
+     * Keeps a message that this actor could not handle as a dead letter to itself, and returns the id to resend it by.
+     */
     String keepDeadLetter(StoredMessage message, String cause) {
         return parts.outbox().addDeadLetter(openSequence(host.self(), null), message, cause);
     }

@@ -10,8 +10,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The deliveries and reminders of one activation of a durable actor. Each component is created on first use. For the
- * actor's own thread.
+ * The entry point for the deliveries and reminders of one activation of a durable actor. Each component is created on
+ * first use. Confined to the actor's thread.
  */
 public final class ActorEffects {
     private final Activation activation;
@@ -109,9 +109,9 @@ public final class ActorEffects {
         }
     }
 
-    // ---- the actor's life
+    // ---- lifecycle
 
-    /** Continues the stored work, after the actor has started or restarted. */
+    /** Resumes the stored work after the actor has started or restarted. */
     public void started() {
         if (activation.parts.hasMarks()) {
             receiver().removeExpiredMarks();
@@ -120,7 +120,7 @@ public final class ActorEffects {
         wake();
     }
 
-    /** Does whatever is due. */
+    /** Runs all work that is due. */
     public void wake() {
         if (isCurrent()) {
             stashed.offer();
@@ -157,7 +157,7 @@ public final class ActorEffects {
         }
     }
 
-    /** Called within the deleting handler's change. What is left is completed by a dormant activation. */
+    /** Called within the deleting handler's change. A dormant activation completes any remaining work. */
     public void deleted() {
         stashed.deleted();
         activation.failures.clearAll();

@@ -16,7 +16,7 @@ final class Alarm {
         this.task = task;
     }
 
-    /** Sets the alarm, unless it is already set for an earlier time. */
+    /** Sets the timer, unless it is already set for an earlier time. */
     void setWithin(long nanos) {
         long due = activation.nanoTime() + nanos;
         if (scheduled != null && dueNanos - due <= 0 || !activation.isCurrent()) {

@@ -22,7 +22,7 @@ final class Attempt implements Effect, DeliveredMessage.Sender, Runnable {
     private final Sender sender;
     private @Nullable DeliveredMessage message;
     private @Nullable Result result;
-    /** The next activation's interest in the result. */
+    /** Passes the result on to the sender's next activation. */
     private @Nullable CompletableFuture<Result> heir;
 
     /**
@@ -77,7 +77,7 @@ final class Attempt implements Effect, DeliveredMessage.Sender, Runnable {
         }
     }
 
-    /** A delivery never waits for room in a mailbox, so any thread may send it to a local actor. */
+    /** A delivery never waits for mailbox capacity, so any thread may send it to a local actor. */
     @Override
     public boolean needsNoTurn() {
         return destination.receiver instanceof HostedActor;
@@ -88,7 +88,7 @@ final class Attempt implements Effect, DeliveredMessage.Sender, Runnable {
         end(reply == null && failure == null ? Result.HANDLED : new Result(reply, failure, delivered.isPermanent()));
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     void end(Result outcome) {
         result = outcome;
         sender.runInTurn(this);
@@ -103,7 +103,7 @@ final class Attempt implements Effect, DeliveredMessage.Sender, Runnable {
         }
     }
 
-    /** Returns the outcome for the next activation. Only before it has been processed. */
+    /** Returns a future of the outcome for the next activation. Must be called before the outcome is processed. */
     CompletableFuture<Result> bequeath() {
         heir = new CompletableFuture<>();
         return heir;

@@ -3,14 +3,15 @@ package dev.casty.runtime.effects;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides when a sender takes no more messages. A state machine without threads or clocks.
+ * Decides when an actor with too many pending deliveries stops taking messages. It is a state machine without threads
+ * or clocks.
  *
- * <p>An actor takes no messages while it has more than {@value #LIMIT} pending deliveries. If none of them completes for
- * a second, it processes the messages that are then in its mailbox, and from then on takes messages
- * whenever its backlog is smaller than it was at that point.
+ * <p>An actor takes no messages while it has more than {@value #LIMIT} pending deliveries. If none of them completes
+ * for a second, it processes the messages that are then in its mailbox, and from then on takes messages whenever its
+ * backlog is smaller than it was at that point.
  *
  * <p>The second rule prevents deadlock. Actors that deliver to each other may form a cycle that spans nodes, so no node
- * can tell a cycle from a slow receiver.
+ * can distinguish a cycle from a slow receiver.
  */
 final class Backpressure {
     static final int LIMIT = 10_000;

@@ -92,7 +92,7 @@ final class Channel {
                         || head.entry.sequence() == delivery.entry.sequence() && !delivery.entry.isResent());
     }
 
-    /** Returns the number that the receiver must have handled before this delivery, as a {@code DeliveryNumber} has it. */
+    /** Returns the number that the receiver must have handled first, encoded as in {@code DeliveryNumber}. */
     long predecessorOf(PendingDelivery delivery) {
         var entry = delivery.entry;
         return entry.isResent() ? -entry.firstNumber() : delivery == head() ? 0 : entry.number() - 1;

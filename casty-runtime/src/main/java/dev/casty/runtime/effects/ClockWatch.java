@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.SequencedMap;
 
 /**
- * The actors that have recently left memory with a repeating reminder. If the wall clock was ahead at the time, their
- * stored wake time is too late, and only the actors themselves can correct it. Thread-safe.
+ * Remembers recently passivated actors that have a repeating reminder, and reactivates them if the wall clock is set
+ * back. Their stored wake time is then too late, and only the actors themselves can correct it. Thread-safe.
  */
 final class ClockWatch {
     private static final int MAX_ACTORS = 10_000;
@@ -15,7 +15,7 @@ final class ClockWatch {
 
     private record Watched(long earliestClockMillis, Runnable reactivation) {}
 
-    /** Has an actor reactivated if the clock is set back to before the given time. */
+    /** Registers an actor for reactivation if the clock is set back to before the given time. */
     synchronized void add(String path, long earliestClockMillis, Runnable reactivation) {
         actors.putLast(path, new Watched(earliestClockMillis, reactivation));
         if (actors.size() > MAX_ACTORS) {

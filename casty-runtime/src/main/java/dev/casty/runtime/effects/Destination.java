@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One receiver of a sender: where it is, its {@link Channel} and its open sequences. For the sender's own thread. */
+/**
+ * A sender's state for one receiver of its deliveries: the receiver's location, the {@link Channel} and the open
+ * sequences. Confined to the sender's thread.
+ */
 final class Destination {
     final Object key;
     final ActorType<?, ?> type;
@@ -17,7 +20,7 @@ final class Destination {
     /** The sequences that have not been handed to the {@link SequenceCloser}, oldest first. */
     final List<Sequence> sequences = new ArrayList<>(1);
 
-    /** The sequence that takes new deliveries. Only one that this activation has opened. */
+    /** The sequence that takes new deliveries. It is always one that this activation has opened. */
     @Nullable
     Sequence current;
 
@@ -32,7 +35,7 @@ final class Destination {
     @Nullable
     Alarm retry;
 
-    /** The head at the last sweep, by which an unanswered attempt is noticed. */
+    /** The head at the last sweep, used to detect an unanswered attempt. */
     @Nullable
     PendingDelivery headAtLastSweep;
 
@@ -56,7 +59,7 @@ final class Destination {
 
     private static Participant receiverOf(GeneratedRef ref) {
         if (!(ref.target() instanceof Participant receiver)) {
-            throw new IllegalArgumentException("nothing can be delivered to " + ref);
+            throw new IllegalArgumentException("the receiver of a delivery must be an actor, but was " + ref);
         }
         return receiver;
     }

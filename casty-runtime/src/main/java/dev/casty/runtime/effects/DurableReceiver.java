@@ -11,7 +11,10 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The receiving side of a durable actor: accepts each delivery once, in order. For the actor's own thread. */
+/**
+ * Deduplicates the deliveries to a durable actor, so that each is accepted once and in order. Confined to the actor's
+ * thread.
+ */
 final class DurableReceiver {
     private final Activation activation;
     private final DeduplicationTable marks;

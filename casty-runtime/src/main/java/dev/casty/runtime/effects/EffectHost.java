@@ -9,7 +9,10 @@ import dev.casty.spi.GeneratedRef;
 import dev.casty.telemetry.MessageInfo;
 import org.jspecify.annotations.Nullable;
 
-/** The durable actor whose effects are carried out. Methods are for the actor's own thread unless they say otherwise. */
+/**
+ * The view of a durable actor that its deliveries and reminders need. Methods are called on the actor's thread unless
+ * noted.
+ */
 public interface EffectHost {
     /** The actor's current ability to handle messages. */
     enum Status {
@@ -43,13 +46,13 @@ public interface EffectHost {
      */
     byte @Nullable [] recipe();
 
-    /** Whether the mailbox has a message. Only between two messages. */
+    /** Whether the mailbox has a message. May only be called between two messages. */
     boolean hasMessages();
 
-    /** Runs a task between two messages, in any state. Any thread. */
+    /** Runs a task between two messages, in any state. Thread-safe. */
     void runInTurn(Runnable task);
 
-    /** Has a message handled before those in the mailbox. A restart discards it. */
+    /** Enqueues a message ahead of those in the mailbox. A restart discards it. */
     void enqueueFirst(EffectMessage message);
 
     /** Puts a barrier at the end of the mailbox. */
@@ -58,7 +61,7 @@ public interface EffectHost {
     /** Stops or resumes taking messages. */
     void holdUp(boolean on);
 
-    /** Has {@link ActorEffects#wake} called in the actor's turn. */
+    /** Schedules a call of {@link ActorEffects#wake} in the actor's turn. */
     void wake();
 
     /** Returns a task that reactivates the actor from any thread, without keeping it in memory meanwhile. */
@@ -67,6 +70,6 @@ public interface EffectHost {
     /** Writes the bookkeeping outside of a handler, and releases an effect when that is durable. */
     void commit(@Nullable Effect then);
 
-    /** Returns the message, or an {@code ObservedMessage} with it if listeners want to know of it. */
+    /** Returns the message, wrapped in an {@code ObservedMessage} if there are message listeners. */
     Object observe(MessageInfo.Kind kind, Object message);
 }

@@ -18,8 +18,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The failing effects of all actors in a system. One that has been failing for a minute is stuck, and is reported at
- * growing intervals. Thread-safe; it never calls a {@link Failures} while it holds its own lock.
+ * Tracks the failing deliveries, replies and reminders of all actors in a system. An effect that has been failing for a
+ * minute is stuck, and is reported at growing intervals. Thread-safe; it never calls a {@link Failures} while it holds
+ * its own lock.
  */
 final class FailureRegistry {
     private static final long STUCK_NANOS = TimeUnit.MINUTES.toNanos(1);

@@ -12,24 +12,24 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The effects of one activation that are failing, with their attempts. When the activation ends, the {@link
- * FailureRegistry} keeps them for the next one, so that a stop does not reset a backoff. Thread-safe.
+ * Tracks the failing deliveries, replies and reminders of one activation, with their attempts. When the activation
+ * ends, the {@link FailureRegistry} keeps them for the next one, so that a stop does not reset a backoff. Thread-safe.
  */
 final class Failures {
     private final String path;
     private final Class<?> actorClass;
     private final SystemEffects system;
     private final Map<String, Failing> failing = new LinkedHashMap<>();
-    /** Those of the previous activation. Each counts only once it is looked up, because its effect may be gone. */
+    /** The previous activation's failures. Each counts only once it is looked up, because its effect may be gone. */
     private final Map<String, Failing> inherited;
 
     private volatile boolean isEmpty;
     private boolean isClosed;
 
     /**
-     * An effect.
+     * Describes an effect.
      *
-     * @param key identifies it among those of the actor
+     * @param key identifies the effect within its actor
      * @param receiver the path of the actor that has to handle it
      * @param message the name of its message's class
      */
@@ -113,7 +113,9 @@ final class Failures {
         isEmpty = failing.isEmpty() && inherited.isEmpty();
     }
 
-    /** Forgets all histories, so that a later incarnation does not inherit the backoff of a reminder with the same name. */
+    /**
+     * Forgets all histories, so that a later incarnation does not inherit the backoff of a reminder with the same name.
+     */
     synchronized void clearAll() {
         inherited.clear();
         List.copyOf(failing.keySet()).forEach(this::clear);

@@ -6,7 +6,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Values that an activation leaves for its successor in the same process, for a limited time. Thread-safe. */
+/**
+ * An expiring map of the values that an actor's activation leaves for its successor in the same process. Thread-safe.
+ */
 final class Handover<V> {
     /** Several times the delay after which a stopped actor with pending work is reactivated. */
     private static final long RETENTION_NANOS = TimeUnit.MINUTES.toNanos(1);

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Rebuilds the channels from an outbox that an earlier activation has written. */
+/** Rebuilds a sender's delivery channels from the outbox that an earlier activation has written. */
 final class OutboxRecovery {
     private OutboxRecovery() {}
 
@@ -31,7 +31,7 @@ final class OutboxRecovery {
             destination.use(ref, receivers);
             destination.sequences.add(sequence);
             destination.channel.backOff();
-            // A resent dead letter goes behind the deliveries of later sequences, too.
+            // A resent dead letter also goes after the deliveries of later sequences.
             long lastOriginal = sequence.pending().stream()
                     .filter(each -> !each.isResent())
                     .mapToLong(OutboxEntry::number)

@@ -3,7 +3,7 @@ package dev.casty.runtime.effects;
 import dev.casty.runtime.durable.OutboxEntry;
 import org.jspecify.annotations.Nullable;
 
-/** An outbox entry, with what the current activation knows about it. For the sender's own thread. */
+/** An unconfirmed outbox entry, with its in-memory sending state. Confined to the sender's thread. */
 final class PendingDelivery {
     final OutboxEntry entry;
 

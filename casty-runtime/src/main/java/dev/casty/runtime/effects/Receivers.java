@@ -6,7 +6,7 @@ import dev.casty.spi.ActorType;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A sender's access to the receivers in its own process. */
+/** Lets a sender look up and reactivate the receivers of its deliveries in its own process. */
 public interface Receivers {
     /** Returns the encoded spec that reactivates a receiver, or null if the sender can't do that. */
     byte @Nullable [] recipeOf(Participant receiver);
@@ -20,15 +20,15 @@ public interface Receivers {
     /**
      * Finds the current holder of a stopped receiver's name, and reactivates it if necessary.
      *
-     * @param recipe from which a new instance may be created, if there is one
+     * @param recipe the encoded spec from which a new instance may be created, or null
      * @param found called once, on any thread
      */
     void locate(Participant receiver, ActorType<?, ?> type, byte @Nullable [] recipe, Consumer<Participant> found);
 
-    /** As {@link #locate}, but avoids creating an instance. */
+    /** Like {@link #locate}, but avoids creating an instance. */
     void locateForBookkeeping(
             Participant receiver, ActorType<?, ?> type, byte @Nullable [] recipe, Consumer<Participant> found);
 
-    /** Returns the message, or an {@code ObservedMessage} with it if listeners want to know of it. */
+    /** Returns the message, wrapped in an {@code ObservedMessage} if there are message listeners. */
     Object observe(Participant receiver, Object message);
 }

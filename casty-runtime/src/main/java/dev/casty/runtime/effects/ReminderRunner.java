@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fires a durable actor's due reminders, earliest first. A reminder ends with its handler's change, so it fires again if
- * the handler fails. For the actor's own thread.
+ * Fires a durable actor's due reminders, earliest first. A reminder ends with its handler's change, so it fires again
+ * if the handler fails. Confined to the actor's thread.
  *
  * <p>Reminders and the mailbox take turns. In its turn each due reminder fires once, up to {@value #MAX_PER_TURN} of
  * them; then one message from the mailbox is handled.
@@ -50,7 +50,7 @@ final class ReminderRunner {
         stashed.clear();
     }
 
-    /** Whether the journal alone will have the next reminder fired on time. */
+    /** Whether the journal's wake time is enough to fire the next reminder on time. */
     boolean isIdle() {
         return !alarm.isSet();
     }
@@ -100,7 +100,9 @@ final class ReminderRunner {
         return wait <= 0 && !stashed.contains(reminder);
     }
 
-    /** The journal stores one wake time. While an earlier one is overdue, it reports the actor only every few seconds. */
+    /**
+     * The journal stores one wake time. While an earlier one is overdue, it reports the actor only every few seconds.
+     */
     private void coverForJournal(long now) {
         long next = reminders.nextAfter(now);
         var parts = activation.parts;
@@ -141,7 +143,7 @@ final class ReminderRunner {
         }
     }
 
-    /** Has the actor reactivated if the clock turns out to have been ahead while it was in memory. */
+    /** Arranges to reactivate the actor if the clock turns out to have been ahead before it was passivated. */
     void leavesMemory() {
         reminders
                 .ticking()
@@ -152,8 +154,8 @@ final class ReminderRunner {
     }
 
     /**
-     * Returns the time before which the clock counts as corrected. Moving a series back repeats scheduled times, so after
-     * a smaller step it simply waits for its next tick.
+     * Returns the time before which the clock counts as corrected. Moving a series back repeats scheduled times, so
+     * after a smaller step it simply waits for its next tick.
      */
     private static long earliestClockMillis(Reminder ticking) {
         long lastTick = ticking.dueMillis() - ticking.intervalMillis();

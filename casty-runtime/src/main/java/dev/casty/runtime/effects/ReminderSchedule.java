@@ -12,12 +12,12 @@ import java.util.concurrent.TimeUnit;
 
 /** Sets and cancels a durable actor's reminders, as part of the running handler's change. */
 public final class ReminderSchedule {
-    /** So far ahead that it is never reached, and small enough that an interval can be added. */
+    /** A time that is never reached, yet small enough that adding an interval can't overflow. */
     private static final long LATEST_MILLIS = Long.MAX_VALUE / 4;
 
     private static final long NANOS_PER_MILLI = 1_000_000;
 
-    /** Ends the name under which a due reminder waits to fire after the start hook has taken its own name. */
+    /** The name suffix of a due reminder that still has to fire after the start hook has replaced it. */
     private static final String OVERDUE = " (overdue)";
 
     private final Activation activation;
@@ -106,7 +106,7 @@ public final class ReminderSchedule {
             return activation.encode(message, activation.type());
         } catch (CodecException e) {
             throw new IllegalArgumentException(
-                    "the reminder '" + name + "' of " + activation.path + " can't be kept: " + e.getMessage(), e);
+                    "the reminder '" + name + "' of " + activation.path + " can't be stored: " + e.getMessage(), e);
         }
     }
 
@@ -121,7 +121,7 @@ public final class ReminderSchedule {
         return reminders.get(name) != null || reminders.get(name + OVERDUE) != null;
     }
 
-    /** Only when the change is durable: a failing handler that sets its own reminder again must not reset its backoff. */
+    /** Waits for the commit, because a failing handler that sets its own reminder again must not reset its backoff. */
     private void forgetFailures(String name) {
         var failures = activation.failures;
         if (!failures.isEmpty()) {

@@ -13,9 +13,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands the replies of non-durable receivers to the sender's handlers. A delivery is confirmed in the same journal entry
- * as its reply's handler. If that handler fails, it is retried with the same reply, and the call is not made again. For
- * the actor's own thread.
+ * Hands the replies of non-durable receivers to the sender's handlers. A delivery is confirmed in the same journal
+ * entry as its reply's handler. If that handler fails, it is retried with the same reply, and the call is not made
+ * again. Confined to the actor's thread.
  */
 final class Replies {
     private final Activation activation;
@@ -39,7 +39,9 @@ final class Replies {
         return !from.channel.isPipelined() && activation.type().messages().indexOf(reply.getClass()) >= 0;
     }
 
-    /** Whether a reply waits in front of the mailbox. It is handled in spite of backpressure, since it ends a delivery. */
+    /**
+     * Whether a reply waits in front of the mailbox. It is handled in spite of backpressure, since it ends a delivery.
+     */
     boolean areQueued() {
         return !queued.isEmpty();
     }

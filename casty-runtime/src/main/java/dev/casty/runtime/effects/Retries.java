@@ -11,7 +11,7 @@ import dev.casty.runtime.retry.RetryPolicy;
 import dev.casty.runtime.telemetry.ObservedMessage;
 import java.util.Objects;
 
-/** Applies the retry policy to the failed attempts of a {@link Sender}. For the actor's own thread. */
+/** Applies the retry policy to the failed attempts of a {@link Sender}. Confined to the actor's thread. */
 final class Retries {
     private final Activation activation;
     private final Sender sender;
@@ -102,7 +102,7 @@ final class Retries {
         }
     }
 
-    /** The deliveries behind a dead letter were rejected, or not sent, so they start a new round. */
+    /** The deliveries after a dead letter were rejected or never sent, so they start a new round. */
     void resumeAfterDeadLetter(Destination destination) {
         if (destination.retry != null) {
             destination.retry.cancel();
@@ -135,7 +135,9 @@ final class Retries {
                         }));
     }
 
-    /** Called at each sweep. An attempt has no timeout, but one that stays unanswered is reported like a failing one. */
+    /**
+     * Called at each sweep. An attempt has no timeout, but one that stays unanswered is reported like a failing one.
+     */
     void checkUnanswered(Destination destination) {
         var head = destination.channel.head();
         var attempt = head == null ? null : head.lastAttempt;

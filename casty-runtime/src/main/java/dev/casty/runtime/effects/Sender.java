@@ -20,15 +20,16 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the deliveries in a durable actor's outbox until each is confirmed or dead-lettered. For the actor's own thread.
+ * Sends the deliveries in a durable actor's outbox until each is confirmed or dead-lettered. Confined to the actor's
+ * thread.
  *
- * <p>A confirmation from a durable receiver is written lazily, since a repeated delivery is harmless there. Two outcomes
- * are committed before the channel continues. One is a dead letter, which the receiver's mark would otherwise confirm
- * after a crash. The other is a non-durable receiver's confirmation, because that receiver would otherwise see an old
- * delivery again after a newer one.
+ * <p>A confirmation from a durable receiver is written lazily, since a repeated delivery is harmless there. Two
+ * outcomes are committed before the channel continues. One is a dead letter, which the receiver's mark would otherwise
+ * confirm after a crash. The other is a non-durable receiver's confirmation, because that receiver would otherwise see
+ * an old delivery again after a newer one.
  */
 final class Sender {
-    /** How often confirmations are written and idle sequences closed. A crashed sender is reactivated after as long. */
+    /** How often confirmations are written and idle sequences closed; also the delay to reactivate a crashed sender. */
     private static final long SWEEP_MILLIS = 10_000;
 
     private static final long SWEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(SWEEP_MILLIS);
@@ -71,7 +72,7 @@ final class Sender {
         return outbox.pending() == 0 && closer.isIdle();
     }
 
-    /** Continues after the actor has started or restarted. */
+    /** Resumes sending after the actor has started or restarted. */
     void resume() {
         var waiting = recovered;
         if (!waiting.isEmpty() && activation.system.wakeControl().isOpen()) {
@@ -200,7 +201,7 @@ final class Sender {
 
     // ---- outcomes
 
-    /** Any thread. Also after the activation has ended, since the next one may be waiting for the outcome. */
+    /** Thread-safe. Also runs after the activation has ended, since the next one may be waiting for the outcome. */
     void runInTurn(Attempt attempt) {
         activation.host.runInTurn(attempt);
     }
@@ -334,7 +335,10 @@ final class Sender {
         }
     }
 
-    /** Ends the activation's sending. An attempt in flight is left to the next activation, unless that is on another node. */
+    /**
+     * Ends the activation's sending. An attempt in flight is left to the next activation, unless that is on another
+     * node.
+     */
     void close(boolean isMoving) {
         for (var destination : destinations.values()) {
             var head = destination.channel.head();
@@ -362,7 +366,9 @@ final class Sender {
         }
     }
 
-    /** An outcome holds only in its journal generation, because the receiver's commit may be among those that were lost. */
+    /**
+     * An outcome holds only in its journal generation, because the receiver's commit may be among those that were lost.
+     */
     private String handoverKey(PendingDelivery delivery) {
         return activation.generation + "/" + delivery.entry.id();
     }

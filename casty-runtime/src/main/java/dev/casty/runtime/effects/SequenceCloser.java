@@ -10,9 +10,9 @@ import dev.casty.runtime.retry.Attempts;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Closes drained sequences, so that neither side has to remember them. The order is: the sender commits the last
- * confirmation, the receiver notes that nothing more will come, and the sender forgets the sequence. For the actor's
- * own thread.
+ * Closes delivery sequences that have no more pending deliveries, so that neither side has to remember them. First the
+ * sender commits the last confirmation, then the receiver records that nothing more will follow, and finally the sender
+ * removes the sequence. Confined to the actor's thread.
  */
 final class SequenceCloser {
     /** About three days. */
@@ -47,7 +47,7 @@ final class SequenceCloser {
             this.destination = destination;
         }
 
-        /** The request travels as the last delivery with the number 0, because every version can decode that. */
+        /** The request is sent as the last delivery with the number 0, because every version can decode that. */
         void send(Participant receiver) {
             var carrier = carrier();
             if (carrier == null) {

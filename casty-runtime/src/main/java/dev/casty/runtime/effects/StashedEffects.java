@@ -14,9 +14,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The deliveries and replies that a durable actor has stashed. They are stored in its {@code Inbox}, and each new
- * instance is offered them again, in order, before its mailbox. Their senders are done with them, so the retry policy is
- * applied here. For the actor's own thread.
+ * Redelivers the deliveries and replies that a durable actor has stashed. They are stored in its state, and each new
+ * instance is offered them again, in order, before its mailbox. Their senders are done with them, so the retry policy
+ * is applied here. Confined to the actor's thread.
  */
 final class StashedEffects {
     private final Activation activation;

@@ -22,7 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** The shared state of all effects in a system, and their reports to its operator. Thread-safe. */
+/** Holds the system-wide state of deliveries and reminders, and reports their metrics and health. Thread-safe. */
 public final class SystemEffects {
     private static final Measure STUCK = Measure.level(
             "casty.effects.stuck",
@@ -88,7 +88,9 @@ public final class SystemEffects {
         return registry;
     }
 
-    /** The attempts whose sender has stopped, by generation and delivery id. Its next activation takes their outcomes. */
+    /**
+     * The attempts whose sender has stopped, by generation and delivery id. Its next activation takes their outcomes.
+     */
     Handover<CompletableFuture<Attempt.Result>> attemptsInFlight() {
         return attemptsInFlight;
     }
@@ -111,7 +113,7 @@ public final class SystemEffects {
         return clockWatch;
     }
 
-    /** Reactivates the actors that have left memory with a reminder that is now too far in the future. */
+    /** Reactivates the passivated actors whose reminders are now too far in the future. */
     public void clockWasSetBack() {
         clockWatch.clockWasSetBack(clock().wallMillis());
     }

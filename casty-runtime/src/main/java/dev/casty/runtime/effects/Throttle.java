@@ -3,7 +3,7 @@ package dev.casty.runtime.effects;
 import dev.casty.runtime.host.Barrier;
 import java.util.function.BooleanSupplier;
 
-/** Applies {@link Backpressure} to a sender's mailbox. For the actor's own thread. */
+/** Pauses and resumes a sender's mailbox as its {@link Backpressure} decides. Confined to the actor's thread. */
 final class Throttle {
     private final Activation activation;
     private final BooleanSupplier hasQueuedReplies;

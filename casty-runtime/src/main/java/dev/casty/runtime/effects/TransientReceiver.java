@@ -6,16 +6,16 @@ import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The receiving side of a non-durable actor. It can't deduplicate, but it keeps each sequence in order: it rejects a
- * late attempt from a sender's previous activation once a newer delivery has arrived. For the actor's own thread.
+ * Keeps the deliveries to a non-durable actor in order, although it can't deduplicate them. It rejects a late attempt
+ * from a sender's previous activation once a newer delivery has arrived. Confined to the actor's thread.
  */
 public final class TransientReceiver {
     /** The least recently used sequences are forgotten. */
     private static final int MAX_SEQUENCES = 4096;
 
     /**
-     * An activation that has ended never retries. A sender that keeps repeating an old delivery is therefore the current
-     * one, restored from a backup, and is let through.
+     * An activation that has ended never retries. A sender that keeps repeating an old delivery is therefore the
+     * current one, restored from a backup, and is let through.
      */
     private static final int MAX_REJECTIONS = 3;
 
@@ -31,7 +31,7 @@ public final class TransientReceiver {
         boolean owesReply;
     }
 
-    /** Whether the delivery is to be handled. If not, it has been answered. */
+    /** Whether the delivery should be handled. If not, it has been answered. */
     public boolean accepts(DeliveredMessage delivered) {
         var position = positions.computeIfAbsent(delivered.sequence(), any -> new Position());
         if (positions.size() > MAX_SEQUENCES) {

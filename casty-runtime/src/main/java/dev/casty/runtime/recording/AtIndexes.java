@@ -2,13 +2,13 @@ package dev.casty.runtime.recording;
 
 import java.util.function.Predicate;
 
-/** Says yes to the elements in some places, when it is asked about each in turn. */
+/** A stateful predicate that matches elements by position, assuming it is called once for each element in order. */
 final class AtIndexes<E> implements Predicate<E> {
     private final int[] indexes;
     private int next;
     private int asked;
 
-    /** The places are in ascending order. */
+    /** The indexes must be in ascending order. */
     AtIndexes(int[] indexes) {
         this.indexes = indexes;
     }

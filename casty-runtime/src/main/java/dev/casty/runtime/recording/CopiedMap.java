@@ -7,12 +7,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** What a map held once, in its order. Made to be gone through: to copy only the references takes a third of the time that it takes to write them. */
+/**
+ * A copy of a map's keys and values that is only meant to be iterated, in the original order. Copying the references
+ * takes a third of the time that encoding them would.
+ */
 final class CopiedMap<K, V> extends AbstractMap<K, V> {
     private final K[] keys;
     private final V[] values;
 
-    @SuppressWarnings("unchecked") // nobody else sees the arrays
+    @SuppressWarnings("unchecked") // the arrays never escape
     CopiedMap(Map<K, V> map) {
         keys = (K[]) new Object[map.size()];
         values = (V[]) new Object[keys.length];

@@ -3,26 +3,26 @@ package dev.casty.runtime.recording;
 import dev.casty.codec.Packer;
 
 /**
- * One change of a collection.
+ * One recorded modification of a tracked collection.
  *
- * @param <C> what knows how to write its elements
+ * @param <C> the codec for the collection's elements
  */
 interface Edit<C> {
-    /** The kind of edit, in every collection, that leaves nothing. */
+    /** The opcode that empties a collection of any kind. */
     int CLEAR = 0;
 
-    /** How many values {@link #write} writes, the number of its kind included. */
+    /** Returns the number of values that {@link #write} writes, including the opcode. */
     int length();
 
-    /** For how many single edits it counts. */
+    /** Returns how many single-element edits this edit is equivalent to. */
     default int weight() {
         return 1;
     }
 
-    /** Writes the number of its kind and what belongs to it. */
+    /** Writes the opcode and its operands. */
     void write(Packer out, C codec);
 
-    /** Everything is gone. */
+    /** Removes all elements. */
     record Clear<C>() implements Edit<C> {
         @Override
         public int length() {

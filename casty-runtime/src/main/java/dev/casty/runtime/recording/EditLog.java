@@ -6,12 +6,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The edits of one collection since they were last forgotten: none, some, or too many to be remembered.
+ * Buffers the edits of one collection until they are written. If they outnumber the elements, the log overflows and the
+ * whole collection has to be written instead.
  *
- * @param <C> what knows how to write the elements
+ * @param <C> the codec for the collection's elements
  */
 final class EditLog<C> {
-    /** So many edits are remembered however small the collection is. */
+    /** The log holds at least this many edits, however small the collection is. */
     static final int MIN_LIMIT = 16;
 
     private static final int FIRST_CAPACITY = 4;
@@ -30,12 +31,12 @@ final class EditLog<C> {
         return rewritten;
     }
 
-    /** How many edits are remembered; -1 if they were too many. Another number than before means that there were more. */
+    /** Returns the number of edits, or -1 after an overflow. */
     int count() {
         return rewritten ? -1 : log == null ? 0 : log.size();
     }
 
-    /** Remembers an edit of a collection that has so many elements now. */
+    /** Adds an edit, given the collection's size after it. */
     void add(Edit<C> edit, int size) {
         if (rewritten) {
             return;
@@ -53,13 +54,13 @@ final class EditLog<C> {
         known.add(edit);
     }
 
-    /** Nothing is left of what was there, nor of the edits. */
+    /** Replaces all edits with one that clears the collection. */
     void clear() {
         forget();
         add(new Edit.Clear<>(), 0);
     }
 
-    /** There is no telling what was changed, or it is too much. */
+    /** Gives up on logging, because the edits are too many or unknown. */
     void rewrite() {
         forget();
         rewritten = true;
@@ -73,7 +74,7 @@ final class EditLog<C> {
 
     void write(Packer out, C codec) {
         if (rewritten) {
-            throw new IllegalStateException("there are too many edits to be remembered: write the whole collection");
+            throw new IllegalStateException("the edit log has overflowed, so the whole collection must be written");
         }
         var edits = log == null ? List.<Edit<C>>of() : log;
         out.packArrayHeader(edits.stream().mapToInt(Edit::length).sum());

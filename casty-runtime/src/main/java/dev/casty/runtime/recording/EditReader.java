@@ -5,7 +5,7 @@ import dev.casty.codec.CodecException;
 import dev.casty.codec.Unpacker;
 import java.util.function.Consumer;
 
-/** Reads what {@link EditLog} wrote, or says at which offset it is something else. */
+/** Decodes and validates the edits that an {@link EditLog} wrote. Errors report the offset of the invalid data. */
 final class EditReader {
     private final Unpacker in;
     private int left;
@@ -15,7 +15,7 @@ final class EditReader {
         this.left = in.unpackArrayHeader();
     }
 
-    /** Does every edit again; each call of {@code edit} reads one. Whatever goes wrong is the fault of the bytes. */
+    /** Calls {@code edit} to read and apply each edit in turn. Any failure is reported as a {@link CodecException}. */
     static void replay(Unpacker in, Consumer<EditReader> edit) {
         try {
             var reader = new EditReader(in);
@@ -26,42 +26,42 @@ final class EditReader {
             in.leave();
         } catch (CodecException e) {
             throw e;
-        } catch (RuntimeException e) { // a constructor that was given what was read; a collection that can't hold it
-            throw in.failure("an edit is refused: " + e, e);
+        } catch (RuntimeException e) { // from the constructor of a decoded value, or from a collection that rejects it
+            throw in.failure("an edit can't be applied: " + e, e);
         }
     }
 
-    /** The number of an edit's kind. */
+    /** Reads an opcode. */
     int kind() {
         return number();
     }
 
-    /** A key, a value or an element. */
-    @SuppressWarnings("NullAway") // which may be null
+    /** Reads a key, a value or an element. */
+    @SuppressWarnings("NullAway") // the value may be null
     <T> T value(Codec<T> codec) {
         take();
         return in.unpackNullable(codec);
     }
 
-    /** A number from {@code from} to {@code to}. */
+    /** Reads a number from {@code from} to {@code to}, inclusive. */
     int number(int from, int to) {
         int number = number();
         if (number < from || number > to) {
-            throw in.failure("expected an edit at " + from + " to " + to + ", found one at " + number);
+            throw in.failure("expected an index from " + from + " to " + to + ", found " + number);
         }
         return number;
     }
 
-    /** How many values of this edit follow: at least one. */
+    /** Reads the number of values that follow in this edit, which is at least one. */
     int count() {
         int count = number();
         if (count < 1 || count > left) {
-            throw in.failure("expected an edit of 1 to " + left + " values, found one of " + count);
+            throw in.failure("expected a count from 1 to " + left + ", found " + count);
         }
         return count;
     }
 
-    /** The places of elements, of so many as there are, in ascending order; each place once. */
+    /** Reads strictly ascending indexes into a collection of the given size. */
     int[] indexes(int size) {
         var indexes = new int[count()];
         int from = 0;
@@ -72,7 +72,7 @@ final class EditReader {
         return indexes;
     }
 
-    /** Refuses an edit that what is there would not have come to. */
+    /** Rejects an edit that is inconsistent with the collection's contents. */
     void require(boolean fits, String expectedAndFound) {
         if (!fits) {
             throw in.failure("expected " + expectedAndFound);
@@ -80,7 +80,7 @@ final class EditReader {
     }
 
     CodecException unknown(int kind) {
-        return in.failure("expected the kind of an edit, found " + kind);
+        return in.failure("expected an edit opcode, found " + kind);
     }
 
     private int number() {
@@ -90,7 +90,7 @@ final class EditReader {
 
     private void take() {
         if (left-- == 0) {
-            throw in.failure("expected more of an edit, found the end of the edits");
+            throw in.failure("expected another operand, found the end of the edits");
         }
     }
 }

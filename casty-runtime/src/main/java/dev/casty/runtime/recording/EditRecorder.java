@@ -24,14 +24,19 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes {@link Recording}s of collections of the JDK's classes. Others are returned as they are: a map that forgets its eldest
- * entry by itself, say, would be edited unseen. So are sorted ones with a comparator: what was removed is written as it was
- * named, and the collection into which it is read may have another idea of what equals it. So is a {@code LinkedList}, which
- * might stand in one field as a list and in another as a deque. And so is a {@code LinkedHashMap} in the order of access, which whoever
- * reads it changes.
+ * Wraps the standard JDK collections in an actor's fields so that they {@linkplain Recording track their edits}. These
+ * collections can't be tracked reliably, and are returned unchanged:
  *
- * <p>One collection in two fields gets one recording; what another actor has sent, and may still have, gets one of its own. For one
- * actor's own thread.
+ * <ul>
+ *   <li>other classes, which may modify themselves, like a map that evicts its eldest entry
+ *   <li>sorted collections with a comparator, because the collection on which a removal is replayed may define equality
+ *       differently
+ *   <li>a {@code LinkedList}, which may be a list in one field and a deque in another
+ *   <li>an access-ordered {@code LinkedHashMap}, which changes when it is read
+ * </ul>
+ *
+ * <p>Two fields that share a collection get the same wrapper. A collection received from another actor, which may still
+ * refer to it, gets a new one. Confined to the actor's thread.
  */
 public final class EditRecorder implements Recorder {
     private static final Set<Class<?>> KNOWN = Set.of(
@@ -45,24 +50,24 @@ public final class EditRecorder implements Recorder {
             TreeMap.class,
             TreeSet.class);
 
-    /** The classes behind {@code List.of} and the like: there are no edits to miss. */
+    /** The classes behind {@code List.of} and similar factories, which can't be edited. */
     private static final String IMMUTABLE = "java.util.ImmutableCollections";
 
-    /** What was made since it was last told to forget, each behind what it was made of. */
+    /** Alternating collections and their wrappers, created since the last {@link #forget}. */
     private final List<Object> made = new ArrayList<>();
 
-    /** Whether the last collection was of another field before. */
     private boolean foreign;
 
     /**
-     * Whether the edits of the last collection are written as those of another field: a {@code List<? extends Shape>} may hold the
-     * {@code List<Circle>} of that, and circles are no shapes where they are written.
+     * Whether the collection returned last was wrapped with another field's codec. For example, a
+     * {@code List<? extends Shape>} may refer to another field's {@code List<Circle>}, and a circle is encoded
+     * differently as a shape.
      */
     public boolean isForeign() {
         return foreign;
     }
 
-    /** All fields have been looked at. */
+    /** Called when all fields have been checked. */
     public void forget() {
         made.clear();
     }
@@ -105,7 +110,7 @@ public final class EditRecorder implements Recorder {
         return recording;
     }
 
-    @SuppressWarnings("unchecked") // what was made of a collection is of its kind, and its elements are the same
+    @SuppressWarnings("unchecked") // a wrapper has the same interface and element type as its collection
     private <C> C once(C collection, UnaryOperator<C> make) {
         for (var each = made.iterator(); each.hasNext(); ) {
             boolean same = each.next() == collection;
@@ -129,7 +134,7 @@ public final class EditRecorder implements Recorder {
                                 : isInOrderOfAccess(linked)));
     }
 
-    /** It does not say so; but its first entry is the last one when it has been read. */
+    /** There is no accessor for this, so the method checks whether reading the first entry moves it to the end. */
     private static <K, V> boolean isInOrderOfAccess(SequencedMap<K, V> map) {
         var first = map.firstEntry();
         map.get(first.getKey());
@@ -140,7 +145,7 @@ public final class EditRecorder implements Recorder {
         return hasMoved;
     }
 
-    @SuppressWarnings("unchecked") // nobody else sees what is in it
+    @SuppressWarnings("unchecked") // the clone never escapes
     private static SequencedMap<Object, Object> withTwoMore(Object clone) {
         var map = (SequencedMap<Object, Object>) clone;
         map.put(new Object(), "");

@@ -15,22 +15,22 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the collection of a field that was written whole once and as edits since. The edits are done again on one of a common class,
- * as that was which recorded them; only then what comes out goes into the collection that the constructor has made, which may be of
- * any class and choosy.
+ * Recovers a collection field from its last full value and the edits that followed. The edits are replayed on a
+ * standard collection, like the one that recorded them. Only the result is copied into the collection that the actor's
+ * constructor created, which may be of any class and might reject intermediate states.
  */
 public final class EditReplay implements Recorder {
     private final Unpacker whole;
     private final List<Unpacker> edits;
     private Consumer<Packer> result = Packer::packNil;
 
-    /** Of what was written: all of it, and then the edits, the oldest first. */
+    /** Takes the full value and its edits, oldest first. */
     public EditReplay(Unpacker whole, List<Unpacker> edits) {
         this.whole = whole;
         this.edits = edits;
     }
 
-    /** Writes what came out as a whole: for a field that keeps the collection that it has. */
+    /** Writes the result as a full value, for a field that is no longer a tracked collection. */
     public void write(Packer out) {
         result.accept(out);
     }
@@ -63,7 +63,7 @@ public final class EditReplay implements Recorder {
     private <C> C replayed(Codec<C> codec, UnaryOperator<C> recording) {
         var read = whole.unpackNullable(codec);
         if (read == null) {
-            throw new IllegalStateException("it was written as edits of a collection, and there is none");
+            throw new IllegalStateException("the journal has edits, but no collection to apply them to");
         }
         var editable = (Recording) recording.apply(read);
         edits.forEach(editable::replay);

@@ -9,18 +9,17 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A list, or a part of one, whose edits are recorded by the whole one. Reversed views need none of their own: the platform's goes through
- * these methods.
+ * The base of a tracked list and its sublists, which reports every edit to the root list. Reversed views need no
+ * wrapper, because the JDK's default view calls these methods.
  */
 abstract class EditedList<E> extends Positioned<E, List<E>> implements List<E> {
     EditedList(List<E> delegate) {
         super(delegate);
     }
 
-    /** The whole list. */
     abstract RecordedList<E> whole();
 
-    /** Where this part begins in the whole list. */
+    /** Returns the index in the root list at which this list starts. */
     abstract int offset();
 
     // ---- recording
@@ -145,7 +144,7 @@ abstract class EditedList<E> extends Positioned<E, List<E>> implements List<E> {
     public boolean remove(@Nullable Object o) {
         int index = delegate.indexOf(o);
         if (index < 0) {
-            return delegate.remove(o); // one that can't be changed may refuse
+            return delegate.remove(o); // an unmodifiable list may throw
         }
         remove(index);
         return true;
@@ -173,7 +172,7 @@ abstract class EditedList<E> extends Positioned<E, List<E>> implements List<E> {
         int index = delegate.size();
         try {
             return delegate.addAll(argument(c));
-        } finally { // if something threw, the first ones may have been added
+        } finally { // some elements may have been added before an exception
             recordInserts(index, wholeSize() - before);
         }
     }
@@ -213,7 +212,7 @@ abstract class EditedList<E> extends Positioned<E, List<E>> implements List<E> {
         inPlace(() -> delegate.sort(c));
     }
 
-    /** The places in which something else stands afterwards have been set, also if half of the work was done when something threw. */
+    /** Runs a bulk operation and records the elements that it replaced, even if it throws partway through. */
     private void inPlace(Runnable work) {
         var before = delegate.toArray();
         int editsBefore = whole().editCount();
@@ -221,7 +220,7 @@ abstract class EditedList<E> extends Positioned<E, List<E>> implements List<E> {
             work.run();
         } finally {
             if (whole().editCount() != editsBefore || delegate.size() != before.length) {
-                rewritten(); // what was called has edited the list itself
+                rewritten(); // the callback has modified the list
             } else {
                 recordDifferences(before);
             }

@@ -2,7 +2,7 @@ package dev.casty.runtime.recording;
 
 import java.util.ListIterator;
 
-/** A list's iterator that records what it edits by the place it stands at. */
+/** A list iterator that records its modifications in a tracked list, by index. */
 final class EditedListIterator<E> implements ListIterator<E> {
     private final EditedList<E> list;
     private final ListIterator<E> delegate;

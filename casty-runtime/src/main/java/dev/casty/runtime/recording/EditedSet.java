@@ -3,13 +3,13 @@ package dev.casty.runtime.recording;
 import java.util.Collection;
 import java.util.Set;
 
-/** A set that records edits by element. */
+/** The base of tracked sets, including the key and entry sets of a tracked map. */
 abstract class EditedSet<E> extends Unordered<E, Set<E>> implements Set<E> {
     EditedSet(Set<E> delegate) {
         super(delegate);
     }
 
-    /** As {@link java.util.AbstractSet}, and so the common sets: the smaller one is passed through. */
+    /** Iterates over the smaller collection, as {@link java.util.AbstractSet} and the standard sets do. */
     @Override
     public boolean removeAll(Collection<?> c) {
         requireRemovals();

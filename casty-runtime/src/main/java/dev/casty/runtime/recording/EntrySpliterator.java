@@ -6,7 +6,9 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** A spliterator that passes something in place of each element that is equal to it. */
+/**
+ * A spliterator that replaces each element with an equal wrapper, and therefore keeps its delegate's characteristics.
+ */
 final class EntrySpliterator<E> implements Spliterator<E> {
     private final Spliterator<E> delegate;
     private final UnaryOperator<E> shown;

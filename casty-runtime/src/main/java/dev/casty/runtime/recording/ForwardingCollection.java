@@ -7,7 +7,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What is read of a collection, which is the delegate's affair. */
+/** A collection that forwards all read-only methods to a delegate. */
 abstract class ForwardingCollection<E, C extends Collection<E>> implements Collection<E> {
     final C delegate;
 
@@ -15,7 +15,6 @@ abstract class ForwardingCollection<E, C extends Collection<E>> implements Colle
         this.delegate = delegate;
     }
 
-    /** What it stands before. */
     public final C delegate() {
         return delegate;
     }
@@ -75,7 +74,7 @@ abstract class ForwardingCollection<E, C extends Collection<E>> implements Colle
         return delegate.parallelStream();
     }
 
-    /** As the delegates: some collections equal only their own kind, or only themselves. */
+    /** Compares the delegates, because some collections equal only their own class, or only themselves. */
     @Override
     @SuppressWarnings("UndefinedEquals")
     public boolean equals(@Nullable Object o) {

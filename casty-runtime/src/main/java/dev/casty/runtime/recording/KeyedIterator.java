@@ -6,12 +6,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An iterator that tells the key of what it removes. It is kept from when it was passed: an entry that was removed from a tree may be
- * another one's by then.
+ * An iterator that reports the key of each element it removes. The key is saved in {@code next()}, because a tree may
+ * reuse a removed entry for another key.
  *
- * @param <S> what the delegate passes
- * @param <K> the key of it
- * @param <T> what this passes in its place
+ * @param <S> the delegate's element type
+ * @param <K> the key type
+ * @param <T> this iterator's element type
  */
 final class KeyedIterator<S, K, T> implements Iterator<T> {
     private final Iterator<S> delegate;

@@ -1,13 +1,20 @@
 package dev.casty.runtime.recording;
 
+import dev.casty.codec.Codec;
 import dev.casty.codec.Packer;
 
-/** One change of a map. */
-sealed interface MapEdit<K, V> extends Edit<RecordedMap<K, V>> {
+/** One recorded modification of a tracked map. */
+sealed interface MapEdit<K, V> extends Edit<MapEdit.EntryCodec<K, V>> {
     int PUT = 1;
     int REMOVE = 2;
 
-    /** A key has this value now. */
+    /** The codecs for a map's keys and values. */
+    interface EntryCodec<K, V> {
+        Codec<K> keyCodec();
+
+        Codec<V> valueCodec();
+    }
+
     record Put<K, V>(K key, V value) implements MapEdit<K, V> {
         @Override
         public int length() {
@@ -15,14 +22,13 @@ sealed interface MapEdit<K, V> extends Edit<RecordedMap<K, V>> {
         }
 
         @Override
-        public void write(Packer out, RecordedMap<K, V> map) {
+        public void write(Packer out, EntryCodec<K, V> codec) {
             out.packInt(PUT);
-            out.packNullable(key, map.keyCodec());
-            out.packNullable(value, map.valueCodec());
+            out.packNullable(key, codec.keyCodec());
+            out.packNullable(value, codec.valueCodec());
         }
     }
 
-    /** A key is gone. */
     record Remove<K, V>(K key) implements MapEdit<K, V> {
         @Override
         public int length() {
@@ -30,9 +36,9 @@ sealed interface MapEdit<K, V> extends Edit<RecordedMap<K, V>> {
         }
 
         @Override
-        public void write(Packer out, RecordedMap<K, V> map) {
+        public void write(Packer out, EntryCodec<K, V> codec) {
             out.packInt(REMOVE);
-            out.packNullable(key, map.keyCodec());
+            out.packNullable(key, codec.keyCodec());
         }
     }
 }

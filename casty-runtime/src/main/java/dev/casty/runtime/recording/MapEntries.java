@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
-/** The entries of a recorded map. However they are reached, what is set into them is recorded. */
+/** The entry set of a tracked map. It wraps every entry that it exposes, so that {@code setValue} is recorded. */
 final class MapEntries<K, V> extends EditedSet<Map.Entry<K, V>> {
     private final RecordedMap<K, V> map;
 
@@ -73,7 +73,7 @@ final class MapEntries<K, V> extends EditedSet<Map.Entry<K, V>> {
         return entries;
     }
 
-    /** Throws, as every map's. */
+    /** Unsupported, as in any map; the delegate throws. */
     @Override
     public boolean add(Map.Entry<K, V> entry) {
         return delegate.add(entry);

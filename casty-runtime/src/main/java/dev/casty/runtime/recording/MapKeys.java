@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The keys of a recorded map. */
+/** The key set of a tracked map, which records removals. */
 final class MapKeys<K> extends EditedSet<K> {
     private final RecordedMap<K, ?> map;
 
@@ -20,7 +20,7 @@ final class MapKeys<K> extends EditedSet<K> {
         return new KeyedIterator<>(delegate.iterator(), Function.identity(), Function.identity(), map::removed);
     }
 
-    /** Throws, as every map's. */
+    /** Unsupported, as in any map; the delegate throws. */
     @Override
     public boolean add(K key) {
         return delegate.add(key);

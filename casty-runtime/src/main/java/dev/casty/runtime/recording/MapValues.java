@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The values of a recorded map. They are removed by way of the entries, which know the keys. */
+/** The values view of a tracked map. It removes values through the entry set, because edits are recorded by key. */
 final class MapValues<K, V> extends Unordered<V, Collection<V>> {
     private final RecordedMap<K, V> map;
     private final Map<K, V> entries;
@@ -22,7 +22,7 @@ final class MapValues<K, V> extends Unordered<V, Collection<V>> {
         return new KeyedIterator<>(entries.entrySet().iterator(), Map.Entry::getKey, Map.Entry::getValue, map::removed);
     }
 
-    /** Throws, as every map's. */
+    /** Unsupported, as in any map; the delegate throws. */
     @Override
     public boolean add(V value) {
         return delegate.add(value);
@@ -41,7 +41,7 @@ final class MapValues<K, V> extends Unordered<V, Collection<V>> {
                 return true;
             }
         }
-        return delegate.remove(o); // which may refuse
+        return delegate.remove(o); // an unmodifiable map may throw
     }
 
     @Override

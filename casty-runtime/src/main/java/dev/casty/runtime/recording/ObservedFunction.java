@@ -6,8 +6,8 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A function that a map was given to compute a value, and what was there when it had been called. For all that a map then does shows
- * in its size and its result.
+ * Wraps the function passed to a map's {@code compute} or {@code merge} methods, to find out how the call changed the
+ * map. It saves the previous value and the map's size, which together with the result reveal the edit.
  */
 final class ObservedFunction<A, V, R> implements BiFunction<A, V, R> {
     private final Map<?, ?> map;
@@ -25,13 +25,13 @@ final class ObservedFunction<A, V, R> implements BiFunction<A, V, R> {
         this.size = map.size();
     }
 
-    /** Of a function of a key and the value before. */
+    /** Wraps a function whose second argument is the previous value. */
     static <K, V, R> ObservedFunction<K, V, R> ofKeyAndValue(
             Map<?, ?> map, BiFunction<? super K, ? super V, ? extends R> function) {
         return new ObservedFunction<>(map, function, false);
     }
 
-    /** Of a function of the value before and another one. */
+    /** Wraps a function whose first argument is the previous value. */
     static <V, R> ObservedFunction<V, V, R> ofValues(
             Map<?, ?> map, BiFunction<? super V, ? super V, ? extends R> function) {
         return new ObservedFunction<>(map, function, true);
@@ -50,12 +50,12 @@ final class ObservedFunction<A, V, R> implements BiFunction<A, V, R> {
         return called;
     }
 
-    /** Whether the map holds another value for the key than before, given what it returned. */
+    /** Whether the key now maps to a different value, given the result of the map's method. */
     boolean hasPut(@Nullable Object result) {
         return result != null && !(called && before == result);
     }
 
-    /** Whether the map holds the key no more. */
+    /** Whether the key was removed. */
     boolean hasRemoved() {
         return map.size() < size;
     }

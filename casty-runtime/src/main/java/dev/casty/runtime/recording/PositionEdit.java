@@ -3,7 +3,7 @@ package dev.casty.runtime.recording;
 import dev.casty.codec.Codec;
 import dev.casty.codec.Packer;
 
-/** One change of a collection that knows its elements by their places. */
+/** One recorded modification of a tracked list or deque, which identifies elements by index. */
 sealed interface PositionEdit<E> extends Edit<Codec<E>> {
     int APPEND = 1;
     int SET = 2;
@@ -11,7 +11,6 @@ sealed interface PositionEdit<E> extends Edit<Codec<E>> {
     int REMOVE = 4;
     int REMOVE_RANGE = 5;
 
-    /** A new last element. */
     record Append<E>(E element) implements PositionEdit<E> {
         @Override
         public int length() {
@@ -25,7 +24,6 @@ sealed interface PositionEdit<E> extends Edit<Codec<E>> {
         }
     }
 
-    /** Another element in a place. */
     record Set<E>(int index, E element) implements PositionEdit<E> {
         @Override
         public int length() {
@@ -40,7 +38,7 @@ sealed interface PositionEdit<E> extends Edit<Codec<E>> {
         }
     }
 
-    /** New elements before the one in a place. Together, because each alone would move all that are behind it. */
+    /** Inserts elements before an index. They are one edit, because each separate insertion would shift the tail. */
     record Insert<E>(int index, java.util.List<E> elements) implements PositionEdit<E> {
         @Override
         public int length() {
@@ -61,8 +59,8 @@ sealed interface PositionEdit<E> extends Edit<Codec<E>> {
         }
     }
 
-    /** Elements are gone whose places, before any of them went, were these, in ascending order. Together, as they are inserted. */
-    @SuppressWarnings("ArrayRecordComponent") // nobody compares edits
+    /** Removes the elements at the given ascending indexes, which refer to the collection before the removal. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
     record Remove<E>(int... indexes) implements PositionEdit<E> {
         @Override
         public int length() {
@@ -84,7 +82,7 @@ sealed interface PositionEdit<E> extends Edit<Codec<E>> {
         }
     }
 
-    /** The elements from a place up to another, that one not included, are gone. */
+    /** Removes the elements between {@code from}, inclusive, and {@code to}, exclusive. */
     record RemoveRange<E>(int from, int to) implements PositionEdit<E> {
         @Override
         public int length() {

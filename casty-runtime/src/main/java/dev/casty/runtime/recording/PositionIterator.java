@@ -2,7 +2,7 @@ package dev.casty.runtime.recording;
 
 import java.util.Iterator;
 
-/** An iterator that counts the places it passes, and records what it removes by them. */
+/** An iterator that counts its position, so that it can record removals by index. */
 final class PositionIterator<E> implements Iterator<E> {
     private final Positioned<E, ?> collection;
     private final Iterator<E> delegate;

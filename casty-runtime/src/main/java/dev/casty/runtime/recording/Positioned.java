@@ -1,34 +1,31 @@
 package dev.casty.runtime.recording;
 
 import java.util.Collection;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
- * A collection that records edits by place. Many elements are removed by the delegate, in its own fast way; the places are known from
- * the order in which it asks about each.
+ * The base of tracked collections that record edits by index. Bulk removals are left to the delegate, which is faster;
+ * the indexes are inferred from the order in which it tests the elements.
  */
 abstract class Positioned<E, C extends Collection<E>> extends ForwardingCollection<E, C> {
     Positioned(C delegate) {
         super(delegate);
     }
 
-    /** Records that elements are gone, by their places before. */
+    /** Records a removal, given the indexes that the elements had before it. */
     abstract void removedAt(int... indexes);
 
-    /** The size of what this may be a part of: when a removal has failed, some parts are of no use any more, and don't tell theirs. */
+    /** Returns the size of the root collection. A sublist may be unable to report its own after a failed removal. */
     abstract int wholeSize();
 
-    /** Records that there is no telling what was changed. */
+    /** Records that the collection has changed in an unknown way. */
     abstract void rewritten();
 
-    /** What to give to the delegate in place of an argument: it may treat itself otherwise than another collection. */
+    /** Replaces this wrapper with its delegate, which may behave differently when it is passed to itself. */
+    @SuppressWarnings("unchecked") // this is the argument, so the delegate has the same element type
     final <T> Collection<? extends T> argument(Collection<? extends T> c) {
-        return c == this ? castDelegate() : c;
-    }
-
-    @SuppressWarnings("unchecked") // this was the argument, so the delegate's elements are of the same type
-    private <T> Collection<? extends T> castDelegate() {
-        return (Collection<? extends T>) delegate;
+        return c == this ? (Collection<? extends T>) delegate : c;
     }
 
     @Override
@@ -50,12 +47,12 @@ abstract class Positioned<E, C extends Collection<E>> extends ForwardingCollecti
         return recordingRemovals(asked, () -> delegate.retainAll(kept));
     }
 
-    private boolean recordingRemovals(PositionsOf<?> asked, Removal removal) {
+    private boolean recordingRemovals(PositionsOf<?> asked, BooleanSupplier removal) {
         int before = delegate.size();
         int wholeBefore = wholeSize();
         boolean ended = false;
         try {
-            boolean removed = removal.run();
+            boolean removed = removal.getAsBoolean();
             ended = asked.count() == before;
             return removed;
         } finally {
@@ -63,16 +60,15 @@ abstract class Positioned<E, C extends Collection<E>> extends ForwardingCollecti
         }
     }
 
-    /** Who was interrupted by an exception has removed what it was sure of, or nothing, or the question itself was an edit. */
+    /**
+     * Records the matched indexes if exactly that many elements are gone. Otherwise the removal was cut short by an
+     * exception, or the predicate modified the collection, and any change is recorded as unknown.
+     */
     private void recordRemovals(int[] indexes, int gone, boolean ended) {
         if (gone == indexes.length && gone > 0) {
             removedAt(indexes);
         } else if (gone != 0 || ended && indexes.length > 0) {
             rewritten();
         }
-    }
-
-    private interface Removal {
-        boolean run();
     }
 }

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.Predicate;
 
-/** A question about each element in turn, which remembers where the answer was yes. */
+/** Wraps a predicate that is called for each element in order, and records the indexes of the elements that match. */
 final class PositionsOf<T> implements Predicate<T> {
     private static final int FIRST_CAPACITY = 8;
 
@@ -30,12 +30,11 @@ final class PositionsOf<T> implements Predicate<T> {
         return answer;
     }
 
-    /** How many answers there were. */
+    /** Returns the number of elements tested. */
     int count() {
         return count;
     }
 
-    /** The numbers of the questions to which the answer was yes, from 0. */
     int[] yes() {
         return Arrays.copyOf(yes, yeses);
     }

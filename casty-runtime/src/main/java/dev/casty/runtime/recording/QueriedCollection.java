@@ -6,7 +6,9 @@ import java.util.Iterator;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A collection to be asked what it contains, by which is seen what is asked. */
+/**
+ * A view of a collection whose {@code contains} calls a predicate, to observe {@code removeAll} and {@code retainAll}.
+ */
 final class QueriedCollection extends AbstractCollection<Object> {
     private final Collection<?> asked;
     private final Predicate<Object> contains;
@@ -23,7 +25,7 @@ final class QueriedCollection extends AbstractCollection<Object> {
     }
 
     @Override
-    @SuppressWarnings("unchecked") // who only reads finds objects
+    @SuppressWarnings("unchecked") // the elements are only read
     public Iterator<Object> iterator() {
         return (Iterator<Object>) asked.iterator();
     }

@@ -12,8 +12,8 @@ import java.nio.ByteBuffer;
 import java.util.function.Function;
 
 /**
- * Does again what a collection has recorded of its changes, as the actor does when it starts, but without its class: keys, values
- * and elements stay the bytes in which they were written, and those with the same bytes are equal.
+ * Applies stored edits to a stored collection without the actor's class, for inspection tools. Keys, values and
+ * elements stay encoded, and are equal if their bytes are.
  */
 public final class RawEdits {
     private static final int LONG_HEADER = 1 + Integer.BYTES;
@@ -22,11 +22,11 @@ public final class RawEdits {
     private RawEdits() {}
 
     /**
-     * What a collection holds after its edits.
+     * Returns the encoded collection after its edits.
      *
-     * @param whole as it was written before them
-     * @param edits an array for each entry that has some, the oldest first
-     * @throws CodecException if that can't be told
+     * @param whole the encoded collection before the edits
+     * @param edits one array for each entry that has edits, oldest first
+     * @throws CodecException if the edits can't be applied
      */
     public static byte[] apply(byte[] whole, byte[] edits) {
         var all = ByteBuffer.allocate(whole.length + edits.length)
@@ -38,7 +38,7 @@ public final class RawEdits {
         var result = switch (reader(all).nextType()) {
             case MAP -> replay(all, Codecs.linkedHashMap(raw, raw), map -> Recording.ofMap(map, raw, raw));
             case ARRAY -> listOrSet(all, raw);
-            default -> throw new CodecException("what was edited is no collection");
+            default -> throw new CodecException("the edited value is not a collection");
         };
         return withMarkOf(whole, result);
     }
@@ -63,7 +63,10 @@ public final class RawEdits {
         return in.nextType() == ValueType.MAP ? in.unpackMapHeader() : in.unpackArrayHeader();
     }
 
-    /** Both are arrays. Edits that may be those of either add what was not there, which is the same in both. A deque's are those of a list. */
+    /**
+     * Tries both, because lists and sets are both stored as arrays. The only edits that are valid for either add new
+     * elements or clear, which gives the same result. A deque's edits are those of a list.
+     */
     private static byte[] listOrSet(byte[] all, Raw raw) {
         try {
             return replay(all, Codecs.list(raw), each -> Recording.ofList(each, raw));
@@ -84,7 +87,7 @@ public final class RawEdits {
         return ByteBufUtil.getBytes(out);
     }
 
-    /** One array of edits in place of several. */
+    /** Concatenates several arrays of edits into one. */
     public static byte[] joined(byte[] edits) {
         var in = reader(edits);
         var bodies = Unpooled.buffer(edits.length);
@@ -107,7 +110,7 @@ public final class RawEdits {
         return new Unpacker(Unpooled.wrappedBuffer(bytes));
     }
 
-    /** Any value but nil, as its place in {@code source}, which is what is read. */
+    /** Decodes any non-nil value as a slice of {@code source}, which must be the array that is being read. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Raw(byte[] source) implements Codec<ByteBuffer> {
         @Override

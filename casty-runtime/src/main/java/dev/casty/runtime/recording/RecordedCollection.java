@@ -5,39 +5,35 @@ import dev.casty.codec.Unpacker;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the recordings of all kinds have in common: what was edited, and for whom that is remembered.
+ * The implementation that all tracked collections share, based on an edit log and a delegate.
  *
- * @param <D> the kind of collection, such as a list
- * @param <C> what knows how to write what is in it
+ * @param <D> the collection's interface, such as {@code List}
+ * @param <C> the codec for its elements
  */
 interface RecordedCollection<D, C> extends Recording {
-    /** What it stands before. */
     D delegate();
 
-    /** Who made it for an actor; null if it is nobody's. */
+    /** Returns the recorder that wrapped the collection for an actor, or null if no actor owns it. */
     @Nullable
     EditRecorder maker();
 
-    /** How it is written what was put into it. */
     C codec();
 
-    /** What was done to it since it was last forgotten. */
     EditLog<C> edits();
 
-    /** Does the next edit again, on the delegate. */
+    /** Reads the next edit and applies it to the delegate. */
     void replayNext(EditReader in);
 
-    /** This, if it was made for the same actor; else what is behind it, for this one remembers what that other actor does. */
-    @SuppressWarnings("unchecked") // it is a collection of the kind that it stands before
+    /** Returns this wrapper if the recorder owns it. Otherwise returns the delegate, as the log is another actor's. */
+    @SuppressWarnings("unchecked") // a wrapper implements the same interface as its delegate
     default D seenBy(EditRecorder recorder) {
         return recorder == maker() ? (D) this : delegate();
     }
 
     /**
-     * Removes all that is in it.
+     * Runs an operation that clears the collection, and records it.
      *
-     * @param size how much that is
-     * @param clearing how it is done
+     * @param size the size before clearing
      */
     default void clearBy(int size, Runnable clearing) {
         clearing.run();

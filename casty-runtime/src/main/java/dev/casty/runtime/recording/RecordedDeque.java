@@ -10,8 +10,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A deque that remembers its edits by place, counted from the first element. A reversed view needs none of its own: the platform's
- * goes through these methods.
+ * A deque that records its edits by index from the first element. Reversed views need no wrapper, because the JDK's
+ * default view calls these methods.
  */
 final class RecordedDeque<E> extends Positioned<E, Deque<E>> implements Deque<E>, RecordedElements<E, Deque<E>> {
     private final Codec<E> codec;
@@ -199,7 +199,7 @@ final class RecordedDeque<E> extends Positioned<E, Deque<E>> implements Deque<E>
         int before = delegate.size();
         try {
             return delegate.addAll(argument(c));
-        } finally { // if something threw, the first ones may have been added
+        } finally { // some elements may have been added before an exception
             recordAppends(delegate.size() - before);
         }
     }
@@ -243,7 +243,7 @@ final class RecordedDeque<E> extends Positioned<E, Deque<E>> implements Deque<E>
         return removed;
     }
 
-    /** Null may have been an element. */
+    /** Checks for emptiness first, because null may be an element. */
     @Override
     public @Nullable E poll() {
         return isEmpty() ? delegate.poll() : remove();
@@ -261,7 +261,7 @@ final class RecordedDeque<E> extends Positioned<E, Deque<E>> implements Deque<E>
 
     @Override
     public boolean remove(@Nullable Object o) {
-        return removeNext(iterator(), o) || delegate.remove(o); // which may refuse
+        return removeNext(iterator(), o) || delegate.remove(o); // an unmodifiable deque may throw
     }
 
     @Override

@@ -8,10 +8,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** A recording of a collection that has elements, and no keys. */
+/** A tracked list, set or deque, all of which are stored as an array of elements. */
 interface RecordedElements<E, D extends Collection<E>> extends RecordedCollection<D, Codec<E>> {
     @Override
-    @SuppressWarnings("unchecked") // its own elements
+    @SuppressWarnings("unchecked") // the array holds the collection's own elements
     default Consumer<Packer> copy() {
         var element = codec();
         var copy = (List<E>) Arrays.asList(delegate().toArray());

@@ -3,7 +3,7 @@ package dev.casty.runtime.recording;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** An entry of a recorded map: what is set into it is put into the map. */
+/** An entry of a tracked map, which records {@code setValue} as a put. */
 final class RecordedEntry<K, V> implements Map.Entry<K, V> {
     private final RecordedMap<K, V> map;
     private final Map.Entry<K, V> delegate;

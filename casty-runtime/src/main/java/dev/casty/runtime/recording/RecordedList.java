@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.RandomAccess;
 import org.jspecify.annotations.Nullable;
 
-/** A list that remembers its edits by place. */
+/** A list that records its edits by index. */
 class RecordedList<E> extends EditedList<E> implements RecordedElements<E, List<E>> {
     private final Codec<E> codec;
     private final @Nullable EditRecorder maker;
@@ -117,7 +117,6 @@ class RecordedList<E> extends EditedList<E> implements RecordedElements<E, List<
         }
     }
 
-    /** Of a list that has random access. */
     private static final class Indexed<E> extends RecordedList<E> implements RandomAccess {
         Indexed(List<E> delegate, Codec<E> codec, @Nullable EditRecorder maker) {
             super(delegate, codec, maker);

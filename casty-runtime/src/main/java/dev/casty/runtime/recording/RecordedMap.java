@@ -15,13 +15,14 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A map that remembers its edits by key. */
-final class RecordedMap<K, V> implements Map<K, V>, RecordedCollection<Map<K, V>, RecordedMap<K, V>> {
+/** A map that records its edits by key. */
+final class RecordedMap<K, V>
+        implements Map<K, V>, RecordedCollection<Map<K, V>, MapEdit.EntryCodec<K, V>>, MapEdit.EntryCodec<K, V> {
     private final Map<K, V> delegate;
     private final Codec<K> keyCodec;
     private final Codec<V> valueCodec;
     private final @Nullable EditRecorder maker;
-    private final EditLog<RecordedMap<K, V>> edits = new EditLog<>();
+    private final EditLog<MapEdit.EntryCodec<K, V>> edits = new EditLog<>();
 
     RecordedMap(Map<K, V> delegate, Codec<K> keyCodec, Codec<V> valueCodec, @Nullable EditRecorder maker) {
         this.delegate = delegate;
@@ -32,11 +33,13 @@ final class RecordedMap<K, V> implements Map<K, V>, RecordedCollection<Map<K, V>
 
     // ---- recording
 
-    Codec<K> keyCodec() {
+    @Override
+    public Codec<K> keyCodec() {
         return keyCodec;
     }
 
-    Codec<V> valueCodec() {
+    @Override
+    public Codec<V> valueCodec() {
         return valueCodec;
     }
 
@@ -46,22 +49,25 @@ final class RecordedMap<K, V> implements Map<K, V>, RecordedCollection<Map<K, V>
     }
 
     /**
-     * The key as the map holds it, if it does: a sorted one finds 1.00 by 1.0, and the map into which the edits are read may not. For a
-     * removal to be asked before.
+     * Returns the key as the map stores it, so it must be called before a removal. A sorted map finds 1.00 under 1.0,
+     * but the map on which the edits are replayed may not.
      */
-    @SuppressWarnings("unchecked") // a key of another class is refused, as by whatever is asked next
+    @SuppressWarnings("unchecked") // a key of another class throws, as it would in the operation that follows
     @Nullable
     K held(@Nullable Object key) {
         return delegate instanceof TreeMap<K, V> sorted ? sorted.floorKey((K) key) : (K) key;
     }
 
-    /** The key equals one that was there; if it is of another class after all, writing it fails. */
+    /** Records a removal. If the key equals a stored key but is of another class, encoding the edit fails. */
     @SuppressWarnings({"unchecked", "NullAway"}) // keys may be null
     void removed(@Nullable Object key) {
         edits.add(new MapEdit.Remove<>((K) key), delegate.size());
     }
 
-    /** A value was set into an entry, which may not be the map's any more. It is not looked up by its key: that may change the order. */
+    /**
+     * Records a value that was set through an entry, unless the entry is no longer in the map. This avoids {@code get},
+     * which may change the iteration order.
+     */
     void recordIfPut(K key, V value) {
         if (delegate.entrySet().contains(new AbstractMap.SimpleImmutableEntry<>(key, value))) {
             recordPut(key, value);
@@ -93,7 +99,7 @@ final class RecordedMap<K, V> implements Map<K, V>, RecordedCollection<Map<K, V>
     }
 
     @Override
-    public EditLog<RecordedMap<K, V>> edits() {
+    public EditLog<MapEdit.EntryCodec<K, V>> edits() {
         return edits;
     }
 
@@ -105,7 +111,7 @@ final class RecordedMap<K, V> implements Map<K, V>, RecordedCollection<Map<K, V>
             case MapEdit.PUT -> delegate.put(in.value(keyCodec), in.value(valueCodec));
             case MapEdit.REMOVE -> {
                 var key = in.value(keyCodec);
-                in.require(delegate.containsKey(key), "a key of a map, found one that is not in it");
+                in.require(delegate.containsKey(key), "an existing map key, found a missing one");
                 delegate.remove(key);
             }
             default -> throw in.unknown(kind);
@@ -193,7 +199,7 @@ final class RecordedMap<K, V> implements Map<K, V>, RecordedCollection<Map<K, V>
 
     @Override
     public void putAll(Map<? extends K, ? extends V> m) {
-        delegate.putAll(Map.of()); // an unmodifiable one refuses
+        delegate.putAll(Map.of()); // throws if the map is unmodifiable
         for (var entry : m.entrySet()) {
             put(entry.getKey(), entry.getValue());
         }
@@ -253,13 +259,13 @@ final class RecordedMap<K, V> implements Map<K, V>, RecordedCollection<Map<K, V>
         var replacing = new Replacing<>(this, function);
         try {
             delegate.replaceAll(replacing);
-        } finally { // if something threw, the first ones have been replaced
+        } finally { // some values may have been replaced before an exception
             replacing.end();
         }
     }
 
     @Override
-    @SuppressWarnings("NullAway") // there is no value before
+    @SuppressWarnings("NullAway") // there is no previous value
     public @Nullable V computeIfAbsent(K key, Function<? super K, ? extends V> function) {
         Objects.requireNonNull(function);
         ObservedFunction<K, V, V> watched =

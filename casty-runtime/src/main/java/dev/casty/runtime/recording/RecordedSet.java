@@ -15,7 +15,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A set that remembers its edits by element. */
+/** A set that records its edits by element. */
 final class RecordedSet<E> extends EditedSet<E> implements RecordedElements<E, Set<E>> {
     private final Codec<E> codec;
     private final @Nullable EditRecorder maker;
@@ -36,14 +36,14 @@ final class RecordedSet<E> extends EditedSet<E> implements RecordedElements<E, S
         return new KeyedIterator<>(delegate.iterator(), Function.identity(), Function.identity(), this::removed);
     }
 
-    /** Done by the delegate: some can remove many at once but none by an iterator. */
+    /** Leaves the removal to the delegate, because some sets support bulk removal but not removal by iterator. */
     @Override
     public boolean removeIf(Predicate<? super E> filter) {
         Objects.requireNonNull(filter);
         var chosen = new ArrayList<E>();
         try {
             return delegate.removeIf(element -> filter.test(element) && chosen.add(element));
-        } finally { // if something threw, the first ones may have been removed
+        } finally { // some elements may have been removed before an exception
             chosen.stream().filter(element -> !delegate.contains(element)).forEach(this::removed);
         }
     }
@@ -59,7 +59,7 @@ final class RecordedSet<E> extends EditedSet<E> implements RecordedElements<E, S
 
     @Override
     public boolean addAll(Collection<? extends E> c) {
-        delegate.addAll(List.of()); // an unmodifiable one refuses
+        delegate.addAll(List.of()); // throws if the set is unmodifiable
         boolean added = false;
         for (E each : c) {
             added |= add(each);
@@ -68,10 +68,9 @@ final class RecordedSet<E> extends EditedSet<E> implements RecordedElements<E, S
     }
 
     @Override
-    @SuppressWarnings({"unchecked", "NullAway"
-    }) // it equals an element; if it is of another class after all, writing it fails
+    @SuppressWarnings({"unchecked", "NullAway"}) // o equals an element; if its class differs, encoding the edit fails
     public boolean remove(@Nullable Object o) {
-        // A sorted set finds 1.00 by 1.0, and the set into which the edits are read may not.
+        // A sorted set finds 1.00 under 1.0, but the set on which the edits are replayed may not.
         var held = delegate instanceof TreeSet<E> sorted ? sorted.floor((E) o) : (E) o;
         boolean removed = delegate.remove(o);
         if (removed) {
@@ -115,9 +114,9 @@ final class RecordedSet<E> extends EditedSet<E> implements RecordedElements<E, S
         int kind = in.kind();
         switch (kind) {
             case Edit.CLEAR -> delegate.clear();
-            case SetEdit.ADD -> in.require(delegate.add(in.value(codec)), "a new element of a set, found a known one");
+            case SetEdit.ADD -> in.require(delegate.add(in.value(codec)), "a new set element, found a duplicate");
             case SetEdit.REMOVE ->
-                in.require(delegate.remove(in.value(codec)), "an element of a set, found one that is not in it");
+                in.require(delegate.remove(in.value(codec)), "an existing set element, found a missing one");
             default -> throw in.unknown(kind);
         }
     }

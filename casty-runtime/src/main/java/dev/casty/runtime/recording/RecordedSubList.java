@@ -3,7 +3,7 @@ package dev.casty.runtime.recording;
 import java.util.List;
 import java.util.RandomAccess;
 
-/** A part of a recorded list, which does the recording. */
+/** A sublist of a tracked list, which records its edits in that list. */
 class RecordedSubList<E> extends EditedList<E> {
     private final RecordedList<E> whole;
     private final int offset;
@@ -30,7 +30,6 @@ class RecordedSubList<E> extends EditedList<E> {
         return offset;
     }
 
-    /** Of a list that has random access. */
     private static final class Indexed<E> extends RecordedSubList<E> implements RandomAccess {
         Indexed(RecordedList<E> whole, List<E> delegate, int offset) {
             super(whole, delegate, offset);

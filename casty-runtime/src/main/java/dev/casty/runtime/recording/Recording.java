@@ -10,59 +10,60 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * A collection that remembers how it was changed since it was last asked. It stands before another one, its delegate, and behaves
- * as that does: the same order, the same nulls, the same exceptions. For the actor's own thread; elements, keys and values must not
- * change, because what is written is what they are when it is written.
+ * A collection wrapper that logs its modifications, so that only those have to be written to the journal. It behaves
+ * like its delegate, with the same order, null handling and exceptions. Elements, keys and values must be immutable,
+ * because they are encoded later. Confined to the actor's thread.
  *
- * <p>What changes without a method that edits is not noticed: the delegate behind the back of this one, or the order of a
- * {@code LinkedHashMap} in which reading counts ({@code accessOrder}).
+ * <p>Only calls to the wrapper's mutating methods are noticed. Direct changes to the delegate are not, nor is the
+ * reordering of an access-ordered {@code LinkedHashMap}.
  *
- * <p>The edits are one array, in which each begins with the number of its kind. So they are nested no deeper than the whole
- * collection would be, and whatever can be written as a whole can be written as edits.
+ * <p>Edits are encoded as one flat array of opcodes and operands. They are therefore nested no deeper than the
+ * collection itself, and any collection that can be written in full can also be written as edits.
  */
 public interface Recording {
-    /** Whether anything was changed since it was last forgotten. */
+    /** Whether the collection has been modified since the last {@link #forget}. */
     boolean isEdited();
 
-    /** Whether the edits are so many that writing the whole collection is cheaper. They are not remembered then. */
+    /** Whether the edits were dropped, because they are unknown or writing the whole collection is cheaper. */
     boolean isRewritten();
 
     /**
-     * Writes the edits as exactly one MessagePack array, the oldest first. Does not forget them.
+     * Writes the edits as a single MessagePack array, oldest first, without clearing them.
      *
-     * @throws IllegalStateException if it {@link #isRewritten}
+     * @throws IllegalStateException if {@link #isRewritten} is true
      */
     void writeEdits(Packer out);
 
-    /** What it holds now counts as known. */
+    /** Clears the edits, which makes the current contents the new baseline. */
     void forget();
 
-    /** What it holds now, to be written whole: later, and by any thread. */
+    /** Copies the current contents, and returns a writer for them that may run later on any thread. */
     Consumer<Packer> copy();
 
     /**
-     * Does again what was written, on a collection that holds what the other one held before. Is not recorded.
+     * Applies encoded edits without recording them. The collection must equal the original before those edits.
      *
-     * @throws dev.casty.codec.CodecException if the bytes are no edits, or not of this collection; it is of no further use then
+     * @throws dev.casty.codec.CodecException if the bytes are not valid edits of this collection, which is then
+     *     unusable
      */
     void replay(Unpacker in);
 
-    /** Records the edits of a map. The result is a {@link Recording}. */
+    /** Returns a view of a map that implements {@link Recording}. */
     static <K, V> Map<K, V> ofMap(Map<K, V> delegate, Codec<K> key, Codec<V> value) {
         return new RecordedMap<>(delegate, key, value, null);
     }
 
-    /** Records the edits of a list; has random access if that has. The result is a {@link Recording}. */
+    /** Returns a view of a list that implements {@link Recording}, and has random access if the list does. */
     static <E> List<E> ofList(List<E> delegate, Codec<E> element) {
         return RecordedList.of(delegate, element, null);
     }
 
-    /** Records the edits of a set. The result is a {@link Recording}. */
+    /** Returns a view of a set that implements {@link Recording}. */
     static <E> Set<E> ofSet(Set<E> delegate, Codec<E> element) {
         return new RecordedSet<>(delegate, element, null);
     }
 
-    /** Records the edits of a deque. The result is a {@link Recording}. */
+    /** Returns a view of a deque that implements {@link Recording}. */
     static <E> Deque<E> ofDeque(Deque<E> delegate, Codec<E> element) {
         return new RecordedDeque<>(delegate, element, null);
     }

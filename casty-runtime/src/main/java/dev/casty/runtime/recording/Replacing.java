@@ -4,7 +4,10 @@ import java.util.Objects;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** A function that replaces all values of a map, and records each when the map has come to the next: it may refuse the last one. */
+/**
+ * Wraps the function passed to a tracked map's {@code replaceAll}, and records each replacement. A replacement is
+ * recorded only when the map moves on to the next entry, because the map may still reject it.
+ */
 final class Replacing<K, V> implements BiFunction<K, V, V> {
     private final RecordedMap<K, V> map;
     private final BiFunction<? super K, ? super V, ? extends V> function;

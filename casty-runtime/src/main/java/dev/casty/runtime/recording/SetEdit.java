@@ -3,10 +3,10 @@ package dev.casty.runtime.recording;
 import dev.casty.codec.Codec;
 import dev.casty.codec.Packer;
 
-/** One change of a set. */
+/** One recorded modification of a tracked set. */
 sealed interface SetEdit<E> extends Edit<Codec<E>> {
     int ADD = 1;
-    /** No number of a {@link PositionEdit}: a field that was a set may be a list now, and an element is no place in that. */
+    /** Differs from all {@link PositionEdit} opcodes, so that a set that became a list can't misread it as an index. */
     int REMOVE = 6;
 
     @Override
@@ -14,7 +14,6 @@ sealed interface SetEdit<E> extends Edit<Codec<E>> {
         return 2;
     }
 
-    /** A new element. */
     record Add<E>(E element) implements SetEdit<E> {
         @Override
         public void write(Packer out, Codec<E> codec) {
@@ -23,7 +22,6 @@ sealed interface SetEdit<E> extends Edit<Codec<E>> {
         }
     }
 
-    /** An element is gone. */
     record Remove<E>(E element) implements SetEdit<E> {
         @Override
         public void write(Packer out, Codec<E> codec) {

@@ -7,8 +7,8 @@ import java.util.Objects;
 import java.util.function.Predicate;
 
 /**
- * A collection whose elements are removed one by one, each recorded. The delegate is only asked whether it lets any be removed: an
- * unmodifiable one refuses even where nothing would be.
+ * The base of tracked collections that remove elements one at a time through their iterator, which records each
+ * removal. The delegate is first asked to remove nothing, because an unmodifiable collection throws even then.
  */
 abstract class Unordered<E, C extends Collection<E>> extends ForwardingCollection<E, C> {
     Unordered(C delegate) {
@@ -46,6 +46,6 @@ abstract class Unordered<E, C extends Collection<E>> extends ForwardingCollectio
     }
 
     final void requireRemovals() {
-        delegate.removeAll(Collections.emptyList()); // which may be asked about null
+        delegate.removeAll(Collections.emptyList()); // unlike List.of(), it allows contains(null)
     }
 }

@@ -1,6 +1,6 @@
 /**
- * Collections of an actor's state that remember how they were changed, so that a change of one element costs one element in the
- * journal. Knows no journal.
+ * Wrappers for the collections in a durable actor's state that log their own edits, so that changing one element writes
+ * only that element to the journal. Nothing here depends on the journal.
  */
 @NullMarked
 package dev.casty.runtime.recording;

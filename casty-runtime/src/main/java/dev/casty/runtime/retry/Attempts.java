@@ -3,7 +3,8 @@ package dev.casty.runtime.retry;
 import java.util.random.RandomGenerator;
 
 /**
- * The unsuccessful attempts of one effect. Immutable; times are readings of a monotonic clock.
+ * The unsuccessful attempts of one delivery, reply or reminder, and the time of its next retry. Immutable; times are
+ * readings of a monotonic clock.
  *
  * @param failures the attempts that reached the handler and failed, which are the ones that the policy limits
  * @param misses the attempts that did not reach the handler, or whose result could not be stored

@@ -14,28 +14,29 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a type can be read as another one: if it is the same, or wider, or if a codec of the user's reads it, which has to know what it does. A number
- * that does not fit, or a constant that is gone, only the value can tell.
+ * Checks whether a value written as one type can be read as another. It can if the new type is the same or wider, or
+ * has a custom codec, which is trusted. A number that is out of range, or a removed enum constant, is only detected
+ * when the value is read.
  */
 final class Comparison {
-    /** Each reads what another one has written, if the value fits. */
+    /** Numeric types can read each other's values, if the value fits. */
     private static final String NUMBERS = "BSIJFDNE";
-    /** Written as the text that they have. */
+    /** Types that are encoded as strings. */
     private static final String TEXTS = "AreT";
 
-    /** A program's own types come nowhere near it; those that a stranger describes may. */
+    /** Bounds the work for untrusted signatures. Real types are far smaller. */
     private static final int MAX_PAIRS = 20_000;
 
-    /** What was compared, or is to be: types may contain themselves. */
+    /** The pairs that have been compared or queued, which ends the traversal of recursive types. */
     private final Set<Pair> known = new HashSet<>();
-    /** Not by calls within calls: a stranger's types may be nested as deep as they like. */
+    /** A queue instead of recursion, because untrusted signatures may be nested arbitrarily deep. */
     private final Queue<Waiting> waiting = new ArrayDeque<>();
 
     private record Pair(Parts written, Parts read) {}
 
     private record Waiting(Pair pair, Place place) {}
 
-    /** Where in the compared types something stands, for people. */
+    /** A position within the compared types, for error messages. */
     private record Place(String name, @Nullable Place within) {
         private static final int MAX_SHOWN = 20;
 
@@ -43,7 +44,7 @@ final class Comparison {
         public String toString() {
             var text = new StringBuilder(name);
             int shown = 1;
-            for (var each = within; each != null && shown < MAX_SHOWN; each = each.within) {
+            for (var each = within; each != null && each.within != null && shown < MAX_SHOWN; each = each.within) {
                 text.append(" of ").append(each.name);
                 shown++;
             }
@@ -51,7 +52,7 @@ final class Comparison {
         }
     }
 
-    /** Compares two types with all that they consist of. */
+    /** Compares two types and everything they contain. */
     void compare(Form written, Form read) {
         compare(written, read, new Place("it", null));
         for (var next = waiting.poll(); next != null; next = waiting.poll()) {
@@ -91,8 +92,7 @@ final class Comparison {
             }
         };
         if (!isReadable) {
-            throw new CodecException(
-                    place + " was written as " + written.label() + ", and is " + read.label() + " now");
+            throw new CodecException(place + " was written as " + written.label() + ", but is now " + read.label());
         }
     }
 
@@ -115,7 +115,7 @@ final class Comparison {
         }
     }
 
-    /** What only one of them has is new, or is skipped. */
+    /** Skips components that only one side has, because they are new or are ignored when reading. */
     private void compareParts(Pair pair, Place place) {
         pair.read().byName().forEach((name, form) -> {
             var other = pair.written().byName().get(name);

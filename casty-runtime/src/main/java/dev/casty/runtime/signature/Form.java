@@ -5,15 +5,14 @@ import static java.util.Map.entry;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** What a signature says of a type. Types that contain themselves are why {@link Parts} has an identity. */
+/** The structure of a type, as parsed from its signature. {@link Parts} has identity because types may be recursive. */
 public sealed interface Form {
-    /** That of a type of which nothing is known. */
     Form UNKNOWN = new Unknown();
 
-    /** How people call it. */
+    /** Returns the type's name for error messages. */
     String label();
 
-    /** Something of which nothing is known. */
+    /** A type without a signature, which is compatible with every other. */
     record Unknown() implements Form {
         @Override
         public String label() {
@@ -21,7 +20,7 @@ public sealed interface Form {
         }
     }
 
-    /** A value with nothing in it to ask about. */
+    /** A type without components, identified by its letter in the signature. */
     record Value(char letter) implements Form {
         private static final Map<Character, String> NAMES = Map.ofEntries(
                 entry('Z', "boolean"),
@@ -69,7 +68,7 @@ public sealed interface Form {
         }
     }
 
-    /** An optional, an array or a collection: a number of values of one type. */
+    /** An optional, an array or a collection. */
     record Elements(Form element, boolean isOptional) implements Form {
         @Override
         public String label() {
@@ -77,7 +76,6 @@ public sealed interface Form {
         }
     }
 
-    /** A map. */
     record Entries(Form key, Form value) implements Form {
         @Override
         public String label() {
@@ -85,15 +83,15 @@ public sealed interface Form {
         }
     }
 
-    /** What a codec of the user's writes. */
+    /** A type that is written by a custom codec. */
     record Encoded(String codec) implements Form {
         @Override
         public String label() {
-            return "what " + codec + " writes";
+            return "the output of " + codec;
         }
     }
 
-    /** A record with its components, or a sealed type with what it permits. */
+    /** A record with its components, or a sealed type with its permitted subtypes. */
     final class Parts implements Form {
         private final boolean isSealed;
         private final Map<String, Form> byName = new LinkedHashMap<>();
@@ -102,12 +100,11 @@ public sealed interface Form {
             this.isSealed = isSealed;
         }
 
-        /** Whether it is a sealed type, and not a record. */
         public boolean isSealed() {
             return isSealed;
         }
 
-        /** The components, or what is permitted. */
+        /** Returns the components or the permitted subtypes. */
         public Map<String, Form> byName() {
             return byName;
         }

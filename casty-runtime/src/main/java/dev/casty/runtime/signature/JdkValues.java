@@ -4,16 +4,17 @@ import dev.casty.codec.Codec;
 import dev.casty.codec.Codecs;
 import dev.casty.codec.Unpacker;
 
-/** Values of the JDK whose bytes look like something else: only the signature tells a date from a number. */
+/**
+ * Decodes JDK value types that can only be recognized by their signature, such as a date that is stored as a number.
+ */
 public final class JdkValues {
     private JdkValues() {}
 
-    /** Whether a letter of a signature stands for one. */
+    /** Whether a signature letter stands for such a type. */
     public static boolean isOne(char letter) {
         return "CNEUuidltnofpymsz".indexOf(letter) >= 0;
     }
 
-    /** Reads the value that was written as this letter says. */
     public static Object read(char letter, Unpacker in) {
         return codec(letter).read(in);
     }
@@ -37,7 +38,8 @@ public final class JdkValues {
             case 'm' -> Codecs.YEAR_MONTH;
             case 's' -> Codecs.ZONE_OFFSET;
             case 'z' -> Codecs.ZONED_DATE_TIME;
-            default -> throw new IllegalArgumentException("the bytes of " + letter + " say themselves what they are");
+            default ->
+                throw new IllegalArgumentException("the signature letter " + letter + " does not need a JDK codec");
         };
     }
 }

@@ -10,9 +10,9 @@ import dev.casty.runtime.signature.Form.Value;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads one signature out of a text, which may be anything. */
+/** Parses one type signature from a string, which may be untrusted. */
 final class SignatureReader {
-    /** Values are nested no deeper than a fraction of that. */
+    /** Several times deeper than values can be nested. */
     private static final int MAX_DEPTH = 200;
 
     private final String text;
@@ -25,7 +25,7 @@ final class SignatureReader {
         at = start;
     }
 
-    /** How much of the text has been read. */
+    /** Returns the index after the last character that was read. */
     int end() {
         return at;
     }

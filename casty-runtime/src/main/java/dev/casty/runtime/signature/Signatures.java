@@ -4,19 +4,22 @@ import dev.casty.codec.CodecException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The signatures of types, each a short text: see the package. */
+/**
+ * Parses and compares type signatures, the short strings that record which type a value was written as. The package
+ * documentation describes the notation.
+ */
 public final class Signatures {
-    /** The signature of a type of which nothing is known: what was written before there were signatures. */
+    /** The signature of data that was written before signatures existed. */
     public static final String UNKNOWN = ".";
 
     private Signatures() {}
 
     /**
-     * Makes sure that what was written as one type can be read as another.
+     * Checks that a value written as one type can be read as another.
      *
-     * @param written the signature of the one
-     * @param read that of the other
-     * @throws CodecException naming both if it can't, or if the first is none
+     * @param written the signature of the stored type
+     * @param read the signature of the current type
+     * @throws CodecException if the types are incompatible, or a signature is malformed
      */
     public static void requireReadable(String written, String read) {
         if (!written.equals(read)) {
@@ -25,9 +28,9 @@ public final class Signatures {
     }
 
     /**
-     * Where the signature ends that begins there.
+     * Returns the end index of the signature that starts at the given index.
      *
-     * @throws CodecException if there is none
+     * @throws CodecException if no valid signature starts there
      */
     public static int end(String text, int start) {
         var reader = new SignatureReader(text, start);
@@ -35,7 +38,7 @@ public final class Signatures {
         return reader.end();
     }
 
-    /** The signatures that stand one behind the other in a text. */
+    /** Splits concatenated signatures. */
     public static List<String> split(String text) {
         var all = new ArrayList<String>();
         for (int at = 0; at < text.length(); at += all.getLast().length()) {
@@ -45,15 +48,15 @@ public final class Signatures {
     }
 
     /**
-     * What a signature says.
+     * Parses a signature.
      *
-     * @throws CodecException if it is none
+     * @throws CodecException if it is malformed
      */
     public static Form form(String signature) {
         return new SignatureReader(signature, 0).read();
     }
 
-    /** How people call the type, without what records consist of: {@code "Map<String, record>"}. */
+    /** Returns a readable name of the type, without record components, such as {@code "Map<String, record>"}. */
     public static String label(String signature) {
         return form(signature).label();
     }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** Runs each task at once, on the thread that brings it; so there is nothing to shut down. */
+/** An executor that runs each task immediately on the calling thread, and therefore has nothing to shut down. */
 final class CallingThread extends AbstractExecutorService {
     @Override
     public void execute(Runnable task) {
@@ -13,7 +13,7 @@ final class CallingThread extends AbstractExecutorService {
 
     @Override
     public void shutdown() {
-        // Nothing runs.
+        // No threads to stop.
     }
 
     @Override

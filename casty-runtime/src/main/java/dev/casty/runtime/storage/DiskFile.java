@@ -10,8 +10,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 
 /**
- * A file that no interrupt closes. A {@link java.nio.channels.FileChannel} is closed for everybody when one thread is interrupted in
- * it. An asynchronous one is not, and here it does its work on the thread that calls.
+ * A file on disk that stays open when a thread is interrupted. An interrupt closes a
+ * {@link java.nio.channels.FileChannel} for all its users, so this class uses an asynchronous channel that does its I/O
+ * on the calling thread.
  */
 record DiskFile(Path path, AsynchronousFileChannel channel) implements StorageFile {
     static DiskFile open(Path path, OpenOption... options) throws IOException {
@@ -42,14 +43,14 @@ record DiskFile(Path path, AsynchronousFileChannel channel) implements StorageFi
         }
     }
 
-    /** Of something that is done already: nobody waits here. */
+    /** Never blocks, because the operation has already completed on this thread. */
     private static int result(Future<Integer> done) throws IOException {
         try {
             return done.get();
         } catch (ExecutionException e) {
             throw e.getCause() instanceof IOException known ? known : new IOException(e.getCause());
         } catch (InterruptedException e) {
-            throw new AssertionError("a file that does its work on the calling thread is not done", e);
+            throw new AssertionError("the I/O should have completed on the calling thread", e);
         }
     }
 

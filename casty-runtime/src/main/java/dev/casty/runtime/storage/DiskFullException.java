@@ -6,15 +6,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 
-/** There was no room for what was to be written. It may be there in part. To write it again is safe. */
+/** Thrown when a write fails because the disk is full. The data may be partly written, and it is safe to retry. */
 public final class DiskFullException extends IOException {
     private static final long serialVersionUID = 1;
 
-    /** What Linux, macOS and Windows say in English. Elsewhere, and with quotas of their own, the room that is left tells. */
+    /** The English messages of Linux, macOS and Windows. In other cases, the free space decides. */
     private static final List<String> TEXTS =
             List.of("no space left", "quota exceeded", "not enough space", "disk is full");
 
-    /** With what the file system said. */
     public DiskFullException(String message) {
         super(message);
     }
@@ -23,7 +22,7 @@ public final class DiskFullException extends IOException {
         super(cause.getMessage(), cause);
     }
 
-    /** The failure to write so many bytes there: as one of these, if that is the reason. */
+    /** Wraps the failure of a write of the given size if the disk is full, and otherwise returns it unchanged. */
     static IOException orOther(IOException failure, Path path, long bytes) {
         return isReason(failure, path, bytes) ? new DiskFullException(failure) : failure;
     }

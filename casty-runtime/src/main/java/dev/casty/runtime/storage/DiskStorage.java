@@ -11,12 +11,11 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A directory on a disk. Made with the first use, its parents too. */
+/** Stores a journal's files in a directory on disk. The directory and its parents are created when it is locked. */
 public final class DiskStorage implements Storage {
     private final Path directory;
     private @Nullable NameSync names;
 
-    /** The files of this directory. */
     public DiskStorage(Path directory) {
         this.directory = directory;
     }
@@ -45,7 +44,9 @@ public final class DiskStorage implements Storage {
 
     private static IOException denied(AccessDeniedException e) {
         return new IOException(
-                "this process may not write " + e.getFile() + ". Give its user the directory and all that is in it", e);
+                "this process may not write " + e.getFile()
+                        + ". Give its user write access to the directory and its files",
+                e);
     }
 
     @Override
@@ -76,7 +77,7 @@ public final class DiskStorage implements Storage {
 
     @Override
     public Closeable lock(String name) throws IOException {
-        // The messages of these two are the name of a file and nothing else.
+        // The two exceptions caught below have only a file name as their message.
         try {
             Files.createDirectories(directory);
             var locked = LockFile.lock(directory, name);
@@ -86,14 +87,13 @@ public final class DiskStorage implements Storage {
             }
         } catch (FileAlreadyExistsException e) {
             throw new IOException(
-                    directory + " is a file. A journal needs a directory of its own: name another path", e);
+                    directory + " is a file, but a journal needs a directory of its own. Choose another path", e);
         } catch (AccessDeniedException e) {
             throw denied(e);
         }
-        throw new IOException(
-                describe(name) + " is locked by another process, or by another system of this one. Only one system at"
-                        + " a time writes to a journal: stop the other first, or give each a directory of its"
-                        + " own");
+        throw new IOException(describe(name)
+                + " is locked by another process, or by another actor system in this process. A journal can have"
+                + " only one writer: stop the other system first, or give each its own directory");
     }
 
     @Override

@@ -12,11 +12,12 @@ import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A file that somebody has locked: no other process gets the lock, and nobody else in this one. */
+/** An exclusive lock on a file, which excludes both other processes and other users in this process. */
 final class LockFile implements Closeable {
     /**
-     * The directories in which this JVM has locked a file, by what identifies them under all of their paths. POSIX takes the lock away as soon as the process
-     * closes the file, through whichever descriptor: so one that is locked here must not even be opened again. And it may have been deleted meanwhile.
+     * The directories in which this JVM holds a lock, identified independently of their paths. POSIX releases a lock as
+     * soon as the process closes any descriptor of the file, so a locked file must not be opened again. The key is the
+     * directory because the file may have been deleted in the meantime.
      */
     private static final Set<Object> LOCKED_HERE = new HashSet<>();
 
@@ -28,7 +29,7 @@ final class LockFile implements Closeable {
         this.identity = identity;
     }
 
-    /** Null if somebody else has it. */
+    /** Returns null if the lock is already held. */
     static @Nullable LockFile lock(Path directory, String name) throws IOException {
         synchronized (LOCKED_HERE) {
             var identity = identity(directory);
@@ -43,7 +44,7 @@ final class LockFile implements Closeable {
                     return new LockFile(channel, identity);
                 }
             } catch (OverlappingFileLockException e) {
-                // Somebody in this JVM who has loaded Casty for himself.
+                // Held by a copy of Casty in another class loader.
             } catch (IOException e) {
                 channel.close();
                 throw e;

@@ -5,9 +5,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the names of a directory safe, where the file system can. Windows can't open a directory, and some network file systems and
- * container mounts can't sync one; there names are as safe as the file system makes them by itself. Found out with the first sync, before
- * anything relies on it: one that fails later is a failure of the disk.
+ * Syncs a directory, so that file creations, renames and deletions are durable, if the file system supports that.
+ * Windows can't open a directory, and some network file systems and container mounts can't sync one. Support is probed
+ * with the first sync, before anything relies on it, so a later failure is a real disk error.
  */
 final class NameSync {
     private static final Logger LOG = LoggerFactory.getLogger(NameSync.class);
@@ -25,15 +25,15 @@ final class NameSync {
         this.works = works;
     }
 
-    /** Tries it. */
+    /** Syncs the directory for the first time, and remembers whether that is supported. */
     static NameSync of(Sync sync, String directory) {
         try {
             sync.run();
             return new NameSync(sync, true);
         } catch (IOException e) {
             LOG.info(
-                    "{} can't be synced as a directory ({}), only the files in it. If the machine loses power, a file"
-                            + " that is new or was renamed just then may be missing",
+                    "The directory {} can't be synced ({}); only its files are. After a power failure, a file that was"
+                            + " just created or renamed may be missing",
                     directory,
                     e.toString());
             return new NameSync(sync, false);

@@ -4,35 +4,37 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
 
-/** A directory of files. What happens to names is safe after {@link #force}; what happens to bytes, after the file's own. */
+/**
+ * The directory in which a file journal keeps its files. Creations, renames and deletions are durable after
+ * {@link #force}, and a file's contents after {@link StorageFile#force}.
+ */
 public interface Storage {
-    /** The names of all files. */
+    /** Returns the names of all files. */
     List<String> list() throws IOException;
 
-    /** Opens a file for reading and writing; makes it if there is none. */
+    /** Opens a file for reading and writing, creating it if necessary. */
     StorageFile open(String name) throws IOException;
 
-    /** Gives a file another name, in one step; a file that has that name is gone. */
+    /** Renames a file atomically, replacing any file with the new name. */
     void rename(String from, String to) throws IOException;
 
-    /** Deletes a file. */
     void delete(String name) throws IOException;
 
-    /** Makes safe which names there are. */
+    /** Makes all creations, renames and deletions so far durable. */
     void force() throws IOException;
 
     /**
-     * Makes sure that nobody else uses the directory until the lock is closed.
+     * Locks the directory for exclusive use until the result is closed.
      *
-     * @throws IOException if somebody does; the message says that
+     * @throws IOException if the directory is already locked
      */
     Closeable lock(String name) throws IOException;
 
-    /** How many bytes more there may be; NaN if that is not known. */
+    /** Returns the free space in bytes, or NaN if it is unknown. */
     default double usableBytes() {
         return Double.NaN;
     }
 
-    /** How to call a file in a message. */
+    /** Returns a file's name as error messages should show it. */
     String describe(String name);
 }

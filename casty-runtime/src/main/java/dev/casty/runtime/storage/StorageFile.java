@@ -4,21 +4,21 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** An open file. */
+/** An open file in a {@link Storage}, with positional reads and writes. */
 public interface StorageFile extends Closeable {
     /**
-     * Writes all that remains in the buffer, from this position of the file on.
+     * Writes the buffer's remaining bytes at the given position.
      *
-     * @throws DiskFullException if there is no room for it, also where it is written over something: not all file systems write in place
+     * @throws DiskFullException if the disk is full, which can happen even when overwriting, because not all file
+     *     systems write in place
      */
     void write(ByteBuffer bytes, long position) throws IOException;
 
-    /** Fills what remains of the buffer from this position of the file on; less, if the file ends before. */
+    /** Reads from the given position until the buffer is full or the file ends. */
     void read(ByteBuffer bytes, long position) throws IOException;
 
-    /** How many bytes it has. */
     long size() throws IOException;
 
-    /** Makes safe what was written. */
+    /** Makes all writes so far durable. */
     void force() throws IOException;
 }

@@ -1,4 +1,7 @@
-/** Files, as the journal needs them: a seam, so that a simulation can crash them at any point. */
+/**
+ * The file system operations that the file journal needs, behind interfaces so that a simulation can crash them at any
+ * point. The implementation for real disks is here too.
+ */
 @NullMarked
 package dev.casty.runtime.storage;
 

@@ -9,7 +9,7 @@ import dev.casty.runtime.dispatch.Runner;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** The actors of one worker encode into one buffer, and see nothing of each other. */
+/** Actors on the same worker share an encoding buffer without seeing each other's bytes. */
 class EncoderTest {
     private final Encoder encoder = new Encoder(Surroundings.NONE);
 
@@ -31,7 +31,7 @@ class EncoderTest {
     }
 
     @Test
-    void aCodecMayEncodeSomethingElseMeanwhile() {
+    void aCodecMayEncodeRecursively() {
         OneWorker.perform(() -> {
             encoder.encode(out -> out.packInt(9));
             var outer = encoder.encode(out -> {
@@ -44,7 +44,7 @@ class EncoderTest {
     }
 
     @Test
-    void nothingIsLeftOfACodecThatHasFailed() {
+    void aFailedCodecLeavesNothingInTheBuffer() {
         OneWorker.perform(() -> {
             encoder.encode(out -> out.packInt(9));
             assertThatThrownBy(() -> encoder.encode(out -> {

@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** When what a durable actor does to the world happens, with a journal that answers when the test says so. */
+/** Checks when deferred effects are released, using a journal whose receipts the test sends. */
 class HeldEffectsTest {
     private static final byte[] CHANGE = {1};
 
@@ -28,7 +28,7 @@ class HeldEffectsTest {
     private final HeldEffects effects = new HeldEffects("/cart", journal, appends, new SettleRequest(new Told()));
 
     @Test
-    void whatAHandlerDidWaitsForWhatItChanged() {
+    void aHandlersEffectsWaitForItsChange() {
         handle("order", true);
 
         effects.settle();
@@ -51,7 +51,7 @@ class HeldEffectsTest {
     }
 
     @Test
-    void whatAFailedHandlerDidNeverHappens() {
+    void aFailedHandlersEffectsAreRejected() {
         effects.begin();
         effects.hold(new Noted("order"));
         effects.discard(new IllegalStateException("no such article"));
@@ -61,7 +61,7 @@ class HeldEffectsTest {
     }
 
     @Test
-    void whatReliesOnARefusedChangeNeverHappens() {
+    void effectsThatDependOnAFailedWriteAreRejected() {
         handle("order", true);
 
         var full = new JournalException("the disk is full", null);
@@ -72,7 +72,7 @@ class HeldEffectsTest {
     }
 
     @Test
-    void whatAnotherThreadDoesCountsAsDoneByTheHandlerThatRuns() {
+    void anEffectFromAnotherThreadBelongsToTheRunningHandler() {
         effects.begin();
         effects.whenSafe(new Noted("reply"));
         appends.append("/cart", Entry.Kind.CHANGE, CHANGE, List.of());
@@ -86,7 +86,7 @@ class HeldEffectsTest {
     }
 
     @Test
-    void whatNeedsNoTurnHappensWithTheReceiptAndRepliesFirst() {
+    void simpleEffectsAreReleasedWithTheReceiptRepliesFirst() {
         handleSimply(new Simple("delivery", false), new Simple("reply", true));
         assertThat(world).isEmpty();
 
@@ -95,11 +95,11 @@ class HeldEffectsTest {
     }
 
     @Test
-    void whatComesBehindItWaitsUntilItHasHappened() {
+    void laterEffectsDoNotOvertakeSimpleOnes() {
         handleSimply(new Simple("delivery", false) {
             @Override
             public void release() {
-                effects.settle(); // as the actor may, on its own thread
+                effects.settle(); // the actor may do this concurrently
                 super.release();
             }
         });
@@ -126,7 +126,7 @@ class HeldEffectsTest {
         effects.end(true);
     }
 
-    /** One that any thread may let happen. */
+    /** An effect that any thread may release. */
     private class Simple extends Noted {
         private final boolean isReply;
 
@@ -164,7 +164,7 @@ class HeldEffectsTest {
         }
     }
 
-    /** An actor that is not told: the test settles by itself. */
+    /** An actor that ignores notifications, because the test settles explicitly. */
     private static final class Told implements PersistentActor {
         @Override
         public void settleSoon() {}

@@ -64,7 +64,7 @@ class InboxTest {
     }
 
     @Test
-    void aMergeAddsOnlyWhatTheOtherVersionHasNewlyStashed() {
+    void aMergeAddsOnlyTheOtherVersionsNewItems() {
         var base = new Inbox();
         base.add(item("handled here"));
         var theirs = new Inbox();

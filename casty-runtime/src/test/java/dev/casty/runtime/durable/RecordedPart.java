@@ -44,7 +44,7 @@ final class RecordedPart<P extends StatePart> {
         return load(Stream.ofNullable(part.whole(encoder)).toList());
     }
 
-    /** Returns the part itself, and what recovery makes of its entries and of its snapshot. */
+    /** Returns the part itself, and the parts recovered from its entries and from its snapshot. */
     List<P> allForms() {
         return List.of(part, replayed(), fromSnapshot());
     }

@@ -12,7 +12,7 @@ import java.util.Random;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** What methods are called with, by chance. The same seed gives the same arguments. */
+/** Generates random arguments for collection methods. The same seed gives the same arguments. */
 final class Arguments {
     static final int ELEMENTS = 12;
     private static final int NEVER = Integer.MAX_VALUE;
@@ -31,12 +31,12 @@ final class Arguments {
         return new Arguments(random, Arguments::number, true);
     }
 
-    /** The same chance, other elements. */
+    /** Returns a generator with the same random source but different elements. */
     Arguments with(Function<Random, Object> other) {
         return new Arguments(random, other, mayGiveTarget);
     }
 
-    /** The platform's reversed views treat themselves otherwise than the classes that have their own. */
+    /** Never passes a collection to itself, because the JDK's default reversed views handle that differently. */
     Arguments withoutTarget() {
         return new Arguments(random, each -> element(), false);
     }
@@ -57,7 +57,7 @@ final class Arguments {
         return elements.get();
     }
 
-    /** Where any object may be given. */
+    /** Returns an argument for a parameter of type {@code Object}. */
     Object object() {
         return random.nextInt(10) == 0 ? new StringBuilder("another class") : element();
     }
@@ -78,7 +78,7 @@ final class Arguments {
         return some;
     }
 
-    /** Sometimes the target itself. */
+    /** Returns a collection, which is sometimes the target itself. */
     Collection<Object> collection(Collection<Object> target) {
         var some = some();
         return switch (random.nextInt(8)) {
@@ -88,7 +88,7 @@ final class Arguments {
         };
     }
 
-    /** Without nulls where there are none: whether sets ask for them depends on which one is smaller. */
+    /** Omits nulls unless the target has one, because whether a set looks them up depends on which side is smaller. */
     Collection<Object> removals(Collection<Object> target) {
         var some = collection(target);
         boolean hasNull = target.stream().anyMatch(Objects::isNull);
@@ -97,7 +97,7 @@ final class Arguments {
                 : some.stream().filter(Objects::nonNull).toList();
     }
 
-    /** Sometimes one that throws after some calls. */
+    /** Returns a collection that sometimes throws after a few calls. */
     Collection<Object> failing(Collection<Object> target) {
         return mayGiveTarget && chance(6) ? new Failing(some(), random.nextInt(4)) : collection(target);
     }
@@ -116,7 +116,7 @@ final class Arguments {
         };
     }
 
-    /** A function that may return null, what it is given, or something else, and may throw. */
+    /** Returns a function that may return null, its argument or another value, or throw. */
     Function<Object, Object> change(Function<Random, Object> results) {
         int salt = random.nextInt();
         int[] left = {callsUntilFailure()};
@@ -144,12 +144,12 @@ final class Arguments {
         }
     }
 
-    /** What functions throw. */
+    /** Thrown by the generated functions. */
     static final class Failure extends RuntimeException {
         private static final long serialVersionUID = 1;
     }
 
-    /** A collection that throws in the middle. */
+    /** A collection that throws partway through an operation. */
     private static final class Failing extends AbstractCollection<Object> {
         private final List<Object> all;
         private final int[] left;

@@ -17,7 +17,7 @@ import java.util.Spliterator;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Every method of the collections that are recorded, and of what they give out. */
+/** Tables of calls that cover every method of the tracked collections, their views and their iterators. */
 @SuppressWarnings({"rawtypes", "unchecked"})
 final class Calls {
     private static final Set<Class<?>> UNFINISHED =
@@ -91,11 +91,11 @@ final class Calls {
                 return null;
             });
 
-    /** Of the keys, values and entries of a map. */
+    /** Also used for the key and entry sets of a map. */
     static final Operations<Set<Object>> SET =
             new Operations<Set<Object>>(Set.class).with(COLLECTION).read("hashCode()", (c, in) -> c.hashCode());
 
-    /** Where many are removed one after the other, so that it can be seen how far it came when something throws. */
+    /** For collections with a defined order of removal, whose state after an exception can be compared. */
     private static final Operations<Collection<Object>> POSITIONED = new Operations<Collection<Object>>(
                     Collection.class)
             .with(COLLECTION)
@@ -142,7 +142,7 @@ final class Calls {
             .edit("subList(int, int)", (c, in) -> {
                 var part = c.subList(in.index(c), in.index(c));
                 c.add(in.element());
-                return part.remove(0); // changed behind its back
+                return part.remove(0); // a concurrent modification
             })
             .edit("reversed()", (c, in) -> reversed(c, in));
 
@@ -275,7 +275,7 @@ final class Calls {
         return one.equals(other);
     }
 
-    /** Some calls, one after the other. */
+    /** Makes several calls in a row. */
     private static <T> Object walk(Operations<T> operations, T target, Arguments in) {
         var results = new ArrayList<Object>();
         for (int left = in.random.nextInt(12); left > 0; left--) {
@@ -285,7 +285,7 @@ final class Calls {
         return results;
     }
 
-    /** Until something was left in the middle: a view may refuse all that follows then, or not. */
+    /** Stops after an interrupted operation, because a view's behavior is then undefined. */
     private static <T> Object several(Operations<T> operations, T target, Arguments in) {
         var results = new ArrayList<Object>();
         for (int left = in.random.nextInt(3); left >= 0 && Collections.disjoint(results, UNFINISHED); left--) {
@@ -294,7 +294,7 @@ final class Calls {
         return results;
     }
 
-    /** Lists whose iterators edit nothing have views of their own, which refuse earlier than the platform's, or later. */
+    /** Only reads an unmodifiable list, whose own reversed view throws at different points than the default one. */
     private static Object reversed(List<Object> list, Arguments in) {
         if (result(() -> ITERATOR_SET.call(list.listIterator(), in)) == UnsupportedOperationException.class) {
             return new ArrayList<>(list.reversed());
@@ -302,7 +302,7 @@ final class Calls {
         return several(LIST, list.reversed(), in.withoutTarget());
     }
 
-    /** What came of it, to be compared. */
+    /** Returns a call's result or exception class, for comparison. */
     static Object result(java.util.function.Supplier<Object> call) {
         try {
             return seen(call.get());
@@ -311,7 +311,7 @@ final class Calls {
         }
     }
 
-    /** An entry as it is now. */
+    /** Copies a map entry, which may change later. */
     private static Object seen(Object result) {
         return result instanceof Map.Entry<?, ?> entry
                 ? Arrays.asList("entry", entry.getKey(), entry.getValue())

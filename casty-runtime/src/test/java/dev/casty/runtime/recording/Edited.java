@@ -5,7 +5,7 @@ import dev.casty.codec.Unpacker;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 
-/** What is written of a collection. */
+/** Encodes and replays the edits of a tracked collection. */
 final class Edited {
     private Edited() {}
 

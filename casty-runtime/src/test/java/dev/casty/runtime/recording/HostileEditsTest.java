@@ -23,11 +23,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whatever bytes are replayed, they are edits or a {@link CodecException}. {@code -Dcasty.seed} begins again at a seed. */
+/** Replaying arbitrary bytes either succeeds or throws a {@link CodecException}. {@code -Dcasty.seed} reruns a seed. */
 class HostileEditsTest {
     private static final int SEEDS = Depth.scaled(1_000);
     private static final int STEPS = 8;
-    /** For some hundred bytes, and for classes that are loaded by the way. */
+    /** Enough for a few hundred bytes of input, and for class loading. */
     private static final int MAX_ALLOCATED = 1 << 20;
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -57,7 +57,7 @@ class HostileEditsTest {
         try {
             Edited.replay(target, bytes);
         } catch (CodecException expected) {
-            // the other promised end
+            // the other permitted outcome
         } catch (Throwable e) {
             fail(kind + ", -Dcasty.seed=" + seed + ": " + HexFormat.of().formatHex(bytes), e);
         }
@@ -67,7 +67,7 @@ class HostileEditsTest {
         }
     }
 
-    /** Of the list 10, 11, 12. */
+    /** The edits are applied to the list 10, 11, 12. */
     @ParameterizedTest
     @CsvSource({
         "93 02 03 01, set behind the end",
@@ -89,14 +89,14 @@ class HostileEditsTest {
         "92 01 a1, half an element",
         "80, a map",
     })
-    void whatDoesNotFitAListIsRefused(String bytes, String what) {
+    void invalidListEditsAreRejected(String bytes, String what) {
         var list = Recording.ofList(new ArrayList<>(List.of(10, 11, 12)), Codecs.INTEGER);
 
         refuses(list, bytes, what);
     }
 
     @Test
-    void whatDoesNotFitAMapIsRefused() {
+    void invalidMapEditsAreRejected() {
         var map = Recording.ofMap(new LinkedHashMap<>(Map.of(1, "a")), Codecs.INTEGER, Codecs.STRING);
 
         refuses(map, "92 02 02", "an absent key is removed");
@@ -105,7 +105,7 @@ class HostileEditsTest {
     }
 
     @Test
-    void whatDoesNotFitASetIsRefused() {
+    void invalidSetEditsAreRejected() {
         var set = Recording.ofSet(new LinkedHashSet<>(List.of(1)), Codecs.INTEGER);
 
         refuses(set, "92 02 02", "an absent element is removed");
@@ -114,7 +114,7 @@ class HostileEditsTest {
     }
 
     @Test
-    void whatDoesNotFitADequeIsRefused() {
+    void invalidDequeEditsAreRejected() {
         var deque = Recording.ofDeque(new ArrayDeque<>(List.of(1)), Codecs.INTEGER);
 
         refuses(deque, "94 03 01 01 05", "inserted elsewhere than at the beginning");

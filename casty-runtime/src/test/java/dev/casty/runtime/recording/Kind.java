@@ -32,9 +32,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * A class to record the edits of. Hash tables have room from the start, so that the order in them doesn't depend on how they grew.
+ * A collection class under test. Hash tables are presized, so that their order doesn't depend on how they grew.
  *
- * @param make from the elements, or for a map the entries
+ * @param make creates a collection from its elements, or a map from its entries
  */
 record Kind<T>(
         String name,
@@ -82,7 +82,7 @@ record Kind<T>(
                     deque("bounded deque", elements -> filled(new LinkedBlockingDeque<>(9), elements)))
             .toList();
 
-    /** Made of an empty map, which stays empty, by way of a copy. */
+    /** Uses the empty map only as a prototype. */
     private static Kind<Map<Object, Object>> map(
             String name, Map<Object, Object> empty, UnaryOperator<Map<Object, Object>> finish) {
         return new Kind<>(
@@ -106,7 +106,7 @@ record Kind<T>(
     private static Map<Object, Object> filled(Map<Object, Object> map, Collection<Object> entries) {
         for (var each : entries) {
             Map.Entry<Object, Object> entry = Calls.cast(each);
-            Calls.result(() -> map.put(entry.getKey(), entry.getValue())); // not all take null
+            Calls.result(() -> map.put(entry.getKey(), entry.getValue())); // some maps reject null
         }
         return map;
     }
@@ -134,7 +134,7 @@ record Kind<T>(
         return new Kind<>(name, Calls.DEQUE, make, deque -> Recording.ofDeque(deque, NUMBER), deque -> deque);
     }
 
-    /** The platform's reversed view does some things otherwise than that of this class, which has its own. */
+    /** {@code LinkedList} has its own reversed view, which behaves differently from the default one. */
     private static Kind<Deque<Object>> linkedDeque() {
         var operations = new Operations<Deque<Object>>(Deque.class)
                 .with(Calls.DEQUE)
@@ -153,7 +153,7 @@ record Kind<T>(
         return name;
     }
 
-    /** Has the methods that the interface gives it. */
+    /** A map that relies on the inherited default methods. */
     private static final class Bare extends AbstractMap<Object, Object> {
         private final Map<Object, Object> entries;
 
@@ -172,7 +172,7 @@ record Kind<T>(
         }
     }
 
-    /** Has the methods that the interface gives it, each a step at a time. */
+    /** A list that relies on the inherited default methods, which work one element at a time. */
     private static final class BareList extends AbstractList<Object> {
         private final List<Object> elements;
 

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Ways to call each method of an interface, by its signature. */
+/** A table of ways to call each method of an interface, keyed by signature. */
 final class Operations<T> {
     private final Class<? super T> type;
     private final Map<String, List<Operation<? super T>>> table = new LinkedHashMap<>();
@@ -21,31 +21,30 @@ final class Operations<T> {
         this.type = type;
     }
 
-    /** A call, whose result two targets are compared by. */
+    /** A call whose result is compared between two targets. */
     interface Operation<T> {
         Object call(T target, Arguments in);
     }
 
-    /** Is a way to call a method; the more of them, the more often it is called. */
+    /** Adds a way to call a mutating method. */
     Operations<T> edit(String signature, Operation<? super T> operation) {
         table.computeIfAbsent(signature, key -> new ArrayList<>()).add(operation);
         return this;
     }
 
-    /** Is a way to call a method that edits nothing. */
+    /** Adds a way to call a read-only method. */
     Operations<T> read(String signature, Operation<? super T> operation) {
         reads.add(signature);
         return edit(signature, operation);
     }
 
-    /** With all that another interface has. */
+    /** Adds the calls of another table. */
     Operations<T> with(Operations<? super T> other) {
         other.table.forEach((signature, ways) -> ways.forEach(way -> edit(signature, way)));
         reads.addAll(other.reads);
         return this;
     }
 
-    /** Without methods that are called otherwise. */
     Operations<T> without(String... signatures) {
         table.keySet().removeAll(List.of(signatures));
         return this;
@@ -65,12 +64,11 @@ final class Operations<T> {
         return ways.get(in.random.nextInt(ways.size())).call(target, in);
     }
 
-    /** Any of them. */
     Object callAny(T target, Arguments in) {
         return call(chosen(in), target, in);
     }
 
-    /** The methods that nobody calls here. */
+    /** Returns the methods that the table does not cover. */
     Set<String> missing() {
         var signatures = Arrays.stream(type.getMethods())
                 .filter(method -> !Modifier.isStatic(method.getModifiers()))

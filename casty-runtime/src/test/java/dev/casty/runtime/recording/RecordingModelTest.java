@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What is recorded behaves as what is not, and what was recorded makes another one the same. A failure names the seed;
- * {@code -Dcasty.seed} begins there again.
+ * Compares tracked collections with plain ones under random operations, and replays their edits on a replica. A failure
+ * names its seed, which {@code -Dcasty.seed} reruns.
  */
 class RecordingModelTest {
     private static final int SEEDS = Depth.of(50, 400, 20_000);
@@ -31,7 +31,7 @@ class RecordingModelTest {
 
     @ParameterizedTest
     @MethodSource("kinds")
-    <T> void whatIsRecordedBehavesAsWhatIsNotAndIsDoneAgainByAnother(Kind<T> kind) {
+    <T> void aTrackedCollectionBehavesLikeAPlainOneAndItsEditsReplay(Kind<T> kind) {
         Seeds.forEach(SEEDS, seed -> new Run<>(kind, seed).play());
     }
 
@@ -44,7 +44,7 @@ class RecordingModelTest {
         assertThat(Calls.ENTRY.missing()).isEmpty();
     }
 
-    /** A plain collection, one that is recorded, and one that does again what was recorded. */
+    /** A plain collection, a tracked one, and a replica that replays the edits. */
     private static final class Run<T> {
         private final Kind<T> kind;
         private final long seed;
@@ -127,7 +127,7 @@ class RecordingModelTest {
             return all;
         }
 
-        /** The replica comes to what is recorded. */
+        /** Brings the replica up to date. */
         private void bring() {
             var recording = (Recording) recorded;
             if (recording.isRewritten()) {

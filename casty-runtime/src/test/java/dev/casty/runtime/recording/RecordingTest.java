@@ -20,7 +20,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What is remembered, and for how long. */
+/** Checks which edits are logged, and when the log overflows. */
 class RecordingTest {
     private static final int MANY = 100_000;
     private static final int MIN_LIMIT = 16;
@@ -64,7 +64,7 @@ class RecordingTest {
     }
 
     @Test
-    void editsStayUntilTheyAreForgotten() {
+    void editsAreKeptUntilTheLogIsReset() {
         map.put(1, "a");
 
         assertThat(Edited.written(map)).isEqualTo(Edited.written(map));
@@ -106,7 +106,7 @@ class RecordingTest {
     }
 
     @Test
-    void whatIsRewrittenIsForgottenAsWell() {
+    void anOverflowedLogCanBeReset() {
         for (int i = 0; i <= MIN_LIMIT; i++) {
             map.put(1, "value " + i);
         }
@@ -119,7 +119,7 @@ class RecordingTest {
     }
 
     @Test
-    void whatIsRemovedOrInsertedTogetherCountsOneByOne() {
+    void bulkEditsCountOncePerElement() {
         list.addAll(numbers(40));
         forget(list);
 
@@ -134,7 +134,7 @@ class RecordingTest {
     }
 
     @Test
-    void clearingForgetsAllEditsBefore() {
+    void clearingDiscardsEarlierEdits() {
         fill(3);
         map.put(1, "new");
         map.clear();
@@ -143,7 +143,7 @@ class RecordingTest {
     }
 
     @Test
-    void clearingWhatWasRewrittenIsAnEditAgain() {
+    void clearingEndsAnOverflow() {
         for (int i = 0; i <= MIN_LIMIT; i++) {
             list.add(i);
             list.set(0, -i);
@@ -157,7 +157,7 @@ class RecordingTest {
     }
 
     @Test
-    void clearingWhatIsEmptyIsNoEdit() {
+    void clearingAnEmptyCollectionIsNotAnEdit() {
         map.clear();
         map.keySet().clear();
         list.clear();
@@ -167,7 +167,7 @@ class RecordingTest {
     }
 
     @Test
-    void theSameValueAgainIsNoEdit() {
+    void storingTheSameValueIsNotAnEdit() {
         String value = "value";
         map.put(1, value);
         map.put(2, null);
@@ -195,7 +195,7 @@ class RecordingTest {
     }
 
     @Test
-    void whatIsRefusedIsNoEdit() {
+    void aRejectedOperationIsNotAnEdit() {
         var tree = Recording.ofMap(new TreeMap<>(), Codecs.INTEGER, Codecs.STRING);
         var fixed = Recording.ofList(List.of(1, 2), Codecs.INTEGER);
         var deque = Recording.ofDeque(new ArrayDeque<>(), Codecs.INTEGER);
@@ -216,7 +216,7 @@ class RecordingTest {
     }
 
     @Test
-    void aComparatorThatEditsTheListHasItRewritten() {
+    void aComparatorThatModifiesTheListForcesAFullWrite() {
         list.addAll(numbers(3));
         forget(list);
 
@@ -229,7 +229,7 @@ class RecordingTest {
     }
 
     @Test
-    void aValueSetIntoAnEntryThatIsGoneIsNoEditOfTheMap() {
+    void settingTheValueOfARemovedEntryIsNotAnEdit() {
         map.put(1, "a");
         var entry = map.entrySet().iterator().next();
         map.remove(1);
@@ -241,7 +241,7 @@ class RecordingTest {
     }
 
     @Test
-    void aPlaceInAPartOfAPartIsAPlaceInTheWhole() {
+    void editsOfNestedSublistsUseIndexesOfTheRootList() {
         list.addAll(numbers(10));
         var other = Recording.ofList(new ArrayList<>(list), Codecs.INTEGER);
         forget(list);
@@ -268,7 +268,7 @@ class RecordingTest {
     }
 
     @Test
-    void whatCanBeWrittenAsAWholeCanBeWrittenAsEdits() {
+    void editsAreNestedNoDeeperThanTheCollection() {
         var codec = Codecs.array(Codecs.INTEGER, Integer[]::new);
         var deep = Recording.ofList(new ArrayList<>(), codec);
 
@@ -278,7 +278,7 @@ class RecordingTest {
     }
 
     @Test
-    void elementsAreWrittenAsTheyWereWhenTheyWereEdited() {
+    void setEditsAreWrittenInOrder() {
         var set = Recording.ofSet(new HashSet<>(), Codecs.INTEGER);
 
         set.add(1);
@@ -288,9 +288,9 @@ class RecordingTest {
         assertThat(Edited.written(set)).containsExactly(0x96, 1, 1, 6, 1, 1, 2);
     }
 
-    /** To a tree 1.0 is 1.00; to the hash table into which the edits may be read it is not. */
+    /** A tree treats 1.0 and 1.00 as equal, but a hash table on which the edits are replayed does not. */
     @Test
-    void whatATreeFindsUnderAnEqualKeyIsWrittenByTheKeyThatItHolds() {
+    void aTreeMapRecordsTheKeyThatItStores() {
         var prices = Map.of(ONE, "one", TWO, "two", THREE, "three", FOUR, "four", FIVE, "five");
         var tree = Recording.ofMap(new TreeMap<>(prices), Codecs.BIG_DECIMAL, Codecs.STRING);
         tree.put(new BigDecimal("1"), "uno");
@@ -306,7 +306,7 @@ class RecordingTest {
     }
 
     @Test
-    void whatATreeFindsByAnEqualElementIsRemovedAsTheOneThatItHolds() {
+    void aTreeSetRecordsTheRemovalOfTheElementThatItStores() {
         var tree = Recording.ofSet(new TreeSet<>(Set.of(ONE, TWO)), Codecs.BIG_DECIMAL);
         tree.remove(new BigDecimal("1"));
 
@@ -316,9 +316,9 @@ class RecordingTest {
         assertThat(hash).containsExactly(TWO);
     }
 
-    /** Who reads it changes it, and that is no edit: so it is written whole if its order is another one. */
+    /** Reading such a map reorders it without an edit, so it has to be compared in full. */
     @Test
-    void aMapInTheOrderOfAccessIsNotRecorded() {
+    void anAccessOrderedMapIsNotTracked() {
         for (int size = 0; size < 4; size++) {
             var byAccess = new LinkedHashMap<Integer, String>(16, 0.75f, true);
             numbers(size).forEach(key -> byAccess.put(key, "value"));

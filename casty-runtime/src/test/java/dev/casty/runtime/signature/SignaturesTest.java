@@ -38,33 +38,33 @@ class SignaturesTest {
         "<L:()N:(l:#0;)>, <L:()N:(l:#0;r:#0;)>",
         "(a:(n:I)b:#1;), (a:(n:J)b:(n:D))"
     })
-    void whatMeansTheSameIsRead(String written, String read) {
+    void compatibleTypesAreReadable(String written, String read) {
         assertThatCode(() -> Signatures.requireReadable(written, read)).doesNotThrowAnyException();
     }
 
     @ParameterizedTest
     @CsvSource({
-        "l, i, 'it was written as LocalDateTime, and is Instant now'",
-        "d, J, 'it was written as LocalDate, and is long now'",
-        "E, u, 'it was written as BigDecimal, and is Duration now'",
-        "I, C, 'it was written as int, and is char now'",
-        "A, r, 'it was written as URI, and is ZoneId now'",
-        "'\"x.A\"', T, 'it was written as what x.A writes, and is String now'",
-        "'\"x.A\"', '\"x.B\"', 'it was written as what x.A writes, and is what x.B writes now'",
-        "{TI, '(x:I)', 'it was written as Map<String, int>, and is record now'",
-        "<A:()>, '()', 'it was written as sealed type, and is record now'",
-        "{d[l, {d[i, 'an element of a value of it was written as LocalDateTime, and is Instant now'",
-        "<L:()N:(l:#0;v:l)>, <L:()N:(l:#0;v:i)>, 'v of N of it was written as LocalDateTime, and is Instant now'",
-        "(a:(t:l)b:#1;), (a:(s:i)b:(t:i)), 't of b of it was written as LocalDateTime, and is Instant now'"
+        "l, i, 'it was written as LocalDateTime, but is now Instant'",
+        "d, J, 'it was written as LocalDate, but is now long'",
+        "E, u, 'it was written as BigDecimal, but is now Duration'",
+        "I, C, 'it was written as int, but is now char'",
+        "A, r, 'it was written as URI, but is now ZoneId'",
+        "'\"x.A\"', T, 'it was written as the output of x.A, but is now String'",
+        "'\"x.A\"', '\"x.B\"', 'it was written as the output of x.A, but is now the output of x.B'",
+        "{TI, '(x:I)', 'it was written as Map<String, int>, but is now record'",
+        "<A:()>, '()', 'it was written as sealed type, but is now record'",
+        "{d[l, {d[i, 'an element of a value was written as LocalDateTime, but is now Instant'",
+        "<L:()N:(l:#0;v:l)>, <L:()N:(l:#0;v:i)>, 'v of N was written as LocalDateTime, but is now Instant'",
+        "(a:(t:l)b:#1;), (a:(s:i)b:(t:i)), 't of b was written as LocalDateTime, but is now Instant'"
     })
-    void whatOnlyLooksAlikeIsRefused(String written, String read, String reason) {
+    void incompatibleTypesAreRejected(String written, String read, String reason) {
         assertThatThrownBy(() -> Signatures.requireReadable(written, read))
                 .isInstanceOf(CodecException.class)
                 .hasMessage(reason);
     }
 
     @Test
-    void severalStandOneBehindTheOther() {
+    void concatenatedSignaturesAreSplit() {
         assertThat(Signatures.split("I[(a\\:b:Ic:#0;)\"x.Codec\".{T?e"))
                 .containsExactly("I", "[(a\\:b:Ic:#0;)", "\"x.Codec\"", ".", "{T?e");
     }
@@ -86,12 +86,12 @@ class SignaturesTest {
                 "%",
                 "{T"
             })
-    void anythingElseIsRefused(String text) {
+    void malformedSignaturesAreRejected(String text) {
         assertThatThrownBy(() -> Signatures.end(text, 0)).isInstanceOf(CodecException.class);
     }
 
     @Test
-    void whatAStrangerDescribesTakesNoMoreThanItsLength() {
+    void theCostOfAnUntrustedSignatureIsBounded() {
         var chain = new StringBuilder("(a:()");
         for (int i = 1; i < 100_000; i++) {
             chain.append('b').append(i).append(":(n:#").append(i).append(";)");
@@ -103,7 +103,7 @@ class SignaturesTest {
     }
 
     @Test
-    void anyTextIsASignatureOrRefused() {
+    void anyStringIsParsedOrRejected() {
         Seeds.forEach(Depth.scaled(200_000), seed -> {
             var random = new Random(seed);
             var text = new StringBuilder();

@@ -19,7 +19,7 @@ class NameSyncTest {
     }
 
     @Test
-    void aDirectoryThatCanNeverBeSyncedIsLeftAlone() throws IOException {
+    void aDirectoryThatCannotBeSyncedIsNotTriedAgain() throws IOException {
         fails = true;
         var names = NameSync.of(this::sync, "/mnt/share");
 
@@ -29,7 +29,7 @@ class NameSyncTest {
     }
 
     @Test
-    void aSyncThatFailsWhereItWorkedIsAFailure() {
+    void aSyncFailureAfterASuccessIsReported() {
         var names = NameSync.of(this::sync, "/data");
         fails = true;
 
