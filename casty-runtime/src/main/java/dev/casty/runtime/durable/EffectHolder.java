@@ -12,10 +12,7 @@ public interface EffectHolder {
     /** Defers an effect. Allowed only while {@link #isHolding} is true. */
     void hold(Effect effect);
 
-    /**
-     * Releases the messages that the handler has sent so far, because it is about to block on an actor that may need
-     * them. Must be followed by {@link #comeBack}.
-     */
+    /** Releases the handler's messages before it blocks on an actor that may need them; see {@link #comeBack}. */
     void letOut();
 
     /** Signals that the handler is running again. */

@@ -38,7 +38,18 @@ final class ForeignEffects {
 
     private @Nullable Throwable failedWith;
 
-    private final Queue<GivenEffect> given = new ConcurrentLinkedQueue<>();
+    private final Queue<Submission> given = new ConcurrentLinkedQueue<>();
+
+    /** An effect and the step in which it was submitted. Not a record, because it is compared by identity. */
+    private static final class Submission {
+        final long step;
+        final Effect effect;
+
+        Submission(long step, Effect effect) {
+            this.step = step;
+            this.effect = effect;
+        }
+    }
 
     ForeignEffects(String key, OpenJournal journal, JournalAppender appends, Runnable tellActor) {
         this.key = key;
@@ -107,7 +118,7 @@ final class ForeignEffects {
             effect.release();
             return;
         }
-        var mine = new GivenEffect(now, effect);
+        var mine = new Submission(now, effect);
         given.add(mine);
         boolean allWasSafe = away;
         if (!allWasSafe && !over) {
@@ -117,7 +128,7 @@ final class ForeignEffects {
             var lost = lost();
             if (lost != null) {
                 effect.refuse(EffectQueue.UNWRITTEN, lost);
-            } else if (mine.step() >= firstStep && (allWasSafe || appends.changed() <= appends.safe())) {
+            } else if (mine.step >= firstStep && (allWasSafe || appends.changed() <= appends.safe())) {
                 effect.release();
             } else {
                 effect.refuse(EffectQueue.UNWRITTEN, cause());
@@ -132,17 +143,17 @@ final class ForeignEffects {
         }
     }
 
-    private void admit(GivenEffect each, EffectQueue queue) {
+    private void admit(Submission each, EffectQueue queue) {
         var failure = failedWith;
         var lost = lost();
         if (lost != null) {
-            each.effect().refuse(EffectQueue.UNWRITTEN, lost);
-        } else if (each.step() < firstStep) {
-            each.effect().refuse(EffectQueue.UNWRITTEN, cause());
-        } else if (each.step() == failedStep && failure != null) {
-            each.effect().refuse(EffectQueue.HANDLER_FAILED, failure);
+            each.effect.refuse(EffectQueue.UNWRITTEN, lost);
+        } else if (each.step < firstStep) {
+            each.effect.refuse(EffectQueue.UNWRITTEN, cause());
+        } else if (each.step == failedStep && failure != null) {
+            each.effect.refuse(EffectQueue.HANDLER_FAILED, failure);
         } else {
-            queue.add(appends.changed(), each.effect());
+            queue.add(appends.changed(), each.effect);
         }
     }
 

@@ -194,10 +194,7 @@ final class JournalAppender {
         return unanswered.get() == 0;
     }
 
-    /**
-     * Blocks until every entry has its receipt, which takes no longer than a write. An interrupt does not end the wait,
-     * but the interrupt status is preserved.
-     */
+    /** Blocks uninterruptibly until every entry has its receipt, which takes no longer than a write. */
     void await() {
         waiter = Thread.currentThread();
         parkUntil(this::areAnswered);

@@ -309,20 +309,14 @@ public final class Persistence {
         }
     }
 
-    /**
-     * Lets the current thread, which is waiting for this actor's reply, write the pending changes itself. Returns
-     * whether it is worth spinning a few microseconds longer.
-     */
+    /** Lets a thread that awaits this actor's reply do the pending write. Returns whether to spin a bit longer. */
     public boolean help(BooleanSupplier done) {
         return journal.help(done);
     }
 
     // ---- settling
 
-    /**
-     * Releases the effects of durable changes, and rejects those of failed ones. Returns a write failure the first time
-     * it is seen, otherwise null.
-     */
+    /** Releases or rejects the waiting effects. Returns a write failure the first time it is seen, else null. */
     public @Nullable JournalException settle() {
         var cause = effects.settle();
         if (cause == null) {
@@ -344,10 +338,7 @@ public final class Persistence {
         return cause;
     }
 
-    /**
-     * Whether nothing is waiting for the journal, so that the actor may end. If something is, the actor is notified of
-     * each receipt.
-     */
+    /** Whether the actor may end because nothing awaits the journal. Otherwise it is notified of each receipt. */
     public boolean isSettled() {
         snapshots.forget();
         return effects.areSettled();

@@ -7,10 +7,7 @@ import dev.casty.journal.OpenJournal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The view of a durable actor that its {@link Persistence} needs. Methods are called on the actor's thread unless
- * noted.
- */
+/** The view of a durable actor that its {@link Persistence} needs. Called on the actor's thread unless noted. */
 public interface PersistentActor {
     /** Returns the key under which the state is stored. */
     String path();

@@ -112,10 +112,7 @@ public final class Reminders implements StatePart {
         return byName.get(reminder.name()) == reminder;
     }
 
-    /**
-     * Removes a reminder that is about to fire, or advances it if it repeats. Returns false if it has been canceled or
-     * replaced.
-     */
+    /** Removes or advances a reminder that is about to fire. Returns false if it was canceled or replaced. */
     public boolean take(Reminder due) {
         return has(due)
                 && change(

@@ -3,10 +3,7 @@ package dev.casty.runtime.durable;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 
-/**
- * Asks a durable actor to process its journal receipts. Any thread may run it; requests are coalesced until the actor
- * has responded.
- */
+/** Asks a durable actor to process its journal receipts, coalescing repeated requests. Thread-safe. */
 final class SettleRequest implements Runnable {
     private static final VarHandle TOLD;
 

@@ -17,7 +17,6 @@ import dev.casty.spi.StateType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -135,13 +134,14 @@ public final class StateMemory<A> {
             migration.load(name, value, values);
             return;
         }
-        field(name)
-                .ifPresentOrElse(
-                        each -> {
-                            each.load(value);
-                            values.add(each.signature(), each::loadSignature);
-                        },
-                        values::skip);
+        int number = type.numberOf(name);
+        if (number < 0) {
+            values.skip(); // the class no longer has the field
+        } else {
+            var field = fields.get(number);
+            field.load(value);
+            values.add(field.signature(), field::loadSignature);
+        }
     }
 
     /** Loads the edits of collections, and returns any signatures that are stored among them. */
@@ -153,9 +153,10 @@ public final class StateMemory<A> {
                 signatures = in.unpackString();
             } else if (migration != null) {
                 migration.loadEdits(name, value(in, entry));
+            } else if (type.numberOf(name) >= 0) {
+                fields.get(type.numberOf(name)).loadEdits(value(in, entry));
             } else {
-                var edits = value(in, entry);
-                field(name).ifPresent(each -> each.loadEdits(edits));
+                in.skip();
             }
         }
         return signatures;
@@ -165,12 +166,6 @@ public final class StateMemory<A> {
         int start = in.offset();
         in.skip();
         return Arrays.copyOfRange(entry, start, in.offset());
-    }
-
-    /** Returns the tracker of a field, unless the class no longer has the field. */
-    private Optional<FieldMemory<A>> field(String name) {
-        int number = type.numberOf(name);
-        return number < 0 ? Optional.empty() : Optional.of(fields.get(number));
     }
 
     private String loadType(String written) {
@@ -205,10 +200,7 @@ public final class StateMemory<A> {
         }
     }
 
-    /**
-     * Whether this tracker holds an encoded copy of every field. If not, the journal must be read again to restore
-     * another instance.
-     */
+    /** Whether every field has an encoded copy here. If not, restoring another instance must reread the journal. */
     public boolean isWhole() {
         return isWhole;
     }

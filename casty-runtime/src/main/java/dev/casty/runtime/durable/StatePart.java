@@ -31,9 +31,6 @@ interface StatePart {
     /** Encodes all live elements as an array, or returns null if there are none. */
     byte @Nullable [] whole(Encoder encoder);
 
-    /**
-     * Returns when the actor must next run for this part, in epoch milliseconds, or
-     * {@link dev.casty.journal.WakeTime#NEVER}.
-     */
+    /** Returns when the actor must next run for this part, in epoch milliseconds, or {@code WakeTime.NEVER}. */
     long wakeMillis();
 }

@@ -116,10 +116,7 @@ final class StateWriter {
         appends.append(key, changes, simple);
     }
 
-    /**
-     * Snapshots a small state that is spread over several entries, so that reactivation takes a single read and the
-     * journal's index stays small.
-     */
+    /** Snapshots a small, fragmented state, so that reactivation takes one read and the index stays small. */
     void condense(StateMemory<Object> state, Object instance) {
         if (snapshots.isScattered() && !state.isDeleted()) {
             snapshots.take(state.snapshot(instance), state.isWhole());

@@ -11,10 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Deduplicates the deliveries to a durable actor, so that each is accepted once and in order. Confined to the actor's
- * thread.
- */
+/** Accepts each delivery to a durable actor exactly once and in order. Confined to the actor's thread. */
 final class DurableReceiver {
     private final Activation activation;
     private final DeduplicationTable marks;

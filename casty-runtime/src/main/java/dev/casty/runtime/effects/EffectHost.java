@@ -9,10 +9,7 @@ import dev.casty.spi.GeneratedRef;
 import dev.casty.telemetry.MessageInfo;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The view of a durable actor that its deliveries and reminders need. Methods are called on the actor's thread unless
- * noted.
- */
+/** The view of a durable actor that its deliveries and reminders need. Called on its thread unless noted. */
 public interface EffectHost {
     /** The actor's current ability to handle messages. */
     enum Status {

@@ -335,10 +335,7 @@ final class Sender {
         }
     }
 
-    /**
-     * Ends the activation's sending. An attempt in flight is left to the next activation, unless that is on another
-     * node.
-     */
+    /** Stops sending. An attempt in flight is handed to the next activation, unless that is on another node. */
     void close(boolean isMoving) {
         for (var destination : destinations.values()) {
             var head = destination.channel.head();

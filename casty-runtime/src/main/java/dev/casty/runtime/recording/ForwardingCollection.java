@@ -3,8 +3,6 @@ package dev.casty.runtime.recording;
 import java.util.Collection;
 import java.util.Spliterator;
 import java.util.function.Consumer;
-import java.util.function.IntFunction;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A collection that forwards all read-only methods to a delegate. */
@@ -50,11 +48,6 @@ abstract class ForwardingCollection<E, C extends Collection<E>> implements Colle
     }
 
     @Override
-    public <T> T[] toArray(IntFunction<T[]> generator) {
-        return delegate.toArray(generator);
-    }
-
-    @Override
     public void forEach(Consumer<? super E> action) {
         delegate.forEach(action);
     }
@@ -62,16 +55,6 @@ abstract class ForwardingCollection<E, C extends Collection<E>> implements Colle
     @Override
     public Spliterator<E> spliterator() {
         return delegate.spliterator();
-    }
-
-    @Override
-    public Stream<E> stream() {
-        return delegate.stream();
-    }
-
-    @Override
-    public Stream<E> parallelStream() {
-        return delegate.parallelStream();
     }
 
     /** Compares the delegates, because some collections equal only their own class, or only themselves. */

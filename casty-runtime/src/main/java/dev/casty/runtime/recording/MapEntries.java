@@ -1,14 +1,10 @@
 package dev.casty.runtime.recording;
 
-import java.util.Collection;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Set;
 import java.util.Spliterator;
 import java.util.function.Consumer;
-import java.util.function.IntFunction;
-import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /** The entry set of a tracked map. It wraps every entry that it exposes, so that {@code setValue} is recorded. */
@@ -40,16 +36,6 @@ final class MapEntries<K, V> extends EditedSet<Map.Entry<K, V>> {
     }
 
     @Override
-    public Stream<Map.Entry<K, V>> stream() {
-        return StreamSupport.stream(spliterator(), false);
-    }
-
-    @Override
-    public Stream<Map.Entry<K, V>> parallelStream() {
-        return StreamSupport.stream(spliterator(), true);
-    }
-
-    @Override
     public Object[] toArray() {
         return recorded(delegate.toArray());
     }
@@ -59,11 +45,6 @@ final class MapEntries<K, V> extends EditedSet<Map.Entry<K, V>> {
         return recorded(delegate.toArray(a));
     }
 
-    @Override
-    public <T> T[] toArray(IntFunction<T[]> generator) {
-        return recorded(delegate.toArray(generator));
-    }
-
     @SuppressWarnings("unchecked") // they are this map's entries, in an array that can hold them
     private <T> T[] recorded(T[] entries) {
         int size = delegate.size();
@@ -71,17 +52,6 @@ final class MapEntries<K, V> extends EditedSet<Map.Entry<K, V>> {
             entries[i] = (T) recorded((Map.Entry<K, V>) entries[i]);
         }
         return entries;
-    }
-
-    /** Unsupported, as in any map; the delegate throws. */
-    @Override
-    public boolean add(Map.Entry<K, V> entry) {
-        return delegate.add(entry);
-    }
-
-    @Override
-    public boolean addAll(Collection<? extends Map.Entry<K, V>> c) {
-        return delegate.addAll(c);
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.casty.runtime.recording;
 
-import java.util.Collection;
 import java.util.Iterator;
 import java.util.Set;
 import java.util.function.Function;
@@ -18,17 +17,6 @@ final class MapKeys<K> extends EditedSet<K> {
     @Override
     public Iterator<K> iterator() {
         return new KeyedIterator<>(delegate.iterator(), Function.identity(), Function.identity(), map::removed);
-    }
-
-    /** Unsupported, as in any map; the delegate throws. */
-    @Override
-    public boolean add(K key) {
-        return delegate.add(key);
-    }
-
-    @Override
-    public boolean addAll(Collection<? extends K> c) {
-        return delegate.addAll(c);
     }
 
     @Override

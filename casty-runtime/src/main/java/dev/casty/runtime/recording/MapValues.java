@@ -22,17 +22,6 @@ final class MapValues<K, V> extends Unordered<V, Collection<V>> {
         return new KeyedIterator<>(entries.entrySet().iterator(), Map.Entry::getKey, Map.Entry::getValue, map::removed);
     }
 
-    /** Unsupported, as in any map; the delegate throws. */
-    @Override
-    public boolean add(V value) {
-        return delegate.add(value);
-    }
-
-    @Override
-    public boolean addAll(Collection<? extends V> c) {
-        return delegate.addAll(c);
-    }
-
     @Override
     public boolean remove(@Nullable Object o) {
         for (var values = iterator(); values.hasNext(); ) {

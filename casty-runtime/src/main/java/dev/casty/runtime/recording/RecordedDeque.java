@@ -9,10 +9,7 @@ import java.util.Iterator;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A deque that records its edits by index from the first element. Reversed views need no wrapper, because the JDK's
- * default view calls these methods.
- */
+/** A deque that records its edits by index. The JDK's default reversed view calls these methods too. */
 final class RecordedDeque<E> extends Positioned<E, Deque<E>> implements Deque<E>, RecordedElements<E, Deque<E>> {
     private final Codec<E> codec;
     private final @Nullable EditRecorder maker;
@@ -36,10 +33,6 @@ final class RecordedDeque<E> extends Positioned<E, Deque<E>> implements Deque<E>
 
     private void addedLast(E e) {
         record(new PositionEdit.Append<>(e));
-    }
-
-    private void removedLast() {
-        removedAt(delegate.size());
     }
 
     @Override
@@ -163,17 +156,12 @@ final class RecordedDeque<E> extends Positioned<E, Deque<E>> implements Deque<E>
 
     @Override
     public void push(E e) {
-        delegate.push(e);
-        addedFirst(e);
+        addFirst(e);
     }
 
     @Override
     public boolean offer(E e) {
-        boolean added = delegate.offer(e);
-        if (added) {
-            addedLast(e);
-        }
-        return added;
+        return offerLast(e);
     }
 
     @Override
@@ -217,9 +205,7 @@ final class RecordedDeque<E> extends Positioned<E, Deque<E>> implements Deque<E>
 
     @Override
     public E remove() {
-        E removed = delegate.remove();
-        removedAt(0);
-        return removed;
+        return removeFirst();
     }
 
     @Override
@@ -231,15 +217,13 @@ final class RecordedDeque<E> extends Positioned<E, Deque<E>> implements Deque<E>
 
     @Override
     public E pop() {
-        E removed = delegate.pop();
-        removedAt(0);
-        return removed;
+        return removeFirst();
     }
 
     @Override
     public E removeLast() {
         E removed = delegate.removeLast();
-        removedLast();
+        removedAt(delegate.size());
         return removed;
     }
 

@@ -64,10 +64,7 @@ final class RecordedMap<K, V>
         edits.add(new MapEdit.Remove<>((K) key), delegate.size());
     }
 
-    /**
-     * Records a value that was set through an entry, unless the entry is no longer in the map. This avoids {@code get},
-     * which may change the iteration order.
-     */
+    /** Records an entry's new value if the map still has the entry. Avoids {@code get}, which may reorder it. */
     void recordIfPut(K key, V value) {
         if (delegate.entrySet().contains(new AbstractMap.SimpleImmutableEntry<>(key, value))) {
             recordPut(key, value);

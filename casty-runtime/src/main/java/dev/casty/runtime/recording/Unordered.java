@@ -18,6 +18,17 @@ abstract class Unordered<E, C extends Collection<E>> extends ForwardingCollectio
     @Override
     public abstract Iterator<E> iterator();
 
+    /** Throws in the views of a map. A collection that supports adding must override this and {@link #addAll}. */
+    @Override
+    public boolean add(E element) {
+        return delegate.add(element);
+    }
+
+    @Override
+    public boolean addAll(Collection<? extends E> c) {
+        return delegate.addAll(c);
+    }
+
     @Override
     public boolean removeIf(Predicate<? super E> filter) {
         requireRemovals();

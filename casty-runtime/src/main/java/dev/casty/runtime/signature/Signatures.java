@@ -4,10 +4,7 @@ import dev.casty.codec.CodecException;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Parses and compares type signatures, the short strings that record which type a value was written as. The package
- * documentation describes the notation.
- */
+/** Parses and compares type signatures, the short strings that record which type a value was written as. */
 public final class Signatures {
     /** The signature of data that was written before signatures existed. */
     public static final String UNKNOWN = ".";
