@@ -90,9 +90,9 @@ class FileJournalTest {
             assertThat(open.keys()).isEmpty();
             assertThatThrownBy(() -> journal().open())
                     .hasMessageEndingWith(
-                            " is locked by another process, or by another system of this one. Only one system at a"
-                                    + " time writes to a journal: stop the other first, or give each a directory of its"
-                                    + " own");
+                            " is locked by another process, or by another actor system in this process. A journal can"
+                                    + " have only one writer: stop the other system first, or give each its own"
+                                    + " directory");
         }
     }
 
@@ -133,7 +133,7 @@ class FileJournalTest {
         assertThatThrownBy(() -> FileJournal.at(file).open())
                 .isInstanceOf(JournalException.class)
                 .hasMessageEndingWith("can't be opened: " + file
-                        + " is a file. A journal needs a directory of its own: name another path");
+                        + " is a file, but a journal needs a directory of its own. Choose another path");
         assertThat(file).hasContent("mine");
     }
 

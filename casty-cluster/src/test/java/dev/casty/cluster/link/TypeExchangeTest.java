@@ -55,7 +55,7 @@ class TypeExchangeTest {
         for (int time = 0; time < 2; time++) {
             assertThatThrownBy(() -> there.requireReadable(LOCAL))
                     .isInstanceOf(CodecException.class)
-                    .hasMessage("it was written as Instant, and is LocalDateTime now");
+                    .hasMessage("it was written as Instant, but is now LocalDateTime");
         }
         assertThatCode(() -> there.requireReadable(INSTANT)).doesNotThrowAnyException();
         assertThatCode(() -> there.requireReadable(new SentType(2, "l"))).doesNotThrowAnyException();

@@ -126,7 +126,9 @@ class ExportTest {
         run("export", journal, "/till", file);
         try (var open = Shop.journal(journal).open()) {
             assertThat(run("import", journal, file, "--yes").err())
-                    .contains("nothing was imported: the journal DIR/journal can't be opened", "stop the other first");
+                    .contains(
+                            "nothing was imported: the journal DIR/journal can't be opened",
+                            "stop the other system first");
             assertThat(open.read("/till").sequence()).isEqualTo(1);
         }
     }

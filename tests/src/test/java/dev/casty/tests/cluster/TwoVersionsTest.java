@@ -160,10 +160,10 @@ class TwoVersionsTest {
                     .isInstanceOf(AskException.class)
                     .hasMessageContaining(
                             "can't read the shop.Desk$Welcome that was sent: until of an element of guests"
-                                    + " of it was written as Instant, and is LocalDateTime now");
+                                    + " was written as Instant, but is now LocalDateTime");
             assertThatThrownBy(() -> second.call("look"))
                     .isInstanceOf(AskException.class)
-                    .hasMessageContaining("at of it was written as LocalDateTime, and is Instant now");
+                    .hasMessageContaining("at was written as LocalDateTime, but is now Instant");
         }
     }
 
@@ -173,7 +173,7 @@ class TwoVersionsTest {
         start(SOURCE.formatted("LocalDateTime", "LocalDateTime", "MIN"), SOURCE.formatted("Instant", "Instant", "MIN"));
 
         var right = "[Guest[name=Ada, until=" + Instant.MIN + "]]";
-        var refused = "until of an element of guests of it was written as Instant, and is LocalDateTime now";
+        var refused = "until of an element of guests was written as Instant, but is now LocalDateTime";
         assertThat(((String) second.call("lookIntoHalls")).lines())
                 .contains(right)
                 .anyMatch(each -> each.contains(refused))

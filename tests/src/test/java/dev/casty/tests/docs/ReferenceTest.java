@@ -168,8 +168,8 @@ class ReferenceTest {
     void everyReservedKeyOfAnEntryHasARow() throws IOException {
         var page = "docs/reference/storage-formats.md";
         var runtime = sources("casty-runtime").resolve("dev/casty");
-        var writers =
-                read(runtime.resolve("runtime/durable/EntryWriter.java")) + read(runtime.resolve("spi/StateType.java"));
+        var writers = read(runtime.resolve("runtime/durable/format/EntryWriter.java"))
+                + read(runtime.resolve("spi/StateType.java"));
 
         assertRows(Tables.of(page, "Entries"), find("= \"(@\\w*)\";", writers), page);
     }

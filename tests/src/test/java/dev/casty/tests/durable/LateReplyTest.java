@@ -347,7 +347,7 @@ class LateReplyTest extends DurableFixture {
 
         assertThat(end).succeedsWithin(SOON);
         await().atMost(SOON).until(() -> !letters.isEmpty());
-        assertThat(letters.get(0).reason()).contains("what it changed before could not be written");
+        assertThat(letters.get(0).reason()).contains("an earlier state change could not be written");
         assertThat(ledger().ask(new Ledger.All())).isEmpty();
     }
 

@@ -45,8 +45,8 @@ class OneProcessTest {
         var journal = FileJournal.at(directory.resolve("journal")).segmentBytes(1 << 16);
         var link = Files.createSymbolicLink(directory.resolve("link"), directory.resolve("journal"));
         try (var open = journal.open()) {
-            assertThatThrownBy(journal::open).hasMessageContaining("another system of this one");
-            assertThatThrownBy(FileJournal.at(link)::open).hasMessageContaining("another system of this one");
+            assertThatThrownBy(journal::open).hasMessageContaining("another actor system in this process");
+            assertThatThrownBy(FileJournal.at(link)::open).hasMessageContaining("another actor system in this process");
 
             assertThat(openElsewhere()).isEqualTo(REFUSED);
             assertThat(open.keys()).isEmpty();

@@ -34,7 +34,7 @@ class RefusedChangeTest extends DurableFixture {
 
         assertThatThrownBy(refused::join)
                 .hasCauseInstanceOf(ActorFailedException.class)
-                .hasMessageContaining("what it changed before could not be written")
+                .hasMessageContaining("an earlier state change could not be written")
                 .hasMessageContaining("no space left")
                 .hasRootCauseInstanceOf(JournalException.class);
         assertThat(account().ask(new Balance())).isEqualTo(5);

@@ -31,7 +31,7 @@ class BehaviorEvolutionTest extends Evolution {
 
     @Test
     void aBehaviourThatIsGoneIsNamed() {
-        refuses(CLOSED.formatted("Closed"), COUNTS, "a behaviour of shop.Cart can't be made again", "Closed");
+        refuses(CLOSED.formatted("Closed"), COUNTS, "a behavior of shop.Cart can't be restored", "Closed");
     }
 
     @Test
@@ -47,7 +47,7 @@ class BehaviorEvolutionTest extends Evolution {
                 void act(String what) { }
                 String show() { return ""; }
                 """,
-                "a behaviour of shop.Cart can't be made again: java.util.NoSuchElementException");
+                "a behavior of shop.Cart can't be restored: java.util.NoSuchElementException");
     }
 
     @Test
@@ -98,6 +98,6 @@ class BehaviorEvolutionTest extends Evolution {
             @LoadState void load(Integer saved) { count = saved; }
             void act(String what) { }
             String show() { return "" + count; }
-            """, "field by field, and the class has a @SaveState method now");
+            """, "field by field, but the class now has a @SaveState method");
     }
 }

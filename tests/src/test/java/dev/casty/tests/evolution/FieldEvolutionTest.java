@@ -158,6 +158,6 @@ class FieldEvolutionTest extends Evolution {
                 void act(String what) { }
                 String show() { return count; }
                 """,
-                "the field count of shop.Cart can't be read back: it was written as int, and is String now");
+                "the field count of shop.Cart can't be read back: it was written as int, but is now String");
     }
 }

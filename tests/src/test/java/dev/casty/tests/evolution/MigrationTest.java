@@ -316,7 +316,7 @@ class MigrationTest {
         assertRefused(
                 simulation ->
                         simulation.actor("basket", MistakenBasketRef.spec()).ask(new Show()),
-                "the field fee can't be read: it was written as long, and is Duration now");
+                "the field fee can't be read: it was written as long, but is now Duration");
     }
 
     @Test

@@ -25,7 +25,7 @@ class SignatureEvolutionTest extends Evolution {
                 LOCAL,
                 INSTANT,
                 "/cart",
-                "the field at of shop.Cart can't be read back: it was written as LocalDateTime, and is Instant now");
+                "the field at of shop.Cart can't be read back: it was written as LocalDateTime, but is now Instant");
     }
 
     @Test
@@ -37,7 +37,7 @@ class SignatureEvolutionTest extends Evolution {
         assertThatThrownBy(() -> version(LOCAL).run(journal, ""))
                 .extracting(Evolution::messages)
                 .asString()
-                .contains("it was written as long, and is LocalDateTime now");
+                .contains("it was written as long, but is now LocalDateTime");
         assertThat(wider.run(journal, "")).isEqualTo("8");
     }
 
@@ -56,7 +56,7 @@ class SignatureEvolutionTest extends Evolution {
         assertThatThrownBy(() -> version(INSTANT).run(journal, ""))
                 .extracting(Evolution::messages)
                 .asString()
-                .contains("it was written as LocalDateTime, and is Instant now");
+                .contains("it was written as LocalDateTime, but is now Instant");
     }
 
     @Test
@@ -76,7 +76,7 @@ class SignatureEvolutionTest extends Evolution {
                 stay.formatted("java.time.LocalDateTime", "MIN"),
                 stay.formatted("java.time.Instant", "EPOCH"),
                 "the field rooms of shop.Cart can't be read back: until of an element of guests of Taken of an element"
-                        + " of a value of it was written as LocalDateTime, and is Instant now");
+                        + " of a value was written as LocalDateTime, but is now Instant");
     }
 
     @Test
@@ -93,7 +93,7 @@ class SignatureEvolutionTest extends Evolution {
         assertThatThrownBy(() -> version(marks.formatted("Long", "valueOf(1)")).run(journal, ""))
                 .extracting(Evolution::messages)
                 .asString()
-                .contains("an element of it was written as LocalDate, and is long now");
+                .contains("an element was written as LocalDate, but is now long");
     }
 
     @Test
@@ -112,7 +112,7 @@ class SignatureEvolutionTest extends Evolution {
                         .run(journal, ""))
                 .extracting(Evolution::messages)
                 .asString()
-                .contains("an element of it was written as BigDecimal, and is Duration now");
+                .contains("an element was written as BigDecimal, but is now Duration");
     }
 
     @Test
@@ -131,8 +131,8 @@ class SignatureEvolutionTest extends Evolution {
         refuses(
                 closed.formatted("java.time.LocalDateTime", "MIN"),
                 closed.formatted("java.time.Instant", "EPOCH"),
-                "a behaviour of shop.Cart can't be made again: until of Closed of it was written as LocalDateTime, and"
-                        + " is Instant now");
+                "a behavior of shop.Cart can't be restored: until of Closed was written as LocalDateTime, but"
+                        + " is now Instant");
     }
 
     @Test
@@ -147,7 +147,7 @@ class SignatureEvolutionTest extends Evolution {
         refuses(
                 saved.formatted("java.time.LocalDateTime", "MIN"),
                 saved.formatted("java.time.Instant", "EPOCH"),
-                "the state of shop.Cart can't be read back: it was written as LocalDateTime, and is Instant now");
+                "the state of shop.Cart can't be read back: it was written as LocalDateTime, but is now Instant");
     }
 
     private static final String CODEC = """
@@ -171,10 +171,10 @@ class SignatureEvolutionTest extends Evolution {
         var moments = CODEC.formatted("Moments", "java.time.Instant", "EPOCH");
         assertThat(evolve(moments, CODEC.formatted("Renamed", "java.time.Instant", "EPOCH")))
                 .isEqualTo("1970-01-01T00:00:00Z");
-        refuses(moments, LOCAL, "it was written as what Moments writes, and is LocalDateTime now");
+        refuses(moments, LOCAL, "it was written as the output of Moments, but is now LocalDateTime");
         refuses(
                 moments,
                 CODEC.replace("@StableName(\"Moments\") ", "").formatted("Others", "java.time.Duration", "ZERO"),
-                "it was written as what Moments writes, and is what shop.Cart$Others writes now");
+                "it was written as the output of Moments, but is now the output of shop.Cart$Others");
     }
 }
