@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The receiving side of a durable actor: accepts each delivery once, in order. For the actor's own thread. */
+/** Accepts each delivery to a durable actor exactly once and in order. Confined to the actor's thread. */
 final class DurableReceiver {
     private final Activation activation;
     private final DeduplicationTable marks;

@@ -3,11 +3,9 @@ package dev.casty.runtime.recording;
 import java.util.Collection;
 import java.util.Spliterator;
 import java.util.function.Consumer;
-import java.util.function.IntFunction;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What is read of a collection, which is the delegate's affair. */
+/** A collection that forwards all read-only methods to a delegate. */
 abstract class ForwardingCollection<E, C extends Collection<E>> implements Collection<E> {
     final C delegate;
 
@@ -15,7 +13,6 @@ abstract class ForwardingCollection<E, C extends Collection<E>> implements Colle
         this.delegate = delegate;
     }
 
-    /** What it stands before. */
     public final C delegate() {
         return delegate;
     }
@@ -51,11 +48,6 @@ abstract class ForwardingCollection<E, C extends Collection<E>> implements Colle
     }
 
     @Override
-    public <T> T[] toArray(IntFunction<T[]> generator) {
-        return delegate.toArray(generator);
-    }
-
-    @Override
     public void forEach(Consumer<? super E> action) {
         delegate.forEach(action);
     }
@@ -65,17 +57,7 @@ abstract class ForwardingCollection<E, C extends Collection<E>> implements Colle
         return delegate.spliterator();
     }
 
-    @Override
-    public Stream<E> stream() {
-        return delegate.stream();
-    }
-
-    @Override
-    public Stream<E> parallelStream() {
-        return delegate.parallelStream();
-    }
-
-    /** As the delegates: some collections equal only their own kind, or only themselves. */
+    /** Compares the delegates, because some collections equal only their own class, or only themselves. */
     @Override
     @SuppressWarnings("UndefinedEquals")
     public boolean equals(@Nullable Object o) {

@@ -1,12 +1,11 @@
 package dev.casty.runtime.recording;
 
-import java.util.Collection;
 import java.util.Iterator;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The keys of a recorded map. */
+/** The key set of a tracked map, which records removals. */
 final class MapKeys<K> extends EditedSet<K> {
     private final RecordedMap<K, ?> map;
 
@@ -18,17 +17,6 @@ final class MapKeys<K> extends EditedSet<K> {
     @Override
     public Iterator<K> iterator() {
         return new KeyedIterator<>(delegate.iterator(), Function.identity(), Function.identity(), map::removed);
-    }
-
-    /** Throws, as every map's. */
-    @Override
-    public boolean add(K key) {
-        return delegate.add(key);
-    }
-
-    @Override
-    public boolean addAll(Collection<? extends K> c) {
-        return delegate.addAll(c);
     }
 
     @Override

@@ -9,10 +9,7 @@ import java.util.Iterator;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A deque that remembers its edits by place, counted from the first element. A reversed view needs none of its own: the platform's
- * goes through these methods.
- */
+/** A deque that records its edits by index. The JDK's default reversed view calls these methods too. */
 final class RecordedDeque<E> extends Positioned<E, Deque<E>> implements Deque<E>, RecordedElements<E, Deque<E>> {
     private final Codec<E> codec;
     private final @Nullable EditRecorder maker;
@@ -36,10 +33,6 @@ final class RecordedDeque<E> extends Positioned<E, Deque<E>> implements Deque<E>
 
     private void addedLast(E e) {
         record(new PositionEdit.Append<>(e));
-    }
-
-    private void removedLast() {
-        removedAt(delegate.size());
     }
 
     @Override
@@ -163,17 +156,12 @@ final class RecordedDeque<E> extends Positioned<E, Deque<E>> implements Deque<E>
 
     @Override
     public void push(E e) {
-        delegate.push(e);
-        addedFirst(e);
+        addFirst(e);
     }
 
     @Override
     public boolean offer(E e) {
-        boolean added = delegate.offer(e);
-        if (added) {
-            addedLast(e);
-        }
-        return added;
+        return offerLast(e);
     }
 
     @Override
@@ -199,7 +187,7 @@ final class RecordedDeque<E> extends Positioned<E, Deque<E>> implements Deque<E>
         int before = delegate.size();
         try {
             return delegate.addAll(argument(c));
-        } finally { // if something threw, the first ones may have been added
+        } finally { // some elements may have been added before an exception
             recordAppends(delegate.size() - before);
         }
     }
@@ -217,9 +205,7 @@ final class RecordedDeque<E> extends Positioned<E, Deque<E>> implements Deque<E>
 
     @Override
     public E remove() {
-        E removed = delegate.remove();
-        removedAt(0);
-        return removed;
+        return removeFirst();
     }
 
     @Override
@@ -231,19 +217,17 @@ final class RecordedDeque<E> extends Positioned<E, Deque<E>> implements Deque<E>
 
     @Override
     public E pop() {
-        E removed = delegate.pop();
-        removedAt(0);
-        return removed;
+        return removeFirst();
     }
 
     @Override
     public E removeLast() {
         E removed = delegate.removeLast();
-        removedLast();
+        removedAt(delegate.size());
         return removed;
     }
 
-    /** Null may have been an element. */
+    /** Checks for emptiness first, because null may be an element. */
     @Override
     public @Nullable E poll() {
         return isEmpty() ? delegate.poll() : remove();
@@ -261,7 +245,7 @@ final class RecordedDeque<E> extends Positioned<E, Deque<E>> implements Deque<E>
 
     @Override
     public boolean remove(@Nullable Object o) {
-        return removeNext(iterator(), o) || delegate.remove(o); // which may refuse
+        return removeNext(iterator(), o) || delegate.remove(o); // an unmodifiable deque may throw
     }
 
     @Override
