@@ -1,4 +1,4 @@
-// expect: CASTY-0108 | void closing | Message.Slam and Message.Bang could go to AmbiguousForMany.opening and AmbiguousForMany.closing | void slam(Message.Slam msg) {}
+// expect: CASTY-0108 | void closing | Message.Slam and Message.Bang matches AmbiguousForMany.opening and AmbiguousForMany.closing | void slam(Message.Slam msg) {}
 package bad;
 
 import dev.casty.annotation.Actor;

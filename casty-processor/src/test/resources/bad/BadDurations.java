@@ -1,5 +1,5 @@
-// expect: CASTY-0502 | within = | within = "2 Minutes" is no duration | did you mean "2m"?
-// expect: CASTY-0502 | initial = | initial = "fast" is no duration | write initial =
+// expect: CASTY-0502 | within = | within = "2 Minutes" is not a valid duration | did you mean "2m"?
+// expect: CASTY-0502 | initial = | initial = "fast" is not a valid duration | such as initial =
 package bad;
 
 import dev.casty.annotation.Actor;

@@ -1,7 +1,7 @@
-// expect: CASTY-0210 | int knocks; // without a constructor | knocks would be lost | take int knocks | a field of BehavioursThatForget
-// expect: CASTY-0210 | names = new ArrayList | take List<String> names
-// expect: CASTY-0210 | int seen | makes Seen again
-// expect: CASTY-0210 | String inherited | take String inherited
+// expect: CASTY-0210 | int knocks; // without a constructor | knocks would be lost | constructor parameter int knocks | move the field to BehavioursThatForget
+// expect: CASTY-0210 | names = new ArrayList | constructor parameter List<String> names
+// expect: CASTY-0210 | int seen | recreates Seen
+// expect: CASTY-0210 | String inherited | constructor parameter String inherited
 package bad;
 
 import dev.casty.Behavior;

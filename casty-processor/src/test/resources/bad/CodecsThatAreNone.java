@@ -1,4 +1,4 @@
-// expect: CASTY-0208 | NoCodec.class | NoCodec is no codec
+// expect: CASTY-0208 | NoCodec.class | NoCodec is not a codec
 // expect: CASTY-0201 | Money price | AbstractCodec | abstract
 // expect: CASTY-0201 | Money price | GenericCodec | type parameters
 // expect: CASTY-0201 | Money price | InnerCodec | inner
@@ -15,7 +15,7 @@ import dev.casty.codec.Unpacker;
 
 record PayMoney() {}
 
-/** Of a library, and no record. */
+/** A library class that is not a record. */
 final class Money {
     long cents;
 }

@@ -1,4 +1,4 @@
-// expect: CASTY-0203 | @Durable | "xyz" names no field | its fields are count and total | leave it out
+// expect: CASTY-0203 | @Durable | "xyz" is not a field | its fields are count and total | remove it
 package bad;
 
 import dev.casty.annotation.Actor;

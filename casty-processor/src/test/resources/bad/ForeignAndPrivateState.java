@@ -1,6 +1,6 @@
 // expect: CASTY-0201 | Currency currency | or write a codec | @EncodedBy(CurrencyCodec.class)
-// expect: CASTY-0201 | List<Line> lines | if it is, leave out private, so that generated code can see Line
-// expect: CASTY-0201 | ForeignAndPrivateStateContext context | if it is no state, exclude it: mark it transient
+// expect: CASTY-0201 | List<Line> lines | otherwise remove private, so that generated code can access Line
+// expect: CASTY-0201 | ForeignAndPrivateStateContext context | if it is not state, mark it transient
 // expect: CASTY-0201 | Locale save() | @EncodedBy(LocaleCodec.class)
 package bad;
 

@@ -1,5 +1,5 @@
 // expect: CASTY-0101 | class ForgetsInTwoPlaces | Message.Checkout
-// expect: CASTY-0101 | class Closed | Message.AddItem and Message.Checkout | in each behaviour
+// expect: CASTY-0101 | class Closed | Message.AddItem and Message.Checkout | in each behavior
 package bad;
 
 import dev.casty.Behavior;

@@ -1,5 +1,5 @@
 // expect: CASTY-0406 | @Supervised | has no effect on ForgottenActor
-// expect: CASTY-0406 | void start | is neither an actor nor a behaviour
+// expect: CASTY-0406 | void start | is neither an actor nor a behavior
 package bad;
 
 import dev.casty.annotation.On;

@@ -1,5 +1,5 @@
-// expect: CASTY-0409 | class Locked | private behaviour
-// expect: CASTY-0412 | class Locked | leave out <T>
+// expect: CASTY-0409 | class Locked | private behavior
+// expect: CASTY-0412 | class Locked | remove <T>
 package bad;
 
 import dev.casty.Behavior;

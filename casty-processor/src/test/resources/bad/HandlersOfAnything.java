@@ -1,4 +1,4 @@
-// expect: CASTY-0107 | Object msg | anything is one
+// expect: CASTY-0107 | Object msg | it would match every value
 // expect: CASTY-0107 | Add[] msg | array
 // expect: CASTY-0107 | Runnable msg | not sealed
 package bad;

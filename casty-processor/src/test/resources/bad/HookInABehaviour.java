@@ -1,4 +1,4 @@
-// expect: CASTY-0406 | void start | Locked.start is a @OnStart hook in a behaviour
+// expect: CASTY-0406 | void start | Locked.start has @OnStart, but hooks in a behavior are never called
 package bad;
 
 import dev.casty.Behavior;

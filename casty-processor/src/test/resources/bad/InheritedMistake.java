@@ -1,5 +1,5 @@
 // expect: CASTY-0113 | static void greet | Greeting.greet is static
-// expect: CASTY-0111 | void leave(Leave msg, InheritedMistake_FirstContext ctx) | take ActorContext<?> ctx
+// expect: CASTY-0111 | void leave(Leave msg, InheritedMistake_FirstContext ctx) | use ActorContext<?> ctx
 package bad;
 
 import dev.casty.annotation.Actor;

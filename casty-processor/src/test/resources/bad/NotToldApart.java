@@ -1,6 +1,6 @@
-// expect: CASTY-0209 | class Former | bad.Present and bad.Former are both called "till" | SuppressWarnings("CASTY-0209")
-// expect: CASTY-0209 | Sell message | bad.Buyer.Buy and bad.Seller.Sell are both called "order" | gets a message of one
-// expect: CASTY-0209 | Return message | called "8yn0iYCKYHlIj4-BwPqk", and | called "GReLUrM4wMqfg9yzV3KQ", have one number
+// expect: CASTY-0209 | class Former | bad.Present and bad.Former have the same stable name "till" | SuppressWarnings("CASTY-0209")
+// expect: CASTY-0209 | Sell message | bad.Buyer.Buy and bad.Seller.Sell have the same stable name "order" | receives a message
+// expect: CASTY-0209 | Return message | ("8yn0iYCKYHlIj4-BwPqk") and | ("GReLUrM4wMqfg9yzV3KQ") have stable names that hash to the same wire id
 package bad;
 
 import dev.casty.annotation.Actor;

@@ -1,6 +1,6 @@
-// expect: CASTY-0503 | maxRestarts | maxRestarts = -1 is less than 0
-// expect: CASTY-0503 | within | within = "0s" is no time
-// expect: CASTY-0503 | max = | max = "10ms" is shorter than initial = "1s"
+// expect: CASTY-0503 | maxRestarts | maxRestarts must not be negative, but is -1
+// expect: CASTY-0503 | within | within must be positive, but is "0s"
+// expect: CASTY-0503 | max = | max must be at least initial ("1s"), but is "10ms"
 // expect: CASTY-0503 | multiplier | 0.5
 // expect: CASTY-0503 | jitter | 1.5
 package bad;

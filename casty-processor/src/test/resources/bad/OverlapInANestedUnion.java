@@ -1,4 +1,4 @@
-// expect: CASTY-0301 | @Union({Inner.class, Second.class}) | Inner and Second both take Event | First.event takes Event
+// expect: CASTY-0301 | @Union({Inner.class, Second.class}) | Inner and Second both accept Event | First.event takes Event
 package bad;
 
 import dev.casty.annotation.Actor;

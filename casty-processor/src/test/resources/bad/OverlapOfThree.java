@@ -1,5 +1,5 @@
-// expect: CASTY-0301 | @Union | First and Second both take Event
-// expect: CASTY-0301 | @Union | First and Third both take Event
+// expect: CASTY-0301 | @Union | First and Second both accept Event
+// expect: CASTY-0301 | @Union | First and Third both accept Event
 package bad;
 
 import dev.casty.annotation.Actor;

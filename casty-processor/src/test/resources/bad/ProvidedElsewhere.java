@@ -1,6 +1,6 @@
 // expect: CASTY-0406 | Resting(@Provided Runnable alarm) | in the constructor of Resting | pass it to Resting
 // expect: CASTY-0406 | void help(@Provided Runnable tool) | tool is @Provided in Worker.help | in the constructor of Worker
-// expect: CASTY-0406 | Base(@Provided Runnable tool) | leave out @Provided
+// expect: CASTY-0406 | Base(@Provided Runnable tool) | remove @Provided
 // expect: CASTY-0110 | void work(Work msg, @Provided Runnable tool) | Runnable
 package bad;
 

@@ -1,4 +1,4 @@
-// expect: CASTY-0211 | Settings changed | changed would be persisted, but the process provides it | call it settings
+// expect: CASTY-0211 | Settings changed | changed would be persisted, but it holds an injected dependency | rename it to settings
 // expect: CASTY-0211 | int limit | limit would be persisted
 // expect: CASTY-0211 | Runnable tool | tool would be persisted | make it final
 package bad;

@@ -1,4 +1,4 @@
-// expect: CASTY-0406 | @Queryable String sku | sku is @Queryable, but Line is no actor | that holds a Line
+// expect: CASTY-0406 | @Queryable String sku | sku is @Queryable, but Line is not an actor | that holds a Line
 // expect: CASTY-0406 | @Queryable final class AsksWithoutActor | @Queryable has no effect on AsksWithoutActor
 // expect: CASTY-0406 | @Queryable final class AsksWithoutState | AsksWithoutState is @Queryable, but AsksWithoutState is not durable | with @Durable too
 // expect: CASTY-0406 | @Queryable int count; | count is @Queryable, but AsksWithoutState is not durable

@@ -1,6 +1,6 @@
-// expect: CASTY-0406 | String customer; | customer is @Queryable, but belongs to the constructor
+// expect: CASTY-0406 | String customer; | customer is @Queryable, but is set by the constructor
 // expect: CASTY-0406 | int visits; | visits is @Queryable, but is excluded from the state
-// expect: CASTY-0406 | String card = ""; | card is @Queryable, but is @Sensitive
+// expect: CASTY-0406 | String card = ""; | card is @Queryable, but is also @Sensitive
 // expect: CASTY-0406 | int saved; | saved is @Queryable, but is not part of the state | annotate SavesItself with @Queryable
 package bad;
 

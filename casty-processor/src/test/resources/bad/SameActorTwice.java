@@ -1,4 +1,4 @@
-// expect: CASTY-0301 | @Union | First is named twice
+// expect: CASTY-0301 | @Union | First is listed twice
 package bad;
 
 import dev.casty.annotation.Actor;

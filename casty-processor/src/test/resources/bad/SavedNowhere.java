@@ -1,5 +1,5 @@
 // expect: CASTY-0406 | String save() | SavedNowhere.save has @SaveState, but SavedNowhere is not durable | with @Durable
-// expect: CASTY-0406 | int saveNothing() | SavesWithoutAnActor is neither an actor nor a behaviour
+// expect: CASTY-0406 | int saveNothing() | SavesWithoutAnActor is neither an actor nor a behavior
 package bad;
 
 import dev.casty.annotation.Actor;

@@ -1,9 +1,9 @@
-// expect: CASTY-0206 | String save() | needs one @SaveState method and one @LoadState method; SavesOnly has 1 and 0
+// expect: CASTY-0206 | String save() | needs one @SaveState method and one @LoadState method, but SavesOnly has 1 and 0
 // expect: CASTY-0206 | String save() | SavesTwice has 2 and 1
-// expect: CASTY-0206 | private int save() | cannot be called by generated code: leave out private
-// expect: CASTY-0206 | static void load | is static
-// expect: CASTY-0206 | void load(long | must take int, which
-// expect: CASTY-0206 | void save() | must take nothing and return the state to write
+// expect: CASTY-0206 | private int save() | cannot be called by generated code: remove private
+// expect: CASTY-0206 | static void load | must be an instance method
+// expect: CASTY-0206 | void load(long | must take only int, which
+// expect: CASTY-0206 | void save() | must have no parameters and return the state to persist
 // expect: CASTY-0201 | Held save() | save() -> Held.sink -> OutputStream
 package bad;
 

@@ -6,9 +6,9 @@
 // casty.schema: bad.Cart$Line has quantity: int
 // casty.schema: bad.Cart$Line has note: String
 // casty.schema: bad.Gone keeps coins: int
-// expect: CASTY-0223 | int coupons | casty.schema does not know coupons of Cart yet | new: bad.Cart keeps coupons: int | compile once with -Acasty.schema.update=true
-// expect: CASTY-0223 | long pieces | does not know pieces and unit of Line yet | if pieces was called quantity | if unit was called note | let the constructor of Line give it a default
-// expect: CASTY-0223 | class Purse | casty.schema does not know Purse yet | if it was called bad.Gone
+// expect: CASTY-0223 | int coupons | casty.schema does not list coupons of Cart yet | new: bad.Cart keeps coupons: int | compile once with -Acasty.schema.update=true
+// expect: CASTY-0223 | long pieces | does not list pieces and unit of Line yet | if pieces was called quantity | if unit was called note | let the constructor of Line give it a default
+// expect: CASTY-0223 | class Purse | casty.schema does not list Purse yet | if it was called bad.Gone
 package bad;
 
 import dev.casty.annotation.Actor;

@@ -16,13 +16,13 @@
 // casty.schema: bad.Door$Cash has nothing
 // casty.schema: bad.Door$Shut has nothing
 // casty.schema: bad.Lamp keeps isOn: boolean
-// expect: CASTY-0222 | class Locked | the behaviour Closed of Door is gone | if Locked is the same
-// expect: CASTY-0222 | class Door | Door takes no Shut any more | if it has another name now
-// expect: CASTY-0222 | Door(String owner, int height) | no constructor of Door makes do with (owner: String) any more
-// expect: CASTY-0222 | record Key | shape of Key is gone | Key is in a set, or the key of a map
-// expect: CASTY-0222 | LIGHT | GREY of Colour is gone, and may have been written | if LIGHT is the same, write @StableName("GREY") at it
-// expect: CASTY-0222 | sealed interface Payment | Cash of Payment is gone
-// expect: CASTY-0222 | class Lamp | Lamp forgets its states: it is not @Durable any more
+// expect: CASTY-0222 | class Locked | the behavior Closed was removed from Door | if it was renamed to Locked
+// expect: CASTY-0222 | class Door | Door no longer accepts Shut | if it was renamed, add
+// expect: CASTY-0222 | Door(String owner, int height) | no constructor of Door can be called with the earlier arguments (owner: String)
+// expect: CASTY-0222 | record Key | shape was removed from Key | Key is a set element or map key
+// expect: CASTY-0222 | LIGHT | GREY was removed from Colour, but stored data may still contain it | if it was renamed to LIGHT, add @StableName("GREY") to it
+// expect: CASTY-0222 | sealed interface Payment | Cash was removed from Payment
+// expect: CASTY-0222 | class Lamp | Lamp is no longer @Durable
 package bad;
 
 import dev.casty.Behavior;

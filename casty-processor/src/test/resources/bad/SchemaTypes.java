@@ -14,14 +14,14 @@
 // casty.schema: bad.Clerk needs ()
 // casty.schema: bad.Clerk saves int
 // casty.schema: bad.Clerk takes bad.Account$Pay: bad.Account$Pay
-// expect: CASTY-0221 | Instant at | at of Account was written as LocalDateTime, and is Instant now | bad.Account keeps at: LocalDateTime
-// expect: CASTY-0221 | int count | null may have been written, and int has none
-// expect: CASTY-0221 | Set<String> names | edits of a List can only be done again on a List
+// expect: CASTY-0221 | Instant at | at of Account changed from LocalDateTime to Instant | bad.Account keeps at: LocalDateTime
+// expect: CASTY-0221 | int count | stored values may be null, which int cannot hold
+// expect: CASTY-0221 | Set<String> names | edits of a List can only be replayed on a List
 // expect: CASTY-0221 | int total | not every value of long can be read as int
-// expect: CASTY-0221 | Colour code | code of Line was written as String, and is Colour now | not every value of String can be read as Colour
-// expect: CASTY-0221 | String currency | what bad.CurrencyCodec has written only that codec can read
+// expect: CASTY-0221 | Colour code | code of Line changed from String to Colour | not every value of String can be read as Colour
+// expect: CASTY-0221 | String currency | values written by bad.CurrencyCodec can only be read by that codec
 // expect: CASTY-0221 | Set<String> tags | not every value of List<String> can be read as Set<String>
-// expect: CASTY-0221 | @Durable | the state of Clerk was what a @SaveState method returned, and is written field by field now
+// expect: CASTY-0221 | @Durable | the state of Clerk changed from the result of a @SaveState method to fields
 package bad;
 
 import dev.casty.annotation.Actor;

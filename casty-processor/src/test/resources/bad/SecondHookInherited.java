@@ -1,4 +1,4 @@
-// expect: CASTY-0506 | void begin | beside Base.start
+// expect: CASTY-0506 | void begin | in addition to Base.start
 package bad;
 
 import dev.casty.annotation.Actor;

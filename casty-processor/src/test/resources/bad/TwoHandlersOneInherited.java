@@ -1,4 +1,4 @@
-// expect: CASTY-0103 | void second | which Base.first handles already
+// expect: CASTY-0103 | void second | which Base.first already handles
 package bad;
 
 import dev.casty.annotation.Actor;

@@ -1,4 +1,4 @@
-// expect: CASTY-0112 | String total | takes a ReplyTo as well
+// expect: CASTY-0112 | String total | also takes a ReplyTo
 package bad;
 
 import dev.casty.ReplyTo;

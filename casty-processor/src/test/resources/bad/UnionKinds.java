@@ -1,4 +1,4 @@
-// expect: CASTY-0305 | interface Generic<T> | leave out <T>
+// expect: CASTY-0305 | interface Generic<T> | remove <T>
 // expect: CASTY-0305 | enum Constant | must be an interface
 // expect: CASTY-0405 | private interface Hidden | is private
 package bad;

@@ -8,7 +8,7 @@ import dev.casty.spi.GeneratedContext;
 import java.time.Duration;
 
 /**
- * How {@link Cart} sees the world: itself, its children, its timers and its behaviours.
+ * The context of {@link Cart}, which gives access to its ref, children, timers and behaviors.
  */
 @Generated("dev.casty.processor")
 final class CartContext extends GeneratedContext<CartRef> {

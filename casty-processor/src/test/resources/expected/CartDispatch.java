@@ -21,7 +21,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What the runtime knows of {@link Cart}: its messages, its handlers, its hooks.
+ * Describes the messages, handlers and hooks of {@link Cart} to the runtime.
  */
 @Generated("dev.casty.processor")
 final class CartDispatch extends ActorType<Cart, CartRef> {

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * How others see {@link Cart}: what can be sent to it and asked of it.
+ * A reference to a {@link Cart} actor, with typed methods to send and ask.
  */
 @Generated("dev.casty.processor")
 final class CartRef extends GeneratedRef implements Recipient<CartMessage> {
@@ -21,14 +21,14 @@ final class CartRef extends GeneratedRef implements Recipient<CartMessage> {
     }
 
     /**
-     * A recipe for a {@link Cart} made with these arguments, for {@code actor(...)} of a system or a context.
+     * Returns a spec for a {@link Cart} with these arguments, to pass to {@code actor(...)}.
      */
     static ActorSpec<CartRef> spec(String userId) {
         return ActorSpec.of(CartDispatch.TYPE, () -> new Cart(userId), out -> CartDispatch.packArguments(out, userId));
     }
 
     /**
-     * How a ref is written, and found again where it is read.
+     * Returns the codec for refs of this type.
      */
     static Codec<CartRef> codec() {
         return RefCodecs.ref(() -> CartDispatch.TYPE);

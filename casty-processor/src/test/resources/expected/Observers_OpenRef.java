@@ -14,7 +14,7 @@ import v.Counter;
 import v.CounterRef;
 
 /**
- * The members of {@link Observers.Open} as one: each message goes to the member that takes it.
+ * A reference to the union {@link Observers.Open}, which sends each message to the member that accepts it.
  */
 @Generated("dev.casty.processor")
 public final class Observers_OpenRef extends GeneratedUnion {
@@ -28,14 +28,14 @@ public final class Observers_OpenRef extends GeneratedUnion {
     }
 
     /**
-     * These actors as one.
+     * Returns a union of these refs.
      */
     public static Observers_OpenRef of(Observers_LoggerRef logger, CounterRef counter) {
         return new Observers_OpenRef(logger, counter);
     }
 
     /**
-     * How such a ref is written, and found again where it is read.
+     * Returns the codec for refs of this type.
      */
     public static Codec<Observers_OpenRef> codec() {
         return RefCodecs.union(List.of(Observers_LoggerRef.codec(), CounterRef.codec()), union -> List.of(union.logger, union.counter), members -> new Observers_OpenRef((Observers_LoggerRef) members.get(0), (CounterRef) members.get(1)));

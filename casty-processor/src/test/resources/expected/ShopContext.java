@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * How {@link Shop} sees the world: itself, its children, its timers and its behaviours.
+ * The context of {@link Shop}, which gives access to its ref, children, timers and behaviors.
  */
 @Generated("dev.casty.processor")
 final class ShopContext extends GeneratedContext<ShopRef> {

@@ -36,7 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What the runtime knows of {@link Shop}: its messages, its handlers, its hooks.
+ * Describes the messages, handlers and hooks of {@link Shop} to the runtime.
  */
 @Generated("dev.casty.processor")
 final class ShopDispatch extends ActorType<Shop, ShopRef> {

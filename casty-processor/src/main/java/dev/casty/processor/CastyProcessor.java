@@ -10,8 +10,8 @@ import javax.lang.model.SourceVersion;
 import javax.lang.model.element.TypeElement;
 
 /**
- * What the compiler runs. For Gradle it is <em>isolating</em> ({@code META-INF/gradle/incremental.annotation.processors}):
- * each file that it generates has one originating element, the actor or the union that it is generated for.
+ * The annotation processor that validates actors and unions and generates their classes. It is registered with Gradle
+ * as <em>isolating</em>: each generated file has exactly one originating element, its actor or union.
  */
 @AutoService(Processor.class)
 public final class CastyProcessor extends AbstractProcessor {
@@ -27,8 +27,8 @@ public final class CastyProcessor extends AbstractProcessor {
     }
 
     /**
-     * javac warns about the options of a processor that never runs, as in a test compilation without actors. If there are
-     * options, this processor therefore always runs.
+     * javac warns about the options of a processor that never runs, as in a test compilation without actors. If there
+     * are options, this processor therefore always runs.
      */
     @Override
     public Set<String> getSupportedAnnotationTypes() {
@@ -48,8 +48,8 @@ public final class CastyProcessor extends AbstractProcessor {
     }
 
     /**
-     * Claims nothing: once all annotations are claimed, javac asks no further processor, not even one that supports
-     * {@code *}. The price is that {@code -Xlint:processing} tells that nobody claimed them, as for most libraries.
+     * Claims no annotations, because once all are claimed javac calls no further processor, not even one that supports
+     * {@code *}. As a result, {@code -Xlint:processing} reports them as unclaimed, as it does for most libraries.
      */
     @Override
     public boolean process(Set<? extends TypeElement> annotations, RoundEnvironment round) {

@@ -19,17 +19,19 @@ import javax.lang.model.util.ElementFilter;
 import javax.tools.Diagnostic.Kind;
 
 /**
- * Opens a named module's actors to the runtime: by a class in each package, which the module has to provide itself, and is told so if
- * it doesn't. Elsewhere nothing is hidden, and there is nothing to do.
+ * An annotation processor that makes the actors of a named module accessible to the runtime. It generates one service
+ * class per package, and reports an error if {@code module-info.java} doesn't provide it. Outside a named module it
+ * does nothing.
  *
- * <p>For Gradle it is <em>isolating</em>: the class is the same whichever actors there are, and originates from the package. An
- * <em>aggregating</em> processor would have all actors generated and compiled anew when any class changes.
+ * <p>It is registered with Gradle as <em>isolating</em>: the class originates from the package and doesn't depend on
+ * which actors exist. An <em>aggregating</em> processor would regenerate and recompile all actors whenever any class
+ * changes.
  */
 @AutoService(Processor.class)
 public final class IndexProcessor extends AbstractProcessor {
     private final Set<String> written = new TreeSet<>();
 
-    /** The name of the module that is compiled, with its {@code module-info.java}; empty if there is none. */
+    /** The name of the module being compiled; empty if there is no {@code module-info.java}. */
     private String module = "";
 
     @Override

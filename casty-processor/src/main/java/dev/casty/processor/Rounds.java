@@ -37,14 +37,16 @@ import javax.lang.model.util.ElementFilter;
 import javax.tools.Diagnostic.Kind;
 
 /**
- * The rounds of one compilation. What is annotated is read, checked and generated in the round in which it appears. What
- * names a type that the compiler doesn't know waits for one more round, for another processor may generate the type. If
- * none does, the compiler reports it, and we generate what doesn't depend on it. What Lombok is about to change waits, too.
+ * Reads, validates and generates the actors and unions in each annotation processing round.
+ *
+ * <p>A class that refers to an unresolved type is deferred by one round, because another processor may generate the
+ * type. If none does, the compiler reports the error and the parts that don't depend on the type are still generated. A
+ * class that Lombok is about to modify is deferred too.
  */
 final class Rounds {
     /**
-     * The option that has something printed: {@code state}, how the changes of each durable actor are noticed; {@code diagram}, a picture of all actors, for
-     * Mermaid.
+     * The option that prints a report: {@code state} shows how changes to each durable actor are detected, and
+     * {@code diagram} prints a Mermaid diagram of all actors.
      */
     static final String PRINT = "casty.print";
 
@@ -57,15 +59,15 @@ final class Rounds {
     private final ProgramNames programNames = new ProgramNames();
     private final SchemaGate schemaGate;
 
-    /** The top-level classes of all rounds. By name, because declarations are other objects in each round. */
+    /** The top-level classes of all rounds. They are kept by name because elements are recreated in each round. */
     private final Set<String> sources = new LinkedHashSet<>();
 
-    /** What is to be drawn, by name. */
+    /** The actors to include in the diagram, by name. */
     private final Map<String, ActorModel> drawnActors = new LinkedHashMap<>();
 
     private final Map<String, UnionModel> drawnUnions = new LinkedHashMap<>();
 
-    /** What waits for this round, by name. */
+    /** The names of the classes that were deferred to this round. */
     private Set<String> waiting = new LinkedHashSet<>();
 
     Rounds(ProcessingEnvironment environment) {
@@ -75,14 +77,14 @@ final class Rounds {
         this.schemaGate = new SchemaGate(environment);
     }
 
-    /** What one actor or union comes to in this round; if it isn't complete, it may come to more in the next one. */
+    /** The outcome for one actor or union. An incomplete result may improve in the next round. */
     private record Result(
             Declaration declaration, boolean complete, List<Violation> violations, List<GeneratedFile> files) {}
 
     /**
-     * Does what there is to do in a round.
+     * Processes one round.
      *
-     * @param present the annotations of Casty that are used in it
+     * @param present the annotations that occur in the round
      */
     void next(Set<? extends TypeElement> present, RoundEnvironment round) {
         ElementFilter.typesIn(round.getRootElements())
@@ -134,7 +136,7 @@ final class Rounds {
         return what.equals(environment.getOptions().get(PRINT));
     }
 
-    /** Only where there are any: to look for them takes time. */
+    /** Skips the costly search if the annotation doesn't occur in this round. */
     private static Set<? extends Element> annotated(
             Set<? extends TypeElement> present, RoundEnvironment round, String annotation) {
         return present.stream()
@@ -160,7 +162,7 @@ final class Rounds {
         if (ActorReader.isActor(type)) {
             var actor = ActorReader.read(compilation, type);
             if (awaitsMembers(type)) {
-                // What is wrong with it now may be right then.
+                // Lombok may fix whatever looks wrong now, so report nothing yet.
                 return new Result(actor.declaration(), false, List.of(), Generator.generate(actor, false));
             }
             var violations = Stream.of(actorValidator.validate(actor), programNames.add(actor))
@@ -174,7 +176,7 @@ final class Rounds {
                 inform(actor);
                 reporter.warn(actorValidator.warnings(actor));
             }
-            // What is generated is sound, whatever earlier versions have written.
+            // Schema violations don't affect code generation.
             var breaches = flawless ? schemaGate.check(actor, compilation) : violations;
             return new Result(actor.declaration(), actor.resolved(), breaches, Generator.generate(actor, flawless));
         }
@@ -189,7 +191,7 @@ final class Rounds {
                 && LateMembers.isAwaitedBy(actor, environment.getElementUtils());
     }
 
-    /** Not at the class: a positioned note is taken for something that is wrong there. */
+    /** The notes have no position, because tools would show a positioned note as a problem in the class. */
     private void inform(ActorModel actor) {
         reporter.warn(KotlinWarnings.of(actor));
         Generator.hint(actor).ifPresent(this::note);
@@ -203,7 +205,7 @@ final class Rounds {
         environment.getMessager().printMessage(Kind.NOTE, text);
     }
 
-    /** With an error the compiler goes no further round, so nothing may wait for one. */
+    /** After an error the compiler runs no further round, so nothing may be deferred. */
     private void finish(List<Result> results, boolean isLast) {
         var before = waiting;
         waiting = new LinkedHashSet<>();
@@ -234,7 +236,7 @@ final class Rounds {
                     .getMessager()
                     .printMessage(
                             Kind.ERROR,
-                            "cannot write what is generated: " + failure,
+                            "cannot write a generated file: " + failure,
                             owner.origin().element());
         }
     }

@@ -1,6 +1,6 @@
 /**
- * The annotation processor of Casty: reads annotated classes into the model, has them checked, generates what belongs to
- * them. Only the classes of this package see all three.
+ * The entry points of Casty's annotation processor, which reads annotated classes into a model, validates it and
+ * generates code from it. Only this package depends on all three stages.
  */
 @NullMarked
 package dev.casty.processor;

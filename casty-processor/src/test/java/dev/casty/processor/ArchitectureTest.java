@@ -1,6 +1,7 @@
 package dev.casty.processor;
 
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -9,8 +10,8 @@ import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
 import org.junit.jupiter.api.Test;
 
 /**
- * The arrows between the packages: read to model, validate to model and report, generate to model, and for what earlier versions have written evolution to schema to
- * model; only the entry sees all.
+ * Checks the package dependencies. Reading, validation, generation and schema evolution share only the model and the
+ * diagnostics, and only the entry point depends on all of them.
  */
 class ArchitectureTest {
     private static final JavaClasses CLASSES = new ClassFileImporter()
@@ -24,19 +25,19 @@ class ArchitectureTest {
                 .layer("entry")
                 .definedBy("dev.casty.processor")
                 .layer("read")
-                .definedBy("dev.casty.processor.read")
+                .definedBy("dev.casty.processor.read..")
                 .layer("validate")
-                .definedBy("dev.casty.processor.validate")
+                .definedBy("dev.casty.processor.validate..")
                 .layer("report")
                 .definedBy("dev.casty.processor.report")
                 .layer("generate")
-                .definedBy("dev.casty.processor.generate")
+                .definedBy("dev.casty.processor.generate..")
                 .layer("schema")
                 .definedBy("dev.casty.processor.schema")
                 .layer("evolution")
                 .definedBy("dev.casty.processor.evolution")
                 .layer("model")
-                .definedBy("dev.casty.processor.model")
+                .definedBy("dev.casty.processor.model..")
                 .whereLayer("entry")
                 .mayNotBeAccessedByAnyLayer()
                 .whereLayer("read")
@@ -57,10 +58,15 @@ class ArchitectureTest {
     }
 
     @Test
-    void validatorsSeeTheModelAndNotTheCompiler() {
+    void packagesHaveNoCycles() {
+        slices().matching("dev.casty.(**)").should().beFreeOfCycles().check(CLASSES);
+    }
+
+    @Test
+    void validatorsDoNotDependOnTheCompilerApi() {
         ArchRuleDefinition.noClasses()
                 .that()
-                .resideInAnyPackage("dev.casty.processor.validate", "dev.casty.processor.evolution")
+                .resideInAnyPackage("dev.casty.processor.validate..", "dev.casty.processor.evolution")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("javax.lang.model.element", "javax.lang.model.type", "javax.annotation.processing")

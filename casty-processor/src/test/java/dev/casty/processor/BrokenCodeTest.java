@@ -9,7 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Code that the compiler itself rejects: it says so, we say nothing, and nothing crashes. */
+/** For code that the compiler itself rejects, the processor must neither crash nor add errors. */
 class BrokenCodeTest {
     private static final String IMPORTS = "package p; import dev.casty.*; import dev.casty.annotation.*;\n";
 
@@ -18,7 +18,7 @@ class BrokenCodeTest {
 
     @ParameterizedTest
     @MethodSource("dev.casty.processor.Compiler#tried")
-    void anUnknownMessageIsOneErrorAlthoughRefAndContextAreUsed(Compiler compiler) {
+    void anUnknownMessageIsOneErrorEvenIfRefAndContextAreUsed(Compiler compiler) {
         expect(compiler, List.of("Wrk"), """
             @Actor final class Cart {
                 record Work(CartRef ref) {}
@@ -82,7 +82,7 @@ class BrokenCodeTest {
 
     @ParameterizedTest
     @MethodSource("dev.casty.processor.Compiler#tried")
-    void aForgottenImportOfActorIsNotJoinedByErrorsOfOurs(Compiler compiler) {
+    void aMisspelledActorAnnotationCausesNoProcessorErrors(Compiler compiler) {
         expect(compiler, List.of("Actr"), """
             @Actr final class Cart {
                 record Work() {}
@@ -93,7 +93,7 @@ class BrokenCodeTest {
 
     @ParameterizedTest
     @MethodSource("dev.casty.processor.Compiler#tried")
-    void valuesOfTheWrongTypeAreTheCompilersOwnErrors(Compiler compiler) {
+    void onlyTheCompilerReportsValuesOfTheWrongType(Compiler compiler) {
         for (var wrong : List.of(
                 "@Actor @Supervised(within = text(1))",
                 "@Actor @Supervised(within = 5)",
@@ -167,7 +167,7 @@ class BrokenCodeTest {
 
     @ParameterizedTest
     @MethodSource("dev.casty.processor.Compiler#tried")
-    void aMistakeBesideAnUnknownTypeIsOneErrorEach(Compiler compiler) {
+    void anInvalidActorAndAnUnknownTypeAreOneErrorEach(Compiler compiler) {
         var result = compile(compiler, """
             @Actor final class Bad {
                 record Work(GoodRef ref, BadRef self) {}
@@ -185,7 +185,7 @@ class BrokenCodeTest {
 
     @ParameterizedTest
     @MethodSource("dev.casty.processor.Compiler#tried")
-    void whatCannotBeAnActorIsOneErrorAlthoughItsRefIsUsed(Compiler compiler) {
+    void anInvalidActorClassIsOneErrorEvenIfItsRefIsUsed(Compiler compiler) {
         for (var head : List.of(
                 "abstract class Cart",
                 "interface Cart",
@@ -199,7 +199,7 @@ class BrokenCodeTest {
         }
     }
 
-    /** One error for each of these words, and none besides. */
+    /** Expects exactly one error for each of these words. */
     private void expect(Compiler compiler, List<String> words, String text) {
         var result = compile(compiler, text);
         assertThat(result.crash()).isEmpty();

@@ -12,14 +12,13 @@ import javax.tools.Diagnostic.Kind;
 import javax.tools.JavaFileObject;
 
 /**
- * What a compilation came to.
+ * The result of a test compilation.
  *
- * @param diagnostics all that the compiler said
- * @param generated the text of each generated source and schema, by its path
- * @param crash what the compiler or the processor died of; empty if neither did
+ * @param generated the text of each generated source and schema, by path
+ * @param crash the exception that ended the compiler or the processor; empty if there was none
  */
 record Compiled(List<Diagnostic<? extends JavaFileObject>> diagnostics, Map<String, String> generated, String crash) {
-    /** With the sources that now stand under {@code out}. */
+    /** Returns a copy with the files that were generated under {@code out}. */
     Compiled withGenerated(Path out) throws IOException {
         var texts = new TreeMap<String, String>();
         try (var files = Files.walk(out)) {
@@ -39,7 +38,7 @@ record Compiled(List<Diagnostic<? extends JavaFileObject>> diagnostics, Map<Stri
                 .toList();
     }
 
-    /** Errors anywhere, and warnings of what was generated: the user's own code may be as it likes. */
+    /** Returns all errors, and the warnings in generated code. Warnings in the test's own sources are ignored. */
     List<String> complaints() {
         return diagnostics.stream()
                 .filter(each -> each.getKind() == Kind.ERROR || isOfGenerated(each))

@@ -21,7 +21,7 @@ import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 import org.eclipse.jdt.internal.compiler.tool.EclipseCompiler;
 
-/** The two compilers that the processor has to work with. */
+/** Runs the processor in one of the two supported compilers. */
 enum Compiler {
     JAVAC(List.of("-Xlint:all,-processing,-options", "-Werror", "-source", "21", "-proc:full")) {
         @Override
@@ -43,7 +43,7 @@ enum Compiler {
             List.of("casty-annotations", "casty-runtime", "jspecify", "netty-", "slf4j-api");
 
     private final List<String> options;
-    /** For all compilations: to open the JDK and the libraries takes longer than to compile a few classes. */
+    /** Shared, because opening the JDK and the libraries takes longer than compiling a few classes. */
     private final StandardJavaFileManager files =
             tool().getStandardFileManager(null, Locale.ROOT, StandardCharsets.UTF_8);
 
@@ -53,12 +53,12 @@ enum Compiler {
 
     abstract JavaCompiler tool();
 
-    /** Those with which this build tries each case. Eclipse's compiler takes longer than javac; a few tests have it in every build. */
+    /** Returns the compilers for this test depth. ECJ is slower, so a quick build uses it in only a few tests. */
     static List<Compiler> tried() {
         return Depth.hasSlowTests() ? List.of(values()) : List.of(JAVAC);
     }
 
-    /** The class path of a user's code: Casty, and what it needs itself. */
+    /** Returns the class path of user code: Casty and its dependencies. */
     static List<Path> libraries() {
         return List.of(System.getProperty("java.class.path").split(File.pathSeparator)).stream()
                 .filter(entry -> LIBRARIES.stream().anyMatch(entry::contains))
@@ -71,7 +71,7 @@ enum Compiler {
         return compile(sources, out, classPath, List.of(new CastyProcessor(), new IndexProcessor()), List.of());
     }
 
-    /** The same with these processors and more options. */
+    /** Compiles with the given processors and additional options. */
     Compiled compile(
             List<Path> sources,
             Path out,
@@ -97,7 +97,7 @@ enum Compiler {
         }
     }
 
-    /** javac throws what a processor throws; ECJ prints it. */
+    /** javac rethrows a processor's exception, whereas ECJ prints it. */
     private static String run(JavaCompiler.CompilationTask task, StringWriter output) {
         try {
             task.call();

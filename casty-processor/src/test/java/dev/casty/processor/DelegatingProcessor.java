@@ -8,7 +8,7 @@ import javax.annotation.processing.RoundEnvironment;
 import javax.lang.model.SourceVersion;
 import javax.lang.model.element.TypeElement;
 
-/** A processor in another environment: wrapped, as build tools do it. */
+/** Runs a processor in a wrapped environment, as build tools do. */
 abstract class DelegatingProcessor extends AbstractProcessor {
     private final Processor processor;
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Cases that need more than one folder of sources: class files, other processors, modules, many messages. */
+/** Tests cases that a folder of sources can't express: class files, other processors, modules and large protocols. */
 class HardCasesTest {
     private static final String IMPORTS = "import dev.casty.annotation.*;\n";
 
@@ -88,7 +88,7 @@ class HardCasesTest {
 
     @ParameterizedTest
     @MethodSource("dev.casty.processor.Compiler#tried")
-    void aTypeFromAnotherProcessorIsWaitedFor(Compiler compiler) {
+    void anActorIsDeferredUntilAnotherProcessorGeneratesItsType(Compiler compiler) {
         var sources = new Sources(temp).add("p/Waiting.java", "package p;" + IMPORTS + """
             @Actor final class Waiting {
                 Waiting(WaitingRef next) {}
@@ -153,20 +153,20 @@ class HardCasesTest {
 
     @ParameterizedTest
     @MethodSource("dev.casty.processor.Compiler#tried")
-    void importsTellWhichOfSeveralRefsIsMeant(Compiler compiler) {
+    void importsResolveAnAmbiguousRefName(Compiler compiler) {
         assertImportsAreKept(compiler.compile(cartsOfTwoPackages().files(), temp.resolve("out"), Compiler.libraries()));
     }
 
-    /** As Gradle and IntelliJ do it. */
+    /** Gradle and IntelliJ wrap the environment. */
     @Test
-    void importsAreSeenWhereABuildToolHasWrappedTheCompiler() {
+    void importsAreReadInAWrappedEnvironment() {
         var wrapped = new WrappedProcessor(new CastyProcessor(), (method, result) -> result);
         assertImportsAreKept(Compiler.JAVAC.compile(
                 cartsOfTwoPackages().files(), temp.resolve("out"), Compiler.libraries(), List.of(wrapped), List.of()));
     }
 
     @Test
-    void whereImportsAreHiddenTheQualifiedNameIsAskedFor() {
+    void anAmbiguousNameMustBeQualifiedIfImportsAreUnavailable() {
         var sources = new Sources(temp)
                 .add("a/Cart.java", "package a;" + IMPORTS + cart("A"))
                 .add("b/Cart.java", "package b;" + IMPORTS + cart("B"))
@@ -194,7 +194,7 @@ class HardCasesTest {
     @MethodSource("dev.casty.processor.Compiler#tried")
     @Slow
     void aProtocolMayHaveHundredsOfMessages(Compiler compiler) {
-        int count = Math.max(140, Depth.scaled(300)); // a method has 128 of them
+        int count = Math.max(140, Depth.scaled(300)); // more than the 128 cases of one method
         var records = IntStream.range(0, count)
                 .mapToObj(i -> "record M" + i + "(int i) implements Message {}")
                 .collect(joining("\n"));
@@ -239,7 +239,7 @@ class HardCasesTest {
 
     @ParameterizedTest
     @MethodSource("dev.casty.processor.Compiler#tried")
-    void whatIsGeneratedDoesNotDependOnTheOrderOfTheFiles(Compiler compiler) {
+    void generatedCodeDoesNotDependOnFileOrder(Compiler compiler) {
         var sources = new Sources(temp)
                 .add("a/One.java", "package a;" + IMPORTS + """
                     @Actor final class One {
@@ -261,7 +261,7 @@ class HardCasesTest {
 
     @ParameterizedTest
     @MethodSource("dev.casty.processor.Compiler#tried")
-    void componentsAreCalledLikeConstantsClassesAndOneAnother(Compiler compiler) {
+    void componentNamesMayClashWithConstantsClassesAndEachOther(Compiler compiler) {
         var sources = new Sources(temp)
                 .add("p/VAT.java", "package p; enum VAT { FULL, REDUCED }")
                 .add("p/AssertionError.java", "package p; record AssertionError(int line) {}")
@@ -284,7 +284,7 @@ class HardCasesTest {
 
     @ParameterizedTest
     @MethodSource("dev.casty.processor.Compiler#tried")
-    void wildcardsStandAnywhereInStatesAndMessages(Compiler compiler) {
+    void wildcardsAreAllowedAnywhereInStateAndMessages(Compiler compiler) {
         var sources = new Sources(temp)
                 .add("p/Shapes.java", "package p;" + IMPORTS + """
                     import java.util.*;
@@ -320,7 +320,7 @@ class HardCasesTest {
 
     @ParameterizedTest
     @MethodSource("dev.casty.processor.Compiler#tried")
-    void actorsAndStatesAreCalledLikeWhatGeneratedCodeInherits(Compiler compiler) {
+    void userTypesMayShareNamesWithInheritedMembersOfGeneratedCode(Compiler compiler) {
         var sources = new Sources(temp)
                 .add("p/Restored.java", "package p; record Restored(java.util.List<? extends Restored> more) {}")
                 .add("p/Loading.java", "package p; enum Loading { BEGUN, DONE }")
@@ -340,7 +340,7 @@ class HardCasesTest {
 
     @ParameterizedTest
     @MethodSource("dev.casty.processor.Compiler#tried")
-    void classesOfTheUnnamedPackageAreCalledLikeThoseThatAreGenerated(Compiler compiler) {
+    void classesInTheUnnamedPackageMayShareNamesWithGeneratedClasses(Compiler compiler) {
         var sources = new Sources(temp)
                 .add("State.java", "enum State { OPEN, CLOSED }")
                 .add("Encoding.java", "record Encoding(String name) {}")
@@ -357,7 +357,7 @@ class HardCasesTest {
 
     @ParameterizedTest
     @MethodSource("dev.casty.processor.Compiler#tried")
-    void theNameOfATypeWithArgumentsMayBeLongerThanThatOfAFile(Compiler compiler) {
+    void aGenericTypeNameMayExceedTheFileNameLimit(Compiler compiler) {
         var sources = new Sources(temp).add("p/Matches.java", "package p;" + IMPORTS + """
             @Actor final class Matches {
                 record Pair<A, B>(A first, B second) {}
@@ -374,7 +374,7 @@ class HardCasesTest {
 
     @ParameterizedTest
     @MethodSource("dev.casty.processor.Compiler#tried")
-    void stateThatABaseClassKeepsToItsPackageIsToBePublic(Compiler compiler) {
+    void stateInheritedFromAnotherPackageMustBePublic(Compiler compiler) {
         var sources = new Sources(temp)
                 .add("base/Base.java", "package base; public abstract class Base { protected int count; }")
                 .add("app/Cart.java", "package app;" + IMPORTS + """
@@ -388,12 +388,12 @@ class HardCasesTest {
                         .errors())
                 .singleElement()
                 .asString()
-                .contains("count cannot be seen from the package app", "help: make it public;");
+                .contains("count is not accessible from the package app", "help: make it public;");
     }
 
     @ParameterizedTest
     @MethodSource("dev.casty.processor.Compiler#tried")
-    void aRecordThatContainsItselfWithEverMoreArgumentsIsAMessageAndNoState(Compiler compiler) {
+    void anInfinitelyExpandingRecordIsAllowedAsAMessageButNotAsState(Compiler compiler) {
         var source = "package p;" + IMPORTS + """
             @Actor %s final class Forest {
                 record Tree<T>(T value, Tree<java.util.List<T>> next) {}
@@ -416,7 +416,7 @@ class HardCasesTest {
     }
 
     @Test
-    void whatAnEarlierBuildLeftBehindIsNoTakenName() {
+    void classFilesFromAnEarlierBuildAreNotNameConflicts() {
         var sources = new Sources(temp).add("p/Cart.java", "package p;" + IMPORTS + """
             @Actor final class Cart {
                 record Add(CartRef to) {}

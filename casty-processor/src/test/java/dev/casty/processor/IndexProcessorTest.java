@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Another JVM finds the actors of a program by the list that is written of them. */
+/** Tests the generated index through which the runtime finds actor classes by name. */
 class IndexProcessorTest {
     private static final String ACTOR = """
         package %s;
@@ -70,14 +70,14 @@ class IndexProcessorTest {
     }
 
     @Test
-    void whatIsCompiledAloneLeavesTheOthersListed() throws IOException {
+    void anIncrementalBuildKeepsTheOtherActorsListed() throws IOException {
         compile("out", new Sources(temp).add("p/Cart.java", ACTOR.formatted("p", "Cart")));
         var out = compile("out", new Sources(temp.resolve("later")).add("p/Till.java", ACTOR.formatted("p", "Till")));
 
         assertThat(listed(out)).containsOnlyKeys("p.Cart", "p.Till");
     }
 
-    /** Only one can be found by a name that two share: the version of today. */
+    /** Of two classes with the same stable name, only the current version can be looked up. */
     @Test
     void anOlderVersionIsNotListed() throws IOException {
         var sources = new Sources(temp)
@@ -107,7 +107,7 @@ class IndexProcessorTest {
     }
 
     @Test
-    void aModuleIsToldTheLineThatItLacks() {
+    void aMissingProvidesDirectiveIsReportedWithTheLineToAdd() {
         assertThat(module("").errors())
                 .singleElement(STRING)
                 .contains("[CASTY-0510] the module app does not provide p.CastyActorTypes, q.CastyActorTypes\n")
@@ -116,18 +116,18 @@ class IndexProcessorTest {
     }
 
     @Test
-    void aModuleThatLacksSomeIsToldTheWholeLine() {
+    void anIncompleteProvidesDirectiveIsReportedWithItsReplacement() {
         assertThat(module("provides dev.casty.spi.ActorTypes with q.CastyActorTypes;")
                         .errors())
                 .singleElement(STRING)
                 .contains("does not provide p.CastyActorTypes\n")
-                .contains("in place of the provides that is there")
+                .contains("replace the existing provides directive")
                 .contains("p.CastyActorTypes,")
                 .contains("q.CastyActorTypes;");
     }
 
     @Test
-    void withThatLineAModuleCompiles() throws IOException {
+    void aModuleWithTheProvidesDirectiveCompiles() throws IOException {
         var result = module("provides dev.casty.spi.ActorTypes with p.CastyActorTypes, q.CastyActorTypes;");
 
         assertThat(result.diagnostics()).isEmpty();
@@ -153,13 +153,13 @@ class IndexProcessorTest {
     }
 
     @Test
-    void withoutActorsThereIsNone() {
+    void noIndexIsGeneratedWithoutActors() {
         var out = compile("out", new Sources(temp).add("p/Plain.java", "package p; final class Plain {}"));
         assertThat(out.resolve("META-INF")).doesNotExist();
     }
 
     @Test
-    void anActorWithAMistakeAddsNoOtherOne() {
+    void anInvalidActorIsNotListed() {
         var sources = new Sources(temp).add("p/Cart.java", """
             package p;
             import dev.casty.annotation.*;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Lombok changes classes in place, and stands before or behind Casty among the processors, as it happens. */
+/** Lombok modifies classes in place, and may run before or after Casty's processor. */
 class LombokTest {
     @TempDir
     Path temp;
@@ -37,7 +37,7 @@ class LombokTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void anActorsConstructorMayBeWrittenByLombok(boolean isFirst) throws Exception {
+    void lombokMayGenerateAnActorsConstructor(boolean isFirst) throws Exception {
         var compiled = compile(isFirst, """
             package p;
             import dev.casty.ActorSpec;
@@ -58,7 +58,7 @@ class LombokTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void soMayThoseOfItsBehaviours(boolean isFirst) throws Exception {
+    void lombokMayGenerateABehaviorsConstructor(boolean isFirst) throws Exception {
         var compiled = compile(isFirst, """
             package p;
             import dev.casty.Behavior;
@@ -80,10 +80,10 @@ class LombokTest {
         assertThat(compiled.errors()).isEmpty();
     }
 
-    /** What generated code can't reach is an error of ours, at the field, and none of the compiler's in generated code. */
+    /** The processor must report the field, instead of the compiler reporting an error in generated code. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void fieldsThatLombokHidesAreSaidToBePrivate(boolean isFirst) throws Exception {
+    void fieldsThatLombokMakesPrivateAreReported(boolean isFirst) throws Exception {
         var compiled = compile(isFirst, """
             package p;
             import dev.casty.annotation.*;

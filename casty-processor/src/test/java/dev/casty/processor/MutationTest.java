@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Good sources with random tokens and lines missing, doubled or swapped. Whatever comes of it, the processor doesn't throw,
- * and what doesn't compile has an error.
+ * Compiles valid sources with random tokens and lines removed, duplicated or swapped. The processor must never throw,
+ * and a failed compilation must report an error.
  */
 class MutationTest {
     private static final int MUTATIONS = Depth.scaled(150);
@@ -90,7 +90,7 @@ class MutationTest {
         return String.join("", parts);
     }
 
-    /** Puts a word of the text, or a misspelled one, in place of another: what still parses gets to the processor. */
+    /** Replaces a word with another word or a misspelling, so that the code still parses and reaches the processor. */
     private static String exchangeWord(String text, Random random) {
         var parts = text.split("\\b");
         var words = IntStream.range(0, parts.length)

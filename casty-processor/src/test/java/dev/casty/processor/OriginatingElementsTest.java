@@ -18,7 +18,7 @@ import javax.lang.model.element.Element;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Gradle compiles only what has changed, and goes by what an isolating processor says of its files. */
+/** Gradle's incremental compilation relies on the originating elements that an isolating processor declares. */
 class OriginatingElementsTest {
     @TempDir
     Path temp;
@@ -35,7 +35,7 @@ class OriginatingElementsTest {
     }
 
     @Test
-    void eachFileNamesTheOneDeclarationThatItIsGeneratedFor() {
+    void eachGeneratedFileHasOneOriginatingElement() {
         var sources = new Sources(temp).add("p/Cart.java", """
             package p;
             import dev.casty.annotation.*;
@@ -72,7 +72,7 @@ class OriginatingElementsTest {
                         entry("p.CartsRef", List.of("p.Carts"))));
     }
 
-    /** The processor with a filer that writes down what each file originates from. */
+    /** Runs the processor with a filer that records the originating elements of each file. */
     private static final class Recording extends DelegatingProcessor {
         private final Map<String, List<String>> origins;
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Who wants to see how actors belong together asks the compiler for a picture. */
+/** Tests the diagram that {@code -Acasty.print=diagram} prints. */
 class PrintedDiagramTest {
     @TempDir
     Path temp;
@@ -34,7 +34,7 @@ class PrintedDiagramTest {
 
     @ParameterizedTest
     @EnumSource
-    void theCompilerDrawsProtocolsBehavioursAndWhoSendsToWhom(Compiler compiler) {
+    void theDiagramShowsProtocolsBehaviorsAndReferences(Compiler compiler) {
         var sources = new Sources(temp)
                 .add("p/Cart.java", """
                     package p;

@@ -10,15 +10,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Users who wonder what a message costs ask the compiler how it is noticed what it has changed. */
+/** Tests the report that {@code -Acasty.print=state} prints, and the performance hint for final collections. */
 class PrintedStateTest {
-    private static final String FINAL_HINT = "final in Cart, and so encoded after each message: notes. Without final, a"
-            + " collection records its own edits";
+    private static final String FINAL_HINT = "these collections in Cart are final, so they are serialized after each"
+            + " message: notes. Remove final to persist only their changes";
 
     @TempDir
     Path temp;
 
-    /** The lines of the notes without a position: one with it is taken for something that is wrong there. */
+    /** Returns the lines of the notes that have no source position. */
     private List<String> notes(Compiler compiler, String... options) {
         var sources = new Sources(temp).add("p/Cart.java", """
             package p;
@@ -47,7 +47,7 @@ class PrintedStateTest {
 
     @ParameterizedTest
     @EnumSource
-    void theCompilerPrintsHowChangesOfEachFieldAreNoticed(Compiler compiler) {
+    void theReportShowsTheChangeDetectionOfEachField(Compiler compiler) {
         assertThat(notes(compiler, "-Acasty.print=state"))
                 .containsExactly(
                         FINAL_HINT,
@@ -60,7 +60,7 @@ class PrintedStateTest {
 
     @ParameterizedTest
     @EnumSource
-    void unaskedItOnlySaysWhatWouldBeCheaper(Compiler compiler) {
+    void withoutTheOptionOnlyTheHintIsPrinted(Compiler compiler) {
         assertThat(notes(compiler)).containsExactly(FINAL_HINT);
     }
 }

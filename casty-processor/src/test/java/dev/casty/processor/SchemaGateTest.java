@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How builds use a schema file: they find it, bring it up to date, compile a part of a program, and merge it. */
+/** Tests how builds find, update and merge a schema file, including partial compilations. */
 class SchemaGateTest {
     private static final String CART = """
         package shop;
@@ -52,7 +52,7 @@ class SchemaGateTest {
         shop.Till$Pay has amount: int
         """;
 
-    /** What nodes of a cluster read of each other is held to the file as well, if a program may be one. */
+    /** With this class on the class path, the data that nodes exchange is checked too. */
     private static final String CLUSTER = "package dev.casty.cluster; public interface ClusterScope {}";
 
     @TempDir
@@ -97,12 +97,12 @@ class SchemaGateTest {
 
     @ParameterizedTest
     @EnumSource
-    void theSwitchMakesTheFileAndThenItHolds(Compiler compiler) throws IOException {
+    void anUpdateCreatesTheFileAndLaterBuildsPass(Compiler compiler) throws IOException {
         var sources = source("shop/Cart.java", CART).add("shop/Till.java", TILL);
         assertThat(compile(compiler, sources, check()))
                 .singleElement()
                 .asString()
-                .contains("[CASTY-0224] there is no");
+                .contains("[CASTY-0224] cannot find the schema file");
 
         assertThat(compile(compiler, sources, update())).isEmpty();
         var written = Files.readString(file());
@@ -114,14 +114,14 @@ class SchemaGateTest {
     }
 
     @Test
-    void aFileCompiledAloneLeavesTheLinesOfOthersAlone() throws IOException {
+    void aPartialCompilationKeepsTheLinesOfOtherActors() throws IOException {
         compile(Compiler.JAVAC, source("shop/Cart.java", CART).add("shop/Till.java", TILL), update());
 
         var wider = source("shop/Cart.java", CART.replace("int quantity", "int quantity, long weight"));
         assertThat(compile(Compiler.JAVAC, wider, check()))
                 .singleElement()
                 .asString()
-                .contains("[CASTY-0223] casty.schema does not know weight of Line yet");
+                .contains("[CASTY-0223] casty.schema does not list weight of Line yet");
         assertThat(compile(Compiler.JAVAC, wider, update())).isEmpty();
 
         assertThat(String.join("\n", facts(file())) + "\n")
@@ -129,7 +129,7 @@ class SchemaGateTest {
     }
 
     @Test
-    void aBreachIsNotWrittenIntoTheFile() throws IOException {
+    void anIncompatibleChangeIsNotWrittenToTheFile() throws IOException {
         var sources = source("shop/Cart.java", CART).add("shop/Till.java", TILL);
         compile(Compiler.JAVAC, sources, update());
         var before = Files.readString(file());
@@ -138,12 +138,12 @@ class SchemaGateTest {
                         Compiler.JAVAC, source("shop/Till.java", TILL.replace("int coins", "short coins")), update()))
                 .singleElement()
                 .asString()
-                .contains("[CASTY-0221] coins of Till was written as int, and is short now");
+                .contains("[CASTY-0221] coins of Till changed from int to short");
         assertThat(file()).hasContent(before);
     }
 
     @Test
-    void whatWasRemovedIsRemembered() throws IOException {
+    void aRemovedFieldKeepsItsRecordedType() throws IOException {
         Files.writeString(file(), CART_LINES + "shop.Cart keeps owner: String\n");
         assertThat(compile(Compiler.JAVAC, source("shop/Cart.java", CART), check()))
                 .isEmpty();
@@ -152,17 +152,17 @@ class SchemaGateTest {
         assertThat(compile(Compiler.JAVAC, source("shop/Cart.java", other), check()))
                 .singleElement()
                 .asString()
-                .contains("owner of Cart was written as String, and is int now");
+                .contains("owner of Cart changed from String to int");
     }
 
     @Test
-    void theFileBesideTheSourcesIsFoundAndHoldsNoTests() throws IOException {
+    void theModulesFileIsFoundAndDoesNotApplyToTests() throws IOException {
         Files.createFile(file());
         var main = source("main/java/shop/Cart.java", CART);
         assertThat(compile(Compiler.JAVAC, main))
                 .singleElement()
                 .asString()
-                .contains("[CASTY-0223] casty.schema does not know Cart yet");
+                .contains("[CASTY-0223] casty.schema does not list Cart yet");
         assertThat(compile(Compiler.JAVAC, main, "-Acasty.schema.update")).isEmpty();
         assertThat(facts(file())).hasSize(5);
 
@@ -171,7 +171,7 @@ class SchemaGateTest {
     }
 
     @Test
-    void withoutAFileNothingIsHeldToOne() {
+    void nothingIsCheckedWithoutAFile() {
         assertThat(compile(Compiler.JAVAC, source("main/java/shop/Cart.java", CART)))
                 .isEmpty();
         assertThat(file()).doesNotExist();
@@ -179,7 +179,7 @@ class SchemaGateTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"\n", "\r\n"})
-    void lineEndsCommentsAndAByteOrderMarkStay(String end) throws IOException {
+    void lineEndingsCommentsAndAByteOrderMarkArePreserved(String end) throws IOException {
         var text = "\uFEFF# Ours" + end + end + "# Never removed" + end + CART_LINES.replace("\n", end);
         Files.writeString(file(), text);
         assertThat(compile(Compiler.JAVAC, source("shop/Cart.java", CART), check()))
@@ -206,7 +206,7 @@ class SchemaGateTest {
     }
 
     @Test
-    void aProgramThatBecomesAClusterHasOnlyMoreToWatch() throws IOException {
+    void addingTheClusterModuleOnlyAddsLines() throws IOException {
         var till = source("shop/Till.java", TILL);
         compile(Compiler.JAVAC, till, update());
 
@@ -216,7 +216,7 @@ class SchemaGateTest {
     }
 
     @Test
-    void whatTheProcessProvidesIsInNoSchema() throws IOException {
+    void providedParametersAreNotInTheSchema() throws IOException {
         var clock = TILL.replace("int coins;", "int coins; Till(String place, @Provided java.time.Clock clock) {}");
         assertThat(compile(Compiler.JAVAC, source("shop/Till.java", clock), update()))
                 .isEmpty();
@@ -224,21 +224,21 @@ class SchemaGateTest {
     }
 
     @Test
-    void aLineThatIsNoneIsNamed() throws IOException {
+    void aMalformedLineIsReported() throws IOException {
         Files.writeString(file(), "shop.Till keeps coins\n");
         assertThat(compile(Compiler.JAVAC, source("shop/Till.java", TILL), check()))
                 .singleElement()
                 .asString()
-                .contains("[CASTY-0224] line 1 of casty.schema is no fact of a schema: shop.Till keeps coins");
+                .contains("[CASTY-0224] line 1 of casty.schema is malformed: shop.Till keeps coins");
         Files.write(file(), new byte[] {'a', (byte) 0xff});
         assertThat(compile(Compiler.JAVAC, source("shop/Till.java", TILL), check()))
                 .singleElement()
                 .asString()
-                .contains("[CASTY-0224] cannot read", "a text file in UTF-8");
+                .contains("[CASTY-0224] cannot read", "a UTF-8 text file");
     }
 
     @Test
-    void nodesOfTwoVersionsReadEachOther() throws IOException {
+    void inAClusterBothVersionsMustReadEachOthersData() throws IOException {
         Files.writeString(file(), """
             shop.Desk answers shop.Desk$Ask: int
             shop.Desk answers shop.Desk$Tell: byte[]
@@ -266,14 +266,13 @@ class SchemaGateTest {
         desk.add("dev/casty/cluster/ClusterScope.java", CLUSTER);
         assertThat(compile(Compiler.JAVAC, desk, check()))
                 .satisfiesExactly(
-                        one -> assertThat(one).contains("the reply to Ask was int, and there is none now"),
-                        one -> assertThat(one)
-                                .contains("no constructor of Desk gives the nodes of the last version all of (name:"
-                                        + " String"),
+                        one -> assertThat(one).contains("the reply to Ask changed from int to void"),
                         one -> assertThat(one)
                                 .contains(
-                                        "the reply to Tell was written as byte[], and is int[] now",
-                                        "cannot read int[]"),
-                        one -> assertThat(one).contains("reply of Ask was written as ReplyTo<int>"));
+                                        "no constructor of Desk supplies all arguments of the previous version: (name:"
+                                                + " String"),
+                        one -> assertThat(one)
+                                .contains("the reply to Tell changed from byte[] to int[]", "cannot read int[]"),
+                        one -> assertThat(one).contains("reply of Ask changed from ReplyTo<int>"));
     }
 }

@@ -148,7 +148,7 @@ class SchemaLossTest {
                 .singleElement()
                 .asString()
                 .contains(
-                        "casty.schema does not know yet that Cart has no persisted fields",
+                        "casty.schema does not record yet that Cart has no persisted fields",
                         "its stored values would be lost: shop.Cart keeps count: int",
                         "its stored values would be lost: shop.Cart keeps old: int");
     }

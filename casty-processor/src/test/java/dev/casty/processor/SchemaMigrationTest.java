@@ -39,7 +39,7 @@ class SchemaMigrationTest {
 
     @Test
     void aNewVersionArchivesTheOldLines() {
-        assertThat(module.check(SECOND)).singleElement().asString().contains("does not know version 2 of Cart yet");
+        assertThat(module.check(SECOND)).singleElement().asString().contains("does not list version 2 of Cart yet");
 
         var text = module.release(SECOND).text();
 

@@ -16,7 +16,6 @@ final class Sources {
         this.folder = folder;
     }
 
-    /** Adds a file. */
     Sources add(String path, String text) {
         try {
             var file = folder.resolve(path);

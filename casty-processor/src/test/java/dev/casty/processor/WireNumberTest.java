@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.processor.model.WireNumber;
 import org.junit.jupiter.api.Test;
 
-/** The expected values are those of {@code StableHashTest} in casty-cluster: both have to agree. */
+/** The expected values are those of {@code StableHashTest} in casty-cluster, because both hashes must agree. */
 class WireNumberTest {
     @Test
-    void itIsTheHashByWhichNodesKnowMessages() {
+    void matchesTheClustersHash() {
         assertThat(WireNumber.of("")).isEqualTo(0xefd01f60ba992926L);
         assertThat(WireNumber.of("a")).isEqualTo(0x82a2a958a9bece5bL);
         assertThat(WireNumber.of("foobar")).isEqualTo(0x2c22194922d1672bL);
@@ -16,9 +16,9 @@ class WireNumberTest {
         assertThat(WireNumber.of("käse-😀")).isEqualTo(0x68a9c4415378c09bL);
     }
 
-    /** A pair that is known of FNV-1a; what follows it maps no two to one. */
+    /** A known FNV-1a collision. The finalizer is a bijection, so it neither adds nor removes collisions. */
     @Test
-    void someNamesShareOne() {
+    void differentNamesCanCollide() {
         assertThat(WireNumber.of("8yn0iYCKYHlIj4-BwPqk")).isEqualTo(WireNumber.of("GReLUrM4wMqfg9yzV3KQ"));
     }
 }

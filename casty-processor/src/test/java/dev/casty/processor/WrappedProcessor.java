@@ -7,17 +7,17 @@ import javax.annotation.processing.ProcessingEnvironment;
 import javax.annotation.processing.Processor;
 import javax.lang.model.util.Elements;
 
-/** A processor that sees the compiler's environment through another object, which may change what it gets. */
+/** Runs a processor behind a proxy of the processing environment, which can alter the results of calls. */
 public final class WrappedProcessor extends DelegatingProcessor {
     private final BiFunction<String, Object, Object> change;
 
-    /** {@code change} is given the name of each method that is called, and what it returns. */
+    /** {@code change} receives the name and the result of each call, and returns the result to use. */
     WrappedProcessor(Processor processor, BiFunction<String, Object, Object> change) {
         super(processor);
         this.change = change;
     }
 
-    /** In a compiler that doesn't show its source files. */
+    /** Simulates a compiler that doesn't expose source files. */
     public static Processor withoutSources(Processor processor) {
         return new WrappedProcessor(
                 processor,

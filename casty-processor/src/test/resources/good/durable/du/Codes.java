@@ -7,7 +7,7 @@ import dev.casty.codec.Unpacker;
 import java.util.Currency;
 import java.util.Locale;
 
-/** Codecs of types that are somebody else's, and one of a class that is no record. */
+/** Custom codecs for third-party types and for a class that is not a record. */
 final class Codes {
     private Codes() {}
 

@@ -8,7 +8,7 @@ import dev.casty.annotation.SaveState;
 import java.io.IOException;
 import java.util.List;
 
-/** An actor that says itself what its state is. */
+/** An actor with custom state methods. */
 @Actor
 @Durable
 final class Own {

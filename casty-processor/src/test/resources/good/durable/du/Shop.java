@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Fields of every kind, with names of their own, and types that others encode. */
+/** Fields of every kind, with stable names and custom codecs. */
 @Actor
 @Durable
 @StableName("shop")

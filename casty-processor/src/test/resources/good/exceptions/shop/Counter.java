@@ -19,13 +19,13 @@ final class Counter {
 
     record Pay(int amount) {}
 
-    /** Nothing but itself. */
+    /** Has no fields. */
     @StableName("shop.Rude")
     static final class Impolite extends IllegalStateException {
         private static final long serialVersionUID = 1;
     }
 
-    /** Written by hand. */
+    /** Uses a custom codec. */
     static final class Strike extends RuntimeException {
         private static final long serialVersionUID = 1;
         private int days;

@@ -2,7 +2,7 @@ package shop;
 
 import java.util.List;
 
-/** What can go wrong in a shop. */
+/** The base class of the shop's exceptions. */
 abstract sealed class ShopException extends Exception {
     private static final long serialVersionUID = 1;
 
@@ -30,7 +30,7 @@ abstract sealed class ShopException extends Exception {
         }
     }
 
-    /** Its field is for itself. */
+    /** Its field is not accessible. */
     static final class Closed extends ShopException {
         private static final long serialVersionUID = 1;
 
@@ -46,7 +46,7 @@ abstract sealed class ShopException extends Exception {
         }
     }
 
-    /** A thread can't be written. */
+    /** A thread is not serializable. */
     static final class Busy extends ShopException {
         private static final long serialVersionUID = 1;
 

@@ -6,7 +6,7 @@ import dev.casty.annotation.Prefix;
 import dev.casty.annotation.Union;
 
 public final class Shop {
-    /** Its generated classes are called otherwise than it. */
+    /** Its generated classes use a custom prefix. */
     @Actor
     @Prefix("ShopCart")
     public static final class Cart {

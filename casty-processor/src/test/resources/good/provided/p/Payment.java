@@ -34,7 +34,7 @@ public final class Payment {
     @SuppressWarnings("CASTY-0211")
     int limit;
 
-    /** What is provided may stand anywhere, and be hidden from who calls {@code spec}. */
+    /** Provided parameters may be in any position, and inaccessible to callers of {@code spec}. */
     public Payment(
             @Provided Bank bank,
             String account,

@@ -6,7 +6,7 @@ import dev.casty.annotation.On;
 import dev.casty.annotation.Queryable;
 import dev.casty.annotation.Sensitive;
 
-/** All of its state can be asked for, but for what is sensitive. */
+/** The whole state is queryable, except for sensitive fields. */
 @Actor
 @Durable
 @Queryable

@@ -8,7 +8,7 @@ import dev.casty.annotation.StableName;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One field of it can be asked for. */
+/** One field is queryable. */
 @Actor
 @Durable
 final class Order {

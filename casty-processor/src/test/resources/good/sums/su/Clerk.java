@@ -5,7 +5,7 @@ import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
 import java.util.List;
 
-/** Sealed types with parameters: handed on, left out, fixed, with bounds, and as wildcards. */
+/** Generic sealed types whose parameters are forwarded, omitted, fixed, bounded or wildcards. */
 @Actor
 @Durable
 final class Clerk {

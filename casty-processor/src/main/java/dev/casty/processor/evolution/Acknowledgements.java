@@ -114,7 +114,7 @@ record Acknowledgements(Evolution evolution, String written, String read, Verb v
                         || onActor.contains(label() + "." + name);
     }
 
-    /** A type from a library can't be annotated, so the actor speaks for it. */
+    /** A type from a library can't be annotated, so the annotation goes on the actor. */
     private String howToAcknowledge(String annotation, List<String> names) {
         return verb == Verb.KEEPS || evolution.places().find(read, "").isPresent()
                 ? "add " + annotation(annotation, names) + " to " + label()

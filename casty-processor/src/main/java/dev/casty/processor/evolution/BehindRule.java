@@ -54,7 +54,7 @@ final class BehindRule {
     private Violation unknown(String what, List<String> help) {
         return withHelp(
                 Violation.of(
-                        Code.SCHEMA_BEHIND, evolution.origin(), evolution.file() + " does not know " + what + " yet"),
+                        Code.SCHEMA_BEHIND, evolution.origin(), evolution.file() + " does not list " + what + " yet"),
                 help);
     }
 
@@ -69,8 +69,8 @@ final class BehindRule {
                 .distinct()
                 .toList();
         var fact = parts.isEmpty()
-                ? " does not know yet that " + label + " has no " + (isActor ? "persisted fields" : "components")
-                : " does not know " + Phrase.list(parts) + " of " + label + " yet";
+                ? " does not record yet that " + label + " has no " + (isActor ? "persisted fields" : "components")
+                : " does not list " + Phrase.list(parts) + " of " + label + " yet";
         var changes = new Acknowledgements(evolution, subject, subject, isActor ? Verb.KEEPS : Verb.HAS);
         var help = new ArrayList<String>();
         for (var each : missing) {

@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Nodes of two versions make each other's actors, and a journal knows how to make one that has a reminder. Arguments are found by the names of parameters, and an
- * {@code Optional} may be missing.
+ * Checks that an actor's constructors are compatible with those of earlier versions. During a rolling upgrade, nodes
+ * create each other's actors, and a journal stores the arguments of an actor that has a reminder. Arguments are matched
+ * by parameter name, and an {@code Optional} may be missing.
  */
 final class ConstructorRule {
     private final Evolution evolution;
@@ -60,27 +61,30 @@ final class ConstructorRule {
         return Violation.of(
                         Code.GONE,
                         origin(""),
-                        "no constructor of " + evolution.label() + " makes do with " + known.type() + " any more")
+                        "no constructor of " + evolution.label() + " can be called with the earlier arguments "
+                                + known.type())
                 .because(
-                        "nodes of the last version send these arguments, and journals have them beside reminders",
+                        "nodes of the previous version send these arguments, and journals store them with reminders",
                         evolution.quoted(known))
                 .help(
-                        "keep such a constructor beside the new one, or let each new parameter be an Optional;",
-                        "if nothing has these arguments any more, delete the line from " + evolution.file());
+                        "keep the old constructor in addition to the new one, or make each new parameter an Optional;",
+                        "if these arguments are no longer in use, delete the line from " + evolution.file());
     }
 
     private Violation tooLittle(Fact known) {
         return Violation.of(
                         Code.GONE,
                         origin(""),
-                        "no constructor of " + evolution.label() + " gives the nodes of the last version all of "
+                        "no constructor of " + evolution.label() + " supplies all arguments of the previous version: "
                                 + known.type())
-                .because("they need these arguments to make an actor that was spawned here", evolution.quoted(known))
-                .help("keep these parameters until no such node runs any more, and then delete the line from "
+                .because(
+                        "nodes of that version need them to create an actor that this version spawns",
+                        evolution.quoted(known))
+                .help("keep these parameters until no such node is running, and then delete the line from "
                         + evolution.file());
     }
 
-    /** The first parameter of this name, else the first constructor. */
+    /** Returns the position of the first parameter with this name, or else of the first constructor. */
     private Origin origin(String parameter) {
         var constructors = evolution.actor().constructors();
         return constructors.stream()

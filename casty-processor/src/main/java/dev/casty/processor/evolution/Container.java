@@ -5,24 +5,22 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** What a type of the JDK contains. */
+/** Classifies JDK container types, and decides which of them can be read as which others. */
 enum Container {
-    /** No other values. */
+    /** Not a container. */
     NONE,
-    /** One, or none. */
     OPTIONAL,
-    /** Any number of them. */
+    /** Any collection or array that is not covered by another constant. */
     LIST,
-    /** Each of them once. */
     SET,
     MAP,
-    /** Bytes, which are written in a form of their own. */
+    /** A {@code byte[]}, which has its own binary encoding. */
     BYTES;
 
-    /** What bytes are read as, too. */
+    /** The array types that can also read a {@code byte[]}. */
     private static final Set<String> WIDER_THAN_BYTES = Set.of("short[]", "int[]", "long[]", "float[]", "double[]");
 
-    /** The interfaces whose collections record their own edits. */
+    /** The interfaces whose edits may be journaled individually. */
     private static final List<String> RECORDED = List.of("Map", "List", "Set", "Deque");
 
     static Container of(WrittenType type) {
@@ -44,7 +42,7 @@ enum Container {
         return type.name().matches("(Sorted|Navigable|Tree)(Set|Map)|PriorityQueue");
     }
 
-    /** The types of what is in it. */
+    /** Returns the element types, or the key and value types. */
     static List<WrittenType> contents(WrittenType type) {
         return type.name().startsWith("Optional") && type.arguments().isEmpty()
                 ? List.of(WrittenType.parse(
@@ -52,7 +50,7 @@ enum Container {
                 : type.arguments();
     }
 
-    /** Whether one with any number of values can be read as another one, going by the containers alone. */
+    /** Returns whether one container can be read as another, not considering their element types. */
     static boolean areReadable(WrittenType written, WrittenType read) {
         var from = of(written);
         var to = of(read);
@@ -69,7 +67,7 @@ enum Container {
         };
     }
 
-    /** Whether edits that a field's collection may have recorded can't be done again on what the field has now. */
+    /** Returns whether edits that were journaled for the old collection type can't be replayed on the new one. */
     static boolean losesEdits(WrittenType written, WrittenType read) {
         return RECORDED.contains(written.name()) && !read.name().endsWith(written.name());
     }

@@ -14,14 +14,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * An actor in this version, and what earlier ones may have left behind.
+ * The input of a schema compatibility check: an actor's current facts and those that earlier versions recorded.
  *
- * @param actor the actor
- * @param known what the schema file says
- * @param now what is true of the actor now
- * @param isClustered whether nodes of the last version may still run
- * @param places where the parts of types are in the source
- * @param file how the schema file is called
+ * @param known the facts in the schema file
+ * @param now the actor's current facts
+ * @param isClustered whether nodes of the previous version may still be running
+ * @param places finds declarations in the source
+ * @param file the name of the schema file, for use in messages
  */
 public record Evolution(ActorModel actor, Schema known, Schema now, boolean isClustered, Places places, String file) {
     String subject() {
@@ -55,7 +54,7 @@ public record Evolution(ActorModel actor, Schema known, Schema now, boolean isCl
         return Stream.concat(Stream.of(subject), types).collect(Collectors.toSet());
     }
 
-    /** How sentences call the actor. */
+    /** Returns the actor's name for use in messages. */
     String label() {
         return actor.declaration().label();
     }
@@ -64,33 +63,33 @@ public record Evolution(ActorModel actor, Schema known, Schema now, boolean isCl
         return actor.declaration().origin();
     }
 
-    /** Where a type of this version is, or the actor if the type was compiled elsewhere. */
+    /** Returns the position of a type, or of the actor if the type is not compiled from source. */
     Origin origin(String type) {
         return places.find(type, "").orElseGet(this::origin);
     }
 
-    /** Where a part of a type is. */
+    /** Returns the position of a part of a type. */
     Origin origin(Fact part) {
         return part.verb() == Verb.PERMITS
                 ? origin(part.type())
                 : places.find(part.subject(), part.name()).orElseGet(() -> origin(part.subject()));
     }
 
-    /** What was there, and is no more. */
+    /** Returns the parts that have been removed. */
     List<Fact> gone(String before, String after, Verb verb) {
         return known.parts(before, verb).stream()
                 .filter(each -> now.part(after, verb, each.name()).isEmpty())
                 .toList();
     }
 
-    /** What was not there before: it may be something old under another name. */
+    /** Returns the parts that are new, or possibly renamed. */
     List<Fact> added(String before, String after, Verb verb) {
         return now.parts(after, verb).stream()
                 .filter(each -> known.part(before, verb, each.name()).isEmpty())
                 .toList();
     }
 
-    /** A line of the schema file, to be quoted. */
+    /** Formats a line of the schema file for a diagnostic. */
     String quoted(Fact fact) {
         return file + ": " + fact;
     }

@@ -8,16 +8,19 @@ import dev.casty.processor.schema.Verb;
 import dev.casty.processor.schema.WrittenType;
 import java.util.List;
 
-/** Says that something is gone without which what was written can't be read. If one thing is new beside it, that may be the same. */
+/**
+ * Creates the error for a removed element that stored data may still contain. If exactly one element was added, the
+ * help suggests that it may be a rename.
+ */
 final class Gone {
     private Gone() {}
 
-    /** A part of a type. */
+    /** Reports a removed part of a type. */
     static Violation of(Evolution evolution, Fact gone, String type) {
         var added = evolution.added(gone.subject(), type, gone.verb());
         var origin = added.size() == 1 ? evolution.origin(added.get(0)) : evolution.origin(type);
         var label = WrittenType.parse(type).label();
-        var fact = gone.name() + " of " + label + " is gone, and may have been written";
+        var fact = gone.name() + " was removed from " + label + ", but stored data may still contain it";
         return gone.verb() == Verb.HAS
                 ? of(
                         evolution,
@@ -25,23 +28,25 @@ final class Gone {
                         added,
                         origin,
                         fact,
-                        label + " is in a set, or the key of a map: two that differ in nothing else become one")
+                        label
+                                + " is a set element or map key, so values that differ only in this component would"
+                                + " collide")
                 : of(evolution, gone, added, origin, fact);
     }
 
-    /** Anything. */
     static Violation of(
             Evolution evolution, Fact gone, List<Fact> added, Origin origin, String fact, String... reasons) {
         var again = added.size() == 1
-                ? "if " + WrittenType.parse(added.get(0).name()).label() + " is the same, write @StableName(\""
-                        + gone.name() + "\") at it;"
-                : "if it has another name now, write @StableName(\"" + gone.name() + "\") there;";
+                ? "if it was renamed to "
+                        + WrittenType.parse(added.get(0).name()).label() + ", add @StableName(\"" + gone.name()
+                        + "\") to it;"
+                : "if it was renamed, add @StableName(\"" + gone.name() + "\") to it;";
         return Violation.of(Code.GONE, origin, fact)
                 .because(reasons)
                 .because(evolution.quoted(gone))
                 .help(
                         again,
-                        "else keep it until nothing has it any more, and then delete the line from "
+                        "otherwise keep it until no data contains it, and then delete the line from "
                                 + evolution.file());
     }
 }

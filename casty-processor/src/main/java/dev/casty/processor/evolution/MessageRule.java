@@ -9,7 +9,10 @@ import dev.casty.processor.schema.Verb;
 import dev.casty.processor.schema.WrittenType;
 import java.util.stream.Stream;
 
-/** An actor takes what nodes of the last version send, and what lies in journals as a reminder or a delivery; and those nodes read its replies. */
+/**
+ * Checks that an actor still accepts the messages that older nodes send or that journals store as reminders and
+ * deliveries, and that older nodes can read its replies.
+ */
 final class MessageRule {
     private final Evolution evolution;
     private final TypeComparison types;
@@ -37,7 +40,7 @@ final class MessageRule {
         return evolution.isClustered() ? reply(known) : Stream.empty();
     }
 
-    /** Aliases only apply to journals. Nodes identify a message by its stable name, so in a cluster it must not change. */
+    /** Aliases apply only to journals. In a cluster the stable name identifies a message and must not change. */
     private String currentName(Fact known) {
         var actor = evolution.actor();
         var messages = actor.protocol().messages();
@@ -61,7 +64,8 @@ final class MessageRule {
                 known,
                 added,
                 added.size() == 1 ? evolution.origin(added.get(0).type()) : evolution.origin(),
-                evolution.label() + " takes no " + label(known) + " any more, and one may have been written or sent");
+                evolution.label() + " no longer accepts " + label(known)
+                        + ", but journals or older nodes may still deliver it");
     }
 
     private Stream<Violation> reply(Fact message) {
@@ -86,13 +90,13 @@ final class MessageRule {
 
     private Violation other(Fact message, Fact before, Fact now) {
         var change = isNone(now)
-                ? " was " + WrittenType.parse(before.type()).label() + ", and there is none now"
-                : " is " + WrittenType.parse(now.type()).label() + " now, and there was none";
+                ? " changed from " + WrittenType.parse(before.type()).label() + " to void"
+                : " changed from void to " + WrittenType.parse(now.type()).label();
         return Violation.of(Code.UNREADABLE_TYPE, origin(message.name()), "the reply to " + label(message) + change)
-                .because("nodes of the last version ask, too, and expect what it was", evolution.quoted(before))
+                .because("nodes of the previous version still expect the old reply type", evolution.quoted(before))
                 .help(
-                        "let another message have the new reply;",
-                        "if no node of that version runs any more, delete the line from " + evolution.file());
+                        "add a new message for the new reply type;",
+                        "if no node of that version is still running, delete the line from " + evolution.file());
     }
 
     private Origin origin(String stableName) {

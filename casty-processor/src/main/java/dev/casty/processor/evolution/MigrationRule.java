@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Follows each archived version of a state through the migrations. A stored field must be readable by the first
- * migration that takes it or, if none does, by the actor. What migrations return is checked without the schema file.
+ * Checks each archived version of a state against the migrations. A stored field must be readable by the first
+ * migration that takes it or, if none does, by the actor. Migration results are checked without the schema file.
  */
 final class MigrationRule {
     private final Evolution evolution;

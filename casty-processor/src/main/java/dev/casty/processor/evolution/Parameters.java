@@ -9,15 +9,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The parameters of a constructor, in the order of the source.
+ * The parameters of a constructor, parsed from a {@code needs} line of the schema file.
  *
- * @param line what the schema says of it
- * @param types their types, by their names
+ * @param types the type of each parameter by name, in source order
  */
 record Parameters(Fact line, Map<String, String> types) {
     private static final String OF_TYPE = ": ";
 
-    /** Of a line such as {@code shop.Cart needs (userId: String, limit: int)}. */
+    /** Parses a line such as {@code shop.Cart needs (userId: String, limit: int)}. */
     static Parameters of(Fact line) {
         var types = new LinkedHashMap<String, String>();
         for (var each : line.type().replaceAll("^\\(|\\)$", "").split(", ", -1)) {
@@ -29,7 +28,10 @@ record Parameters(Fact line, Map<String, String> types) {
         return new Parameters(line, types);
     }
 
-    /** The constructor that the runtime calls with these arguments, as its {@code Constructor.best} does; none if they are enough for none. */
+    /**
+     * Returns the constructor that the runtime would call with these arguments, if any. Must agree with the runtime's
+     * constructor selection.
+     */
     Optional<Parameters> best(Collection<Parameters> constructors) {
         return constructors.stream()
                 .filter(each -> each.makesDoWith(this))

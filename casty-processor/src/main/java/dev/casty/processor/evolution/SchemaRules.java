@@ -6,7 +6,7 @@ import dev.casty.processor.schema.StateVersions;
 import java.util.ArrayList;
 import java.util.List;
 
-/** All rules that check an actor against the schema file. */
+/** Runs all compatibility rules for one actor against the schema file. */
 public final class SchemaRules {
     private SchemaRules() {}
 

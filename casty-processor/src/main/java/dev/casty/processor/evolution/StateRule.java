@@ -11,7 +11,7 @@ import dev.casty.processor.schema.WrittenType;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A durable actor reads the states that earlier versions of its class have left in journals. */
+/** Checks that a durable actor can read the states that earlier versions stored in journals. */
 final class StateRule {
     private final Evolution evolution;
     private final TypeComparison types;
@@ -52,7 +52,7 @@ final class StateRule {
         return Violation.of(
                         Code.GONE,
                         evolution.origin(),
-                        evolution.label() + " forgets its states: it is not @Durable any more")
+                        evolution.label() + " is no longer @Durable, so its stored states would be lost")
                 .because(evolution.quoted(known))
                 .help(
                         "annotate it with @Durable again;",
@@ -67,12 +67,12 @@ final class StateRule {
                         durable.origin(),
                         "the state of " + evolution.label()
                                 + (isCustom
-                                        ? " was written field by field, and is what a @SaveState method returns now"
-                                        : " was what a @SaveState method returned, and is written field by field now"))
-                .because("neither can be read as the other", evolution.quoted(known))
+                                        ? " changed from fields to the result of a @SaveState method"
+                                        : " changed from the result of a @SaveState method to fields"))
+                .because("the two forms are incompatible", evolution.quoted(known))
                 .help(
                         "go back to " + (isCustom ? "fields" : "the method") + ";",
-                        "if no journal has such a state any more, delete the lines of " + evolution.subject() + " from "
+                        "if no journal still has such a state, delete the lines of " + evolution.subject() + " from "
                                 + evolution.file());
     }
 
@@ -106,7 +106,7 @@ final class StateRule {
                         read,
                         what,
                         origin,
-                        "edits of a " + written.name() + " can only be done again on a " + written.name());
+                        "journaled edits of a " + written.name() + " can only be replayed on a " + written.name());
             } else {
                 types.compare(known, now.type(), what, origin, use);
             }
@@ -125,7 +125,7 @@ final class StateRule {
                         .forEach(now -> types.compare(
                                 each,
                                 now.type(),
-                                "the behaviour " + each.name(),
+                                "the behavior " + each.name(),
                                 evolution.origin(now.type()),
                                 TypeComparison.Use.KEPT)));
         return evolution.gone(subject, subject, Verb.BECOMES).stream()
@@ -134,7 +134,7 @@ final class StateRule {
                         each,
                         added,
                         added.size() == 1 ? evolution.origin(added.get(0).type()) : evolution.origin(),
-                        "the behaviour " + each.name() + " of " + evolution.label()
-                                + " is gone, and may have been written"));
+                        "the behavior " + each.name() + " was removed from " + evolution.label()
+                                + ", but stored data may still contain it"));
     }
 }

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 
-/** Compares the types as which something was written with those as which it is read now, and all that these consist of. */
+/** Checks recursively that values stored with an old type can be read as the current type. */
 final class TypeComparison {
     private final Evolution evolution;
     private final List<Violation> found = new ArrayList<>();
@@ -26,8 +26,8 @@ final class TypeComparison {
     /**
      * How a value is used.
      *
-     * @param isKey whether something is found by it: in a set, or in a map
-     * @param isSent whether old nodes read it, too
+     * @param isKey whether it is a set element or a map key
+     * @param isSent whether older nodes read it too
      * @param isRefilled whether it is a final collection, which keeps the comparator that the constructor gave it
      */
     record Use(boolean isKey, boolean isSent, boolean isRefilled) {
@@ -40,7 +40,7 @@ final class TypeComparison {
         }
     }
 
-    /** Two types of the program's, of which the one is read as the other. */
+    /** A stored user-defined type and the type that reads it now. */
     private record Pair(String written, String read, Use use) {}
 
     TypeComparison(Evolution evolution) {
@@ -48,37 +48,35 @@ final class TypeComparison {
     }
 
     /**
-     * Compares the type of a part with that which it has now.
+     * Compares the stored type of a part with its current type.
      *
-     * @param written what the schema file says of it
-     * @param read the type that it has now
-     * @param what the part, for people
+     * @param written the part's line in the schema file
+     * @param read the current type
+     * @param what the part's name, for use in messages
      */
     void compare(Fact written, String read, String what, Origin origin, Use use) {
         compare(written, written.type(), read, what, origin, use);
     }
 
-    /** The same for one of several types in a line. */
+    /** Compares one of several types in a line. */
     void compare(Fact line, String written, String read, String what, Origin origin, Use use) {
         var from = WrittenType.parse(written);
         var to = WrittenType.parse(read);
         (Values.losesNull(from, to)
-                        ? Optional.of("null may have been written, and " + to.label() + " has none")
+                        ? Optional.of("stored values may be null, which " + to.label() + " cannot hold")
                         : obstacle(from, to, use))
                 .ifPresent(reason -> refuse(line, from, to, what, origin, reason));
     }
 
-    /** Notes that the one type can't be read as the other. */
+    /** Records that the stored type can't be read as the current type. */
     void refuse(Fact line, WrittenType written, WrittenType read, String what, Origin origin, String reason) {
         found.add(Violation.of(
-                        Code.UNREADABLE_TYPE,
-                        origin,
-                        what + " was written as " + written.label() + ", and is " + read.label() + " now")
+                        Code.UNREADABLE_TYPE, origin, what + " changed from " + written.label() + " to " + read.label())
                 .because(reason, evolution.quoted(line))
                 .help(
                         "keep the old type, or convert stored state with a @Migrate method;",
-                        "or name a codec with @EncodedBy that reads the old type, too;",
-                        "if nothing has the old type any more, delete the line from " + evolution.file()));
+                        "or use @EncodedBy with a codec that also reads the old type;",
+                        "if no data of the old type remains, delete the line from " + evolution.file()));
     }
 
     /** Records a change that the source must acknowledge. */
@@ -95,13 +93,13 @@ final class TypeComparison {
         allRisks.addAll(risks);
     }
 
-    /** Whether all values of the one can be read as the other, leaving aside what parts of the program's own types have become. */
+    /** Returns whether one type can be read as another, ignoring changes inside user-defined types. */
     boolean areReadable(String written, String read) {
         return obstacle(WrittenType.parse(written), WrittenType.parse(read), Use.KEPT)
                 .isEmpty();
     }
 
-    /** Why not every value of the one can be read as one of the other. */
+    /** Returns the reason why some stored values can't be read as the current type, if there is one. */
     private Optional<String> obstacle(WrittenType written, WrittenType read, Use use) {
         if (!read.codec().isEmpty() || !written.codec().isEmpty()) {
             return ofCodecs(written, read, use);
@@ -128,15 +126,20 @@ final class TypeComparison {
         return Optional.of("not every value of " + written.label() + " can be read as " + read.label());
     }
 
-    /** What a codec has written only it can read. A new one can read what was written without, but old nodes don't know it. */
+    /**
+     * Only the same codec can read a custom encoding. A new codec can read the default encoding, but older nodes don't
+     * have it.
+     */
     private static Optional<String> ofCodecs(WrittenType written, WrittenType read, Use use) {
         if (written.codec().equals(read.codec())) {
             return Optional.empty();
         }
         if (!written.codec().isEmpty()) {
-            return Optional.of("what " + written.codec() + " has written only that codec can read");
+            return Optional.of("values written by " + written.codec() + " can only be read by that codec");
         }
-        return use.isSent() ? Optional.of("nodes of the last version do not know " + read.codec()) : Optional.empty();
+        return use.isSent()
+                ? Optional.of("nodes of the previous version do not have " + read.codec())
+                : Optional.empty();
     }
 
     private Optional<String> ofValues(WrittenType written, WrittenType read, Use use) {
@@ -147,7 +150,7 @@ final class TypeComparison {
             return unfit(written, read);
         }
         return use.isSent() && !Values.areReadableBack(written, read)
-                ? Optional.of("nodes of the last version cannot read " + read.label() + " as " + written.label())
+                ? Optional.of("nodes of the previous version cannot read " + read.label() + " as " + written.label())
                 : Optional.empty();
     }
 
@@ -156,7 +159,7 @@ final class TypeComparison {
             return unfit(written, read);
         }
         if (use.isSent() && Container.of(written) == Container.BYTES && Container.of(read) != Container.BYTES) {
-            return Optional.of("nodes of the last version cannot read " + read.label() + " as " + written.label());
+            return Optional.of("nodes of the previous version cannot read " + read.label() + " as " + written.label());
         }
         var from = Container.contents(written);
         var to = Container.contents(read);
@@ -184,7 +187,7 @@ final class TypeComparison {
                         || permitted.stream().anyMatch(each -> lacksOrder(WrittenType.parse(each.type()))));
     }
 
-    /** Whether a type is a record, an enum or sealed, by what is said of it; none if it is not the program's. */
+    /** Returns the verb that identifies a type as a record, enum or sealed type; empty if it is not user-defined. */
     private static Optional<Verb> kind(Schema schema, WrittenType type) {
         return schema.of(type.text()).stream()
                 .map(Fact::verb)

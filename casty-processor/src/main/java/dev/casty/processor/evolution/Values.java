@@ -6,7 +6,7 @@ import dev.casty.processor.schema.WrittenType;
 import java.util.Map;
 import java.util.Set;
 
-/** Which values of the JDK can be read as which others: all that there are of a type, not only the usual ones. */
+/** Decides which JDK value types can be read as which others. A conversion counts only if it works for every value. */
 final class Values {
     private static final Map<String, String> BOXES = Map.of(
             "boolean", "Boolean",
@@ -18,7 +18,7 @@ final class Values {
             "float", "Float",
             "double", "Double");
 
-    /** Numbers, and those that hold each of them. */
+    /** The lossless widening conversions of each numeric type. */
     private static final Map<String, Set<String>> WIDER = Map.ofEntries(
             entry("Byte", Set.of("Short", "Integer", "Long", "Float", "Double", "BigInteger", "BigDecimal")),
             entry("Short", Set.of("Integer", "Long", "Float", "Double", "BigInteger", "BigDecimal")),
@@ -28,7 +28,7 @@ final class Values {
             entry("BigInteger", Set.of("BigDecimal")),
             entry("Float", Set.of("Double")));
 
-    /** Written as the text that they have. */
+    /** The types that are serialized as strings. */
     private static final Set<String> TEXTS = Set.of("URI", "ZoneId");
 
     private static final Set<String> NOT_COMPARABLE =
@@ -38,7 +38,7 @@ final class Values {
 
     private Values() {}
 
-    /** Whether each value of the one can be read as one of the other. */
+    /** Returns whether every value of the stored type can be read as the current type. */
     static boolean areReadable(WrittenType written, WrittenType read) {
         var from = boxed(written);
         var to = boxed(read);
@@ -47,12 +47,12 @@ final class Values {
                 || TEXTS.contains(from) && to.equals(TEXT);
     }
 
-    /** Whether nodes of the last version try to read the new type. */
+    /** Returns whether nodes of the previous version try to read the new type. */
     static boolean areReadableBack(WrittenType written, WrittenType read) {
         return !boxed(written).equals("Character") || boxed(read).equals("Character");
     }
 
-    /** Whether null may have been written, and can't be read. */
+    /** Returns whether stored values may be null although the current type is primitive. */
     static boolean losesNull(WrittenType written, WrittenType read) {
         return BOXES.containsKey(read.text()) && !BOXES.containsKey(written.text());
     }

@@ -1,6 +1,7 @@
 /**
- * Whether this version of a program can live with what earlier ones have written and sent: the rules that hold an actor to the schema file. They say what the
- * runtime's codecs do, and {@code SchemaGateTest} of the module {@code tests} compares them with real bytes.
+ * Schema evolution rules, which check that an actor is compatible with the data that earlier versions stored or send.
+ * They mirror the runtime's codecs, and {@code SchemaGateTest} in the {@code tests} module verifies them against real
+ * bytes.
  */
 @NullMarked
 package dev.casty.processor.evolution;

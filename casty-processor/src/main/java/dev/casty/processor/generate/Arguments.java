@@ -5,7 +5,7 @@ import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Method;
 import dev.casty.processor.model.Parameter;
 
-/** The arguments with which generated code calls a handler or a hook. */
+/** Generates the argument list for a call to a handler or hook. */
 final class Arguments {
     private final ActorModel actor;
 
@@ -27,7 +27,7 @@ final class Arguments {
             case FAILED_MESSAGE -> CodeBlock.of("message");
             case CHILD -> CodeBlock.of("child");
             case FOREIGN_CONTEXT, ARGUMENT, PROVIDED, UNKNOWN ->
-                throw new IllegalStateException("nothing to pass for " + parameter);
+                throw new IllegalStateException("no argument is available for " + parameter);
         };
     }
 }

@@ -9,17 +9,15 @@ import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Constructor;
-import dev.casty.processor.model.Encodability;
 import dev.casty.processor.model.Obstacle;
 import dev.casty.processor.model.Parameter;
-import dev.casty.processor.model.Spelling;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 
-/** Writes how the arguments of an actor's constructors travel to the node on which it will live. */
+/** Generates the code that serializes an actor's constructor arguments and recreates the actor from them. */
 final class ArgumentsWriter {
     private final ActorModel actor;
     private final ValueCode values;
@@ -62,8 +60,7 @@ final class ArgumentsWriter {
     }
 
     private static Optional<Obstacle> obstacle(ActorModel actor, Constructor constructor) {
-        var encodability =
-                new Encodability(actor.types(), new Spelling(actor.declaration().name()));
+        var encodability = actor.serializability();
         return constructor.arguments().stream()
                 .flatMap(each -> encodability.obstacles(each.name(), each.type()).stream())
                 .findFirst();
@@ -98,7 +95,7 @@ final class ArgumentsWriter {
                     .ifPresent(known -> cases.add("case $S -> $S;\n", signature(each), known));
         }
         if (!cases.isEmpty()) {
-            dispatch.addMethod(StateWriter.overriding("argumentSignature", ClassName.get(String.class))
+            dispatch.addMethod(SourceFile.overriding("argumentSignature", ClassName.get(String.class))
                     .addParameter(String.class, "constructor")
                     .addCode("return switch (constructor) {\n$>")
                     .addCode(cases.build())
@@ -145,9 +142,7 @@ final class ArgumentsWriter {
     // }
     private MethodSpec factory(List<Constructor> constructors) {
         var in = inName(constructors);
-        var method = MethodSpec.methodBuilder("factory")
-                .addAnnotation(Override.class)
-                .addModifiers(Modifier.PUBLIC)
+        var method = SourceFile.overriding("factory")
                 .addParameter(Library.UNPACKER, in)
                 .returns(ParameterizedTypeName.get(
                         Library.ACTOR_FACTORY, actor.declaration().name()));
@@ -166,10 +161,7 @@ final class ArgumentsWriter {
     //     return List.of("java.lang.String userId");
     // }
     private static MethodSpec constructors(List<Constructor> constructors) {
-        return MethodSpec.methodBuilder("constructors")
-                .addAnnotation(Override.class)
-                .addModifiers(Modifier.PUBLIC)
-                .returns(ParameterizedTypeName.get(List.class, String.class))
+        return SourceFile.overriding("constructors", ParameterizedTypeName.get(List.class, String.class))
                 .addStatement(
                         "return $T.of($L)",
                         List.class,

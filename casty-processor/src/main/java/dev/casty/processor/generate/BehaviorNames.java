@@ -7,22 +7,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the dispatch table of one behaviour is called in the generated class.
+ * The names of one behavior's handler table in the generated dispatch class.
  *
- * @param model the behaviour
- * @param constant the constant that holds it, such as {@code CHECKED_OUT}
- * @param handlers its class, such as {@code CheckedOutHandlers}
+ * @param constant the constant that holds the table, such as {@code CHECKED_OUT}
+ * @param handlers the table's class, such as {@code CheckedOutHandlers}
  */
 record BehaviorNames(BehaviorModel model, String constant, String handlers) {
-    /** The constants that the class has besides. */
+    /** The other constants of the dispatch class. */
     static final List<String> RESERVED = List.of("BASE", "MESSAGES", "STATE", "SUPERVISION", "TYPE");
 
-    /** The names of the base behaviour. */
     static BehaviorNames base(ActorModel actor) {
         return new BehaviorNames(actor.base(), "BASE", "BaseHandlers");
     }
 
-    /** The names of the others, in their order: different from each other and from what the class has besides. */
+    /** Allocates unique names for the nested behaviors, in order. */
     static List<BehaviorNames> of(ActorModel actor) {
         var constants = new NameAllocator();
         RESERVED.forEach(constants::newName);

@@ -11,11 +11,10 @@ import dev.casty.processor.model.Declaration;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Durability.Field;
 import java.util.List;
-import javax.lang.model.element.Modifier;
 
 /**
- * Writes how the behaviours of a durable actor are kept: a map with one entry, from the behaviour's name to a map of what its
- * constructor takes. That is nothing where there is a constructor without parameters.
+ * Generates the code that persists and restores the behaviors of a durable actor. A behavior is stored as a
+ * single-entry map from its name to a map of its constructor arguments.
  */
 final class BehaviorStateWriter {
     private final ActorModel actor;
@@ -23,7 +22,7 @@ final class BehaviorStateWriter {
     private final ValueCode values;
     private final String signature;
 
-    /** A behaviour, how it is called, what its constructor takes, and the constant with its handlers. */
+    /** A behavior with its stable name, its persisted fields and the constant that holds its handlers. */
     private record Kept(Declaration declaration, String label, List<Field> fields, String handlers) {}
 
     BehaviorStateWriter(ActorModel actor, Durable durable, CodecTable codecs) {
@@ -56,7 +55,7 @@ final class BehaviorStateWriter {
     //     return "<CheckedOut:(at:i)>";
     // }
     private MethodSpec signature() {
-        return StateWriter.overriding("behaviorSignature", ClassName.get(String.class))
+        return SourceFile.overriding("behaviorSignature", ClassName.get(String.class))
                 .addStatement("return $S", signature)
                 .build();
     }
@@ -69,9 +68,7 @@ final class BehaviorStateWriter {
     //         out.packMapHeader(0);
     //     } else ...
     private MethodSpec write() {
-        var method = MethodSpec.methodBuilder("writeBehavior")
-                .addAnnotation(Override.class)
-                .addModifiers(Modifier.PUBLIC)
+        var method = SourceFile.overriding("writeBehavior")
                 .addParameter(Library.BEHAVIOR, "behavior")
                 .addParameter(Library.PACKER, "out");
         ValueCode.suppressCasts(
@@ -104,7 +101,7 @@ final class BehaviorStateWriter {
                 .build();
     }
 
-    /** What a record keeps in its private fields, its accessors show. */
+    /** The private fields of a record are read through its accessors. */
     private static CodeBlock field(Kept behavior, String name) {
         return behavior.declaration().kind() == Declaration.Kind.RECORD
                 ? CodeBlock.of("each.$L()", name)
@@ -121,10 +118,7 @@ final class BehaviorStateWriter {
     private MethodSpec read() {
         var label = "a behaviour of " + actor.declaration().label();
         var known = String.join(", ", kept.stream().map(Kept::label).toList());
-        var method = MethodSpec.methodBuilder("readBehavior")
-                .addAnnotation(Override.class)
-                .addModifiers(Modifier.PUBLIC)
-                .returns(ParameterizedTypeName.get(Library.RESTORED, Library.any()))
+        var method = SourceFile.overriding("readBehavior", ParameterizedTypeName.get(Library.RESTORED, Library.any()))
                 .addParameter(actor.declaration().name(), "actor")
                 .addParameter(Library.UNPACKER, "in")
                 .addStatement("in.unpackSingleEntry($S)", label)
@@ -143,7 +137,7 @@ final class BehaviorStateWriter {
     private void addRead(Kept behavior, MethodSpec.Builder method) {
         var names = new NameAllocator();
         List.of("actor", "in", "name", "left").forEach(names::newName);
-        names.newName(behavior.handlers()); // which a variable called so would hide
+        names.newName(behavior.handlers()); // a variable of that name would shadow the constant
         var fields = behavior.fields();
         for (var each : fields) {
             method.addStatement(

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Writes the class file for {@link KotlinDefaults}, in the format of JVMS chapter 4. Its methods have no branches, so
- * they need no stack map frames.
+ * Writes the bridge class file through which codecs use Kotlin default values, in the format of JVMS chapter 4. Its
+ * methods have no branches, so they need no stack map frames.
  */
 final class BridgeClassWriter {
     private static final int MAGIC = 0xCAFEBABE;

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * Writes a Kotlin object that forwards to the class file for {@link KotlinDefaults}. Gradle puts the classes that kapt
- * generates on the Kotlin compiler's class path, but not on javac's.
+ * Generates a Kotlin object that forwards to the class file of {@link BridgeClassWriter}. Gradle puts the classes that
+ * kapt generates on the Kotlin compiler's class path, but not on javac's.
  */
 final class BridgeForwarderWriter {
     private BridgeForwarderWriter() {}

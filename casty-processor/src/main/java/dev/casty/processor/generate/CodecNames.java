@@ -9,11 +9,11 @@ import dev.casty.processor.model.JdkTypes;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** How types are called in the names of codecs. */
+/** Derives the identifiers and type arguments of generated codecs from the types that they serialize. */
 final class CodecNames {
     private CodecNames() {}
 
-    /** Such as {@code MapOfStringToListOfPoint}, {@code IntArray}, {@code Cart_Item}: the name of a class in Java. */
+    /** Returns a class name such as {@code MapOfStringToListOfPoint}, {@code IntArray} or {@code Cart_Item}. */
     static String of(TypeName type) {
         if (type instanceof ClassName name) {
             return String.join("_", name.simpleNames());
@@ -38,15 +38,15 @@ final class CodecNames {
         return name.replaceAll("(?<=\\p{Ll}|\\d)(?=\\p{Lu})", "_").toUpperCase(Locale.ROOT);
     }
 
-    /** A component as a variable: one that is called like a constant or a class, {@code Encoding}, would hide that. */
+    /** Returns a component's variable name. A capitalized name could shadow a class such as {@code Encoding}. */
     static String variable(String component) {
         return Character.isUpperCase(component.codePointAt(0)) ? component + "_" : component;
     }
 
     /**
-     * The type as a codec's argument: boxed, without annotations, and with what a wildcard is at most in its place. A list
-     * of some kind of shapes is written as a list of shapes. The user's own types keep their wildcards: their parameters may
-     * have bounds, and there is no {@code Amount<Object>} where {@code Amount<T extends Number>}.
+     * Returns the type argument of a type's codec: boxed, without annotations, and with wildcards replaced by their
+     * upper bounds. User-defined types keep their wildcards, because their parameters may be bounded:
+     * {@code Amount<Object>} is invalid given {@code Amount<T extends Number>}.
      */
     static TypeName plain(TypeName annotated) {
         var type = annotated.withoutAnnotations();

@@ -30,17 +30,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import javax.lang.model.element.Modifier;
 
 /**
- * The codecs of one generated class, each in a constant of a nested class. They are asked for by type while code is
- * written; at the end the nested class has what was asked for, and what that needs.
+ * Collects the codecs that a generated class needs, and generates a nested class with a constant for each.
  *
- * <p>All constants are in one class, and the codecs of records and sealed types come first: types that contain one another
- * find each other through the constants when they are used, and no two classes wait for each other's initialization.
+ * <p>All constants are in one class, with the codecs of records and sealed types first. Mutually recursive codecs look
+ * each other up through the constants when they are used, so class initialization can't deadlock.
  */
 final class CodecTable {
-    /** How much of a type's name, arguments and all, the class of its codec has: the name of a class file ends at 255 bytes. */
+    /** Truncates the names of codec classes, because file names are limited to 255 bytes. */
     private static final int MAX_TYPE_NAME = 100;
 
     private final TypeTable types;
@@ -53,14 +51,13 @@ final class CodecTable {
     private final Deque<Runnable> unwritten = new ArrayDeque<>();
     private final List<TypeSpec> classes = new ArrayList<>();
 
-    /** A table whose constants are in the class {@code holder}, nested in the generated one. */
+    /** {@code holder} is the nested class that will contain the constants. */
     CodecTable(TypeTable types, ClassName holder, KotlinDefaults defaults) {
         this.defaults = defaults;
         this.types = types;
         this.holder = holder;
     }
 
-    /** What types are made of. */
     TypeTable types() {
         return types;
     }
@@ -70,7 +67,7 @@ final class CodecTable {
         return defaults;
     }
 
-    /** An expression for the codec of a type: a constant. */
+    /** Returns the constant that holds a type's codec, adding it to the table if necessary. */
     CodeBlock codec(TypeName annotated) {
         var type = bound(annotated);
         var plain = CodecNames.plain(type);
@@ -121,10 +118,10 @@ final class CodecTable {
     }
 
     private static IllegalStateException unsupported(TypeName type) {
-        return new IllegalStateException("no codec for " + type + ": see Encodability");
+        return new IllegalStateException("no codec for " + type + "; validation should have rejected this type");
     }
 
-    /** Of a wildcard, what it is at most: the table has an entry for that. */
+    /** Replaces a wildcard with its upper bound, which has an entry in the type table. */
     private static TypeName bound(TypeName annotated) {
         var type = annotated.withoutAnnotations();
         return type instanceof WildcardTypeName wildcard
@@ -148,7 +145,7 @@ final class CodecTable {
         return CodeBlock.of("$T.enumeration($T.class, $L.values()$L)", Library.CODECS, type, unhidden(type), names);
     }
 
-    /** A class that is called like a constant, {@code VAT}, is hidden by it where an expression begins with its simple name. */
+    /** Qualifies a class whose name looks like a constant, such as {@code VAT}, because the constant shadows it. */
     private static CodeBlock unhidden(ClassName type) {
         var simpleName = type.topLevelClassName().simpleName();
         return simpleName.equals(CodecNames.constant(simpleName))
@@ -190,7 +187,7 @@ final class CodecTable {
                 "$T.$L(() -> $L)", Library.REF_CODECS, addressee.isAsker() ? "replyTo" : "recipient", protocol.build());
     }
 
-    /** The codec of a container of these, whatever its class is: for what is refilled in place. */
+    /** Returns a plain {@code Map} or {@code Collection} codec, for a container that is refilled in place. */
     CodeBlock anyOrder(Plain container) {
         var isMap = JdkTypes.isMap(container.name());
         var raw = ClassName.get("java.util", isMap ? "Map" : "Collection");
@@ -212,7 +209,7 @@ final class CodecTable {
         return own;
     }
 
-    /** A class of the generated one is called without the classes around it. */
+    /** A class nested in the generated class is named without its enclosing classes. */
     private String nameOf(TypeName type) {
         return type instanceof ClassName name && name.topLevelClassName().equals(holder.topLevelClassName())
                 ? name.simpleName()
@@ -231,12 +228,7 @@ final class CodecTable {
     }
 
     private static FieldSpec field(TypeName type, String name, CodeBlock value) {
-        var field = FieldSpec.builder(
-                        ParameterizedTypeName.get(Library.CODEC, type),
-                        name,
-                        Modifier.PRIVATE,
-                        Modifier.STATIC,
-                        Modifier.FINAL)
+        var field = SourceFile.constant(ParameterizedTypeName.get(Library.CODEC, type), name)
                 .initializer(value);
         if (isGenericArray(type)) {
             field.addAnnotation(SourceFile.suppress(Set.of("unchecked")));
@@ -244,7 +236,7 @@ final class CodecTable {
         return field.build();
     }
 
-    /** Nobody can make one without a warning. */
+    /** Creating a generic array always causes an unchecked warning. */
     private static boolean isGenericArray(TypeName type) {
         return type instanceof ArrayTypeName array
                 && (array.componentType() instanceof ParameterizedTypeName || isGenericArray(array.componentType()));
@@ -258,8 +250,7 @@ final class CodecTable {
         if (constants.isEmpty()) {
             return;
         }
-        outer.addType(TypeSpec.classBuilder(holder.simpleName())
-                .addModifiers(Modifier.PRIVATE, Modifier.STATIC, Modifier.FINAL)
+        outer.addType(SourceFile.nestedClass(holder.simpleName())
                 .addFields(named)
                 .addFields(composed)
                 .addTypes(classes)

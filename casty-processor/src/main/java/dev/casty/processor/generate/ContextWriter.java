@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 
-/** Writes the context of an actor: how it sees the world. */
+/** Generates an actor's context class, with typed methods for timers, reminders, death watch and behavior changes. */
 final class ContextWriter {
     private static final List<Rule<ActorModel>> RULES =
             List.of(ContextWriter::addConstructor, ContextWriter::addMessages, ContextWriter::addBehaviors);
@@ -28,7 +28,7 @@ final class ContextWriter {
         var file = new SourceFile(actor.declaration(), actor.javaLangNames(), actor.warnings());
         var type = file.beginVisible(actor.context().name())
                 .addJavadoc(
-                        "How {@link $T} sees the world: itself, its children, its timers and its behaviours.\n",
+                        "The context of {@link $T}, which gives access to its ref, children, timers and behaviors.\n",
                         actor.declaration().name())
                 .superclass(ParameterizedTypeName.get(
                         Library.GENERATED_CONTEXT, actor.ref().name()));
@@ -47,7 +47,7 @@ final class ContextWriter {
                 .build());
     }
 
-    /** What may be sent to the actor may be sent later, too. */
+    /** A type that can be sent to the actor, and therefore also scheduled. */
     private record Sendable(TypeName type, Visibility reach) {
         static Stream<Sendable> of(ActorModel actor) {
             return Stream.concat(

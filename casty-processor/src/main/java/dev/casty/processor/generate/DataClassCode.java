@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** The parts of a {@link ProductCodecWriter product's codec} that only a Kotlin data class needs. */
+/** Generates the parts of a {@linkplain ProductCodecWriter product codec} that only a Kotlin data class needs. */
 final class DataClassCode {
     private final CodecTable codecs;
     private final TypeName type;

@@ -5,7 +5,10 @@ import dev.casty.processor.model.JdkTypes;
 import dev.casty.processor.model.TypeShape.Plain;
 import dev.casty.processor.model.TypeTable;
 
-/** How it is noticed that a field has changed: the cheapest way that notices every change. The runtime's have the same names. */
+/**
+ * The strategies for detecting that a persisted field has changed. Each field gets the cheapest one that detects every
+ * change. The constant names match those of {@code dev.casty.spi.Detection}.
+ */
 enum Detection {
     BITS("compared by its bits"),
     IDENTITY("looked at when another object stands in it"),
@@ -18,7 +21,7 @@ enum Detection {
         this.label = label;
     }
 
-    /** What the runtime does, for people. */
+    /** Returns the description that appears in {@code META-INF/casty} and in the state report. */
     String label() {
         return label;
     }
@@ -33,12 +36,15 @@ enum Detection {
         return !field.isFinal() && canRecord(types, field) ? EDITS : ENCODING;
     }
 
-    /** Whether it is encoded after each message only because it is final: it can't be given a collection that records. */
+    /**
+     * Returns whether a field is encoded after each message only because, being final, it can't be replaced by a
+     * tracked collection.
+     */
     static boolean isCostlyByFinal(TypeTable types, Field field) {
         return field.isFinal() && canRecord(types, field);
     }
 
-    /** What can change in place does so unseen. */
+    /** Elements must be immutable, because a tracked collection doesn't see changes inside them. */
     private static boolean canRecord(TypeTable types, Field field) {
         return types.shape(field.type()) instanceof Plain plain
                 && JdkTypes.recordedAs(plain.name())

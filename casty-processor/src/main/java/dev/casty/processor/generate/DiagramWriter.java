@@ -17,7 +17,6 @@ import dev.casty.processor.model.TypeShape;
 import dev.casty.processor.model.UnionModel;
 import dev.casty.processor.model.UnionModel.ActorMember;
 import dev.casty.processor.model.UnionModel.NestedUnion;
-import dev.casty.processor.model.Visibility;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -30,15 +29,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Draws the actors of a compilation, as a class diagram for Mermaid: what each takes and replies, its behaviours, and who sends to whom. The last is known as
- * far as types tell: whose refs an actor's constructors take, and whose it gets with messages or keeps as state.
+ * Generates a Mermaid class diagram of a compilation's actors, with their messages, replies and behaviors. Arrows are
+ * inferred from the ref types in an actor's constructors, messages and state.
  */
 public final class DiagramWriter {
     private static final ClassName RECIPIENT = ClassName.get("dev.casty", "Recipient");
 
     private final List<ActorModel> actors;
     private final List<UnionModel> unions;
-    /** Whom a ref stands for. */
+    /** Maps each ref class to the diagram id of its actor or union. */
     private final Map<TypeName, String> refs;
 
     private final StringBuilder text = new StringBuilder();
@@ -60,7 +59,7 @@ public final class DiagramWriter {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (one, other) -> one));
     }
 
-    /** The diagram of these; empty if there are none. */
+    /** Returns the diagram, or an empty string if there is nothing to draw. */
     public static String write(Collection<ActorModel> actors, Collection<UnionModel> unions) {
         var writer = new DiagramWriter(actors, unions);
         if (actors.isEmpty() && unions.isEmpty()) {
@@ -121,21 +120,20 @@ public final class DiagramWriter {
                 .filter(each -> !(each.choice() instanceof Unhandled))
                 .map(each -> message(each.message()))
                 .toList();
-        // One that takes all that its actor takes says nothing new.
+        // Omit the messages of a behavior that handles all of them.
         box(name, taken.size() == actor.protocol().messages().size() ? List.of() : taken);
         line(1, id(actor.declaration().name()) + " .. " + id(name) + " : may become");
     }
 
-    /** Mermaid has tildes where Java has brackets. */
+    /** Mermaid writes type arguments between tildes. */
     private static String message(Message message) {
         var reply = message.reply().equals(TypeName.VOID) ? "" : " " + Labels.of(message.reply());
         return (message.name().simpleName() + "()" + reply).replace('<', '~').replace('>', '~');
     }
 
-    /** What an actor is given, and what it keeps. */
+    /** Returns the types through which an actor can obtain refs: constructor parameters, messages and state. */
     private static Stream<TypeName> sources(ActorModel actor) {
-        var arguments = actor.constructors().stream()
-                .filter(each -> each.visibility() != Visibility.PRIVATE)
+        var arguments = actor.usableConstructors().stream()
                 .flatMap(each -> each.parameters().stream())
                 .map(Parameter::type);
         var messages = actor.protocol().messages().stream().map(Message::type);
@@ -174,13 +172,10 @@ public final class DiagramWriter {
         }
     }
 
-    /** Who takes a message. */
+    /** Returns the ids of the actors that accept a message. */
     private Set<String> takers(TypeName message) {
         return actors.stream()
-                .filter(each -> each.protocol().messages().stream()
-                                .anyMatch(one -> one.name().equals(Labels.erased(message)))
-                        || each.protocol().supertypes().stream()
-                                .anyMatch(one -> one.name().equals(Labels.erased(message))))
+                .filter(each -> each.protocol().contains(message))
                 .map(each -> id(each.declaration().name()))
                 .collect(Collectors.toCollection(TreeSet::new));
     }

@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.Set;
 import javax.lang.model.element.Modifier;
 
-/** Writes the dispatch table of an actor: all that the runtime needs to know of its class. */
+/**
+ * Generates an actor's dispatch class, the {@code ActorType} through which the runtime calls its handlers and hooks.
+ */
 final class DispatchWriter {
     private static final List<Rule<ActorModel>> RULES = List.of(
             DispatchWriter::addConstants,
@@ -32,7 +34,7 @@ final class DispatchWriter {
             DispatchWriter::addNumberOfMessage,
             DispatchWriter::addHandlers);
 
-    /** Up to so many classes one comparison after the other is faster than the hash of the message's class. */
+    /** Up to this many classes, a chain of {@code instanceof} checks is faster than a hash lookup. */
     private static final int MAX_COMPARED = 8;
 
     private DispatchWriter() {}
@@ -43,7 +45,7 @@ final class DispatchWriter {
         var file = new SourceFile(actor.declaration(), actor.javaLangNames(), actor.warnings());
         var type = file.begin(actor.dispatch().name())
                 .addJavadoc(
-                        "What the runtime knows of {@link $T}: its messages, its handlers, its hooks.\n",
+                        "Describes the messages, handlers and hooks of {@link $T} to the runtime.\n",
                         actor.declaration().name())
                 .superclass(ParameterizedTypeName.get(
                         Library.ACTOR_TYPE,
@@ -54,8 +56,8 @@ final class DispatchWriter {
         return file.end(type);
     }
 
-    /** A class in the generated one. In the unnamed package it would hide one of the user's that is called so, and has no other name. */
-    static ClassName nested(ActorModel actor, String name) {
+    /** Returns the name of a nested class, avoiding a user's class in the unnamed package, which can't be qualified. */
+    private static ClassName nested(ActorModel actor, String name) {
         boolean hides = actor.types().shapes().containsKey(ClassName.get("", name));
         return actor.dispatch().name().nestedClass(hides ? name + "_" : name);
     }
@@ -76,12 +78,14 @@ final class DispatchWriter {
         dispatch.addField(table(name, BehaviorNames.base(actor))
                 .addModifiers(Modifier.PRIVATE)
                 .build());
-        dispatch.addField(constant(Library.MESSAGE_SET, "MESSAGES", messages(actor)));
+        dispatch.addField(SourceFile.constant(Library.MESSAGE_SET, "MESSAGES", messages(actor)));
         if (actor.durability() instanceof Durable) {
-            dispatch.addField(constant(stateType(actor), "STATE", CodeBlock.of("new $T()", nested(actor, "State"))));
+            dispatch.addField(
+                    SourceFile.constant(stateType(actor), "STATE", CodeBlock.of("new $T()", nested(actor, "State"))));
         }
         if (actor.supervision() instanceof Supervised supervised) {
-            dispatch.addField(constant(Library.SUPERVISION, "SUPERVISION", SupervisionWriter.write(supervised)));
+            dispatch.addField(
+                    SourceFile.constant(Library.SUPERVISION, "SUPERVISION", SupervisionWriter.write(supervised)));
         }
     }
 
@@ -90,12 +94,6 @@ final class DispatchWriter {
                 Library.HANDLERS, names.model().declaration().name());
         return FieldSpec.builder(type, names.constant(), Modifier.STATIC, Modifier.FINAL)
                 .initializer("new $T()", dispatch.nestedClass(names.handlers()));
-    }
-
-    private static FieldSpec constant(TypeName type, String name, CodeBlock value) {
-        return FieldSpec.builder(type, name, Modifier.PRIVATE, Modifier.STATIC, Modifier.FINAL)
-                .initializer(value)
-                .build();
     }
 
     // MessageSet.builder()
@@ -168,10 +166,7 @@ final class DispatchWriter {
     }
 
     private static MethodSpec answer(String name, TypeName type, CodeBlock value) {
-        return MethodSpec.methodBuilder(name)
-                .addAnnotation(Override.class)
-                .addModifiers(Modifier.PUBLIC)
-                .returns(type)
+        return SourceFile.overriding(name, type)
                 .addStatement("return $L", value)
                 .build();
     }
@@ -186,22 +181,16 @@ final class DispatchWriter {
     //     return new CartContext(cell, ref(cell.target()));
     // }
     private static void addFactories(ActorModel actor, TypeSpec.Builder dispatch) {
-        dispatch.addMethod(factory("ref", actor.ref().name(), Library.TARGET, "target")
+        dispatch.addMethod(SourceFile.overriding("ref", actor.ref().name())
+                .addParameter(Library.TARGET, "target")
                 .addStatement("return new $T(target)", actor.ref().name())
                 .build());
-        dispatch.addMethod(factory("context", actor.context().name(), Library.ACTOR_CELL, "cell")
+        dispatch.addMethod(SourceFile.overriding("context", actor.context().name())
+                .addParameter(Library.ACTOR_CELL, "cell")
                 .addStatement(
                         "return new $T(cell, ref(cell.target()))",
                         actor.context().name())
                 .build());
-    }
-
-    private static MethodSpec.Builder factory(String name, ClassName type, ClassName argument, String argumentName) {
-        return MethodSpec.methodBuilder(name)
-                .addAnnotation(Override.class)
-                .addModifiers(Modifier.PUBLIC)
-                .returns(type)
-                .addParameter(argument, argumentName);
     }
 
     // @Override
@@ -255,7 +244,7 @@ final class DispatchWriter {
         var codecs = new CodecTable(exceptions.types(), nested(actor, "Encoding"), defaults);
         ArgumentsWriter.emit(actor, codecs, dispatch);
         if (actor.durability() instanceof Durable durable) {
-            StateWriter.emit(actor, durable, codecs, dispatch);
+            StateWriter.emit(actor, durable, codecs, nested(actor, "State"), dispatch);
         }
         MessageCodecsWriter.emit(actor, exceptions, codecs, dispatch);
         codecs.emit(dispatch);

@@ -5,11 +5,10 @@ import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.WildcardTypeName;
 
-/** Types as class literals and casts need them. */
+/** Erases and boxes types for use in generated class literals and casts. */
 final class Erasure {
     private Erasure() {}
 
-    /** The type without its arguments. */
     static TypeName of(TypeName type) {
         if (type instanceof ParameterizedTypeName generic) {
             return generic.rawType();
@@ -17,7 +16,7 @@ final class Erasure {
         return type instanceof ArrayTypeName array ? ArrayTypeName.of(of(array.componentType())) : type;
     }
 
-    /** Whether a cast to the type can't be checked at run time. */
+    /** Returns whether a cast to the type is unchecked. */
     static boolean isUnchecked(TypeName type) {
         return type instanceof ParameterizedTypeName generic
                 && generic.typeArguments().stream().anyMatch(each -> !isUnbounded(each));
@@ -27,7 +26,7 @@ final class Erasure {
         return argument instanceof WildcardTypeName && argument.equals(Library.any());
     }
 
-    /** Primitives boxed, {@code void} as {@code Void}: the type as an argument. */
+    /** Boxes a primitive, and converts {@code void} to {@code Void}. */
     static TypeName boxed(TypeName type) {
         if (type.equals(TypeName.VOID)) {
             return Library.VOID;

@@ -10,7 +10,6 @@ import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Encodability;
 import dev.casty.processor.model.ExceptionModel;
 import dev.casty.processor.model.ExceptionModel.Part;
-import dev.casty.processor.model.Spelling;
 import dev.casty.processor.model.TypeShape;
 import dev.casty.processor.model.TypeShape.Component;
 import dev.casty.processor.model.TypeShape.Custom;
@@ -22,23 +21,18 @@ import java.util.Map;
 import javax.lang.model.element.Modifier;
 
 /**
- * Writes how the exceptions of an actor travel: as a record of what their constructors take. Those that can't are left out, and
- * askers are told their names.
+ * Generates the codecs for an actor's exceptions, each of which is serialized as a record of its constructor arguments.
+ * Exceptions that can't be serialized are omitted, and remote callers receive their class names.
  */
 final class ExceptionsWriter {
     private final ActorModel actor;
     private final Encodability encodability;
     private final Map<ExceptionModel, ClassName> records = new LinkedHashMap<>();
 
-    /**
-     * For one actor.
-     *
-     * @param holder the class in which the records are
-     */
+    /** {@code holder} is the generated class that will contain the records. */
     ExceptionsWriter(ActorModel actor, ClassName holder) {
         this.actor = actor;
-        encodability =
-                new Encodability(actor.types(), new Spelling(actor.declaration().name()));
+        encodability = actor.serializability();
         var names = new NameAllocator();
         for (var each : actor.exceptions()) {
             if (!isCoded(each) && isEncodable(each)) {
@@ -52,12 +46,10 @@ final class ExceptionsWriter {
     }
 
     private boolean isEncodable(ExceptionModel exception) {
-        return exception.parts().stream()
-                .allMatch(
-                        each -> encodability.obstacles(each.name(), each.type()).isEmpty());
+        return exception.parts().stream().allMatch(each -> encodability.isSerializable(each.type()));
     }
 
-    /** The types of the actor, and the records. */
+    /** Returns the actor's type table, extended with the records. */
     TypeTable types() {
         var shapes = new LinkedHashMap<TypeName, TypeShape>(actor.types().shapes());
         records.forEach((exception, name) -> shapes.put(
@@ -76,7 +68,7 @@ final class ExceptionsWriter {
     CodeBlock all(CodecTable codecs) {
         var code = CodeBlock.builder();
         for (var each : actor.exceptions()) {
-            if (isCoded(each) && encodability.obstacles("", each.name()).isEmpty()) {
+            if (isCoded(each) && encodability.isSerializable(each.name())) {
                 add(code, each, CodeBlock.of("$T.of($L)", Library.EXCEPTION_CODEC, codecs.codec(each.name())));
             } else if (records.containsKey(each)) {
                 add(code, each, codec(each, records.get(each), codecs));

@@ -17,13 +17,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Writes how the fields of a durable actor are watched, written and read. */
+/** Generates the code that detects changes to a durable actor's fields, and that serializes and restores them. */
 final class FieldStateWriter {
     private final ActorModel actor;
     private final List<Field> fields;
     private final CodecTable codecs;
     private final ValueCode values;
-    /** The numbers of the fields, by how it is noticed that they have changed. */
+    /** The field indexes, grouped by change detection strategy. */
     private final Map<Detection, List<Integer>> numbers = new EnumMap<>(Detection.class);
 
     FieldStateWriter(ActorModel actor, List<Field> fields, CodecTable codecs) {
@@ -53,7 +53,7 @@ final class FieldStateWriter {
     }
 
     private MethodSpec.Builder perField(String name, TypeName returned) {
-        return StateWriter.overriding(name, returned)
+        return SourceFile.overriding(name, returned)
                 .addParameter(actor.declaration().name(), "actor")
                 .addParameter(TypeName.INT, "field");
     }
@@ -69,7 +69,7 @@ final class FieldStateWriter {
     //         default -> Detection.ENCODING;
     //     };
     private MethodSpec detection() {
-        var method = StateWriter.overriding("detection", Library.DETECTION).addParameter(TypeName.INT, "field");
+        var method = SourceFile.overriding("detection", Library.DETECTION).addParameter(TypeName.INT, "field");
         if (numbers.keySet().stream().allMatch(each -> each == Detection.ENCODING)) {
             return method.addStatement("return $T.ENCODING", Library.DETECTION).build();
         }
@@ -137,7 +137,7 @@ final class FieldStateWriter {
                 .build();
     }
 
-    /** What is written whole now may have been written as edits by an earlier version of the class. */
+    /** Even a field that is now stored whole may have edits in the journal from an earlier version of the class. */
     private CodeBlock recorded(Field field, ClassName as) {
         var value = actorsField(field);
         var arguments = ((Plain) codecs.types().shape(field.type())).arguments();
@@ -204,7 +204,7 @@ final class FieldStateWriter {
         return codecs.anyOrder((Plain) codecs.types().shape(field.type()));
     }
 
-    /** Final collections stay the same object. */
+    /** A final collection keeps its identity, and only its contents are replaced. */
     private boolean isRefilled(Field field) {
         return field.isFinal() && isCollection(field);
     }

@@ -11,17 +11,15 @@ import javax.annotation.processing.Filer;
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.tools.StandardLocation;
 
-/** A file to generate, of one originating element. */
+/** A source, class or resource file that the processor writes, with exactly one originating element. */
 public sealed interface GeneratedFile {
-    /** Writes it. */
     void writeTo(Filer filer) throws IOException;
 
-    /** Writes it in the form that the build tool needs. */
+    /** Writes the file in the form that the build tool needs. */
     default void writeTo(ProcessingEnvironment environment) throws IOException {
         writeTo(environment.getFiler());
     }
 
-    /** A source file. */
     record Source(JavaFile file) implements GeneratedFile {
         @Override
         public void writeTo(Filer filer) throws IOException {
@@ -65,11 +63,10 @@ public sealed interface GeneratedFile {
     }
 
     /**
-     * A file beside the classes, in the folder {@code META-INF}.
+     * A resource in the class output.
      *
      * @param owner the actor
-     * @param path where it is, below that folder
-     * @param text what the file says
+     * @param path the path relative to {@code META-INF}
      */
     record Resource(Declaration owner, String path, String text) implements GeneratedFile {
         @Override

@@ -1,7 +1,6 @@
 package dev.casty.processor.generate;
 
 import com.palantir.javapoet.ClassName;
-import dev.casty.processor.generate.GeneratedFile.Source;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Declaration;
 import dev.casty.processor.model.Durability.Durable;
@@ -13,28 +12,31 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The files to generate. Where a name is taken there is none. */
+/**
+ * The entry point of code generation, which returns the files for an actor or union. It skips any class whose name is
+ * already taken.
+ */
 public final class Generator {
     private Generator() {}
 
     /**
-     * The files of an actor: all that is sound of it, whatever mistakes there are.
+     * Returns an actor's files. If the actor has errors, they cover only the parts that will compile.
      *
-     * @param flawless whether there are none
+     * @param flawless whether the actor has no errors
      */
     public static List<GeneratedFile> generate(ActorModel actor, boolean flawless) {
         var sound = SoundParts.of(actor, flawless);
         var files = new ArrayList<GeneratedFile>();
         if (actor.ref().isFree()) {
-            files.add(new Source(RefWriter.write(sound)));
+            files.add(new GeneratedFile.Source(RefWriter.write(sound)));
         }
         if (actor.context().isFree()) {
-            files.add(new Source(ContextWriter.write(sound)));
+            files.add(new GeneratedFile.Source(ContextWriter.write(sound)));
         }
-        // A table of a class that can't be named would be a mistake of its own.
+        // The dispatch class of a private actor wouldn't compile.
         if (actor.dispatch().isFree() && actor.declaration().reach() != Visibility.PRIVATE) {
             var defaults = new KotlinDefaults(actor.dispatch().name());
-            files.add(new Source(DispatchWriter.write(sound, defaults)));
+            files.add(new GeneratedFile.Source(DispatchWriter.write(sound, defaults)));
             defaults.file(actor.declaration()).ifPresent(files::add);
         }
         if (flawless) {
@@ -44,12 +46,12 @@ public final class Generator {
         return files;
     }
 
-    /** What is persisted of an actor and how its changes are noticed, for people; empty if it is not durable. */
+    /** Describes an actor's persisted fields and their change detection; empty if it is not durable. */
     public static Optional<String> state(ActorModel actor) {
         return Optional.of(SchemaWriter.writeState(actor)).filter(each -> !each.isEmpty());
     }
 
-    /** What would make a durable actor cheaper, for people; empty if nothing is known. */
+    /** Returns a performance hint for a durable actor, if there is one. */
     public static Optional<String> hint(ActorModel actor) {
         if (!(actor.durability() instanceof Durable durable)) {
             return Optional.empty();
@@ -60,25 +62,26 @@ public final class Generator {
                 .toList();
         return costly.isEmpty()
                 ? Optional.empty()
-                : Optional.of("final in " + actor.declaration().label() + ", and so encoded after each message: "
-                        + String.join(", ", costly) + ". Without final, a collection records its own edits");
+                : Optional.of("these collections in " + actor.declaration().label()
+                        + " are final, so they are serialized after each message: " + String.join(", ", costly)
+                        + ". Remove final to persist only their changes");
     }
 
     /**
-     * An empty class for an actor or a union that waits for another processor. Without a new file the compiler goes no
-     * further round, and all that names the ref or the context would be an error beside the one that there is.
+     * Returns an empty placeholder class for a deferred actor or union. Without a new file the compiler runs no further
+     * round, and every reference to the ref or context would become a follow-up error.
      */
     public static GeneratedFile pending(Declaration owner) {
         var file = new SourceFile(owner, Set.of(), Set.of());
         var name = String.join("_", owner.name().simpleNames()) + "Pending";
         var type = file.begin(ClassName.get(owner.name().packageName(), name))
                 .addJavadoc(
-                        "Empty: {@link $T} waited for what another annotation processor generates.\n", owner.name());
-        return new Source(file.end(type));
+                        "A placeholder that deferred {@link $T} until other annotation processors had run.\n",
+                        owner.name());
+        return new GeneratedFile.Source(file.end(type));
     }
 
-    /** The files of a union. */
     public static List<GeneratedFile> generate(UnionModel union) {
-        return union.ref().isFree() ? List.of(new Source(UnionRefWriter.write(union))) : List.of();
+        return union.ref().isFree() ? List.of(new GeneratedFile.Source(UnionRefWriter.write(union))) : List.of();
     }
 }

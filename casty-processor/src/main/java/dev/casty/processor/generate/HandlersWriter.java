@@ -21,11 +21,11 @@ import java.util.stream.Collectors;
 import javax.lang.model.element.Modifier;
 
 /**
- * Writes the handlers of one behaviour: a switch from a message's number to the call. Where there are many, the switch is
- * split into methods by ranges of numbers, because the JIT compiles no method above 8000 bytes.
+ * Generates the handler table of one behavior: a switch from message number to handler call. A large switch is split
+ * into several methods, because the JIT doesn't compile methods larger than 8000 bytes.
  */
 final class HandlersWriter {
-    /** How many messages one method handles: a case takes up to 40 bytes. */
+    /** The maximum number of messages per method. A case takes up to 40 bytes. */
     private static final int MAX_CASES = 128;
 
     private final BehaviorNames names;
@@ -42,7 +42,7 @@ final class HandlersWriter {
         return new HandlersWriter(actor, names).write();
     }
 
-    /** The messages that get the same treatment. */
+    /** The messages that share one case body. */
     private record Branch(CodeBlock body, List<Integer> numbers) {
         String labels() {
             return numbers.stream().map(String::valueOf).collect(Collectors.joining(", "));
@@ -51,8 +51,7 @@ final class HandlersWriter {
 
     // private static final class CheckedOutHandlers extends Handlers<Cart.CheckedOut> {
     private TypeSpec write() {
-        var type = TypeSpec.classBuilder(names.handlers())
-                .addModifiers(Modifier.PRIVATE, Modifier.STATIC, Modifier.FINAL)
+        var type = SourceFile.nestedClass(names.handlers())
                 .superclass(ParameterizedTypeName.get(Library.HANDLERS, receiverClass()));
         type.addMethod(name());
         type.addMethod(numberOf());
@@ -79,10 +78,7 @@ final class HandlersWriter {
     //     return "Cart.CheckedOut";
     // }
     private MethodSpec name() {
-        return MethodSpec.methodBuilder("name")
-                .addAnnotation(Override.class)
-                .addModifiers(Modifier.PUBLIC)
-                .returns(String.class)
+        return SourceFile.overriding("name", ClassName.get(String.class))
                 .addStatement("return $S", names.model().declaration().label())
                 .build();
     }
@@ -92,10 +88,7 @@ final class HandlersWriter {
     //     return CartDispatch.numberOfMessage(message);
     // }
     private MethodSpec numberOf() {
-        return MethodSpec.methodBuilder("numberOf")
-                .addAnnotation(Override.class)
-                .addModifiers(Modifier.PUBLIC)
-                .returns(TypeName.INT)
+        return SourceFile.overriding("numberOf", TypeName.INT)
                 .addParameter(Object.class, "message")
                 .addStatement("return $T.numberOfMessage(message)", dispatch)
                 .build();
@@ -205,7 +198,7 @@ final class HandlersWriter {
         return CodeBlock.of("$L;\nreturn $T.$L;\n", call, Library.OUTCOME, outcome);
     }
 
-    /** Whether a message with type arguments is cast to them, which nothing checks but the protocol. */
+    /** Returns whether a message is cast to a generic type, which only the ref's signatures guarantee. */
     private boolean isUnchecked() {
         return cases().stream()
                 .anyMatch(each -> each.choice() instanceof Handled(var handler, var fit)
@@ -220,11 +213,8 @@ final class HandlersWriter {
     //     };
     // }
     private MethodSpec handlerOf() {
-        var method = MethodSpec.methodBuilder("handlerOf")
-                .addAnnotation(Override.class)
-                .addModifiers(Modifier.PUBLIC)
-                .returns(String.class)
-                .addParameter(TypeName.INT, "message");
+        var method =
+                SourceFile.overriding("handlerOf", ClassName.get(String.class)).addParameter(TypeName.INT, "message");
         var labels = labels();
         if (labels.isEmpty()) {
             return method.addStatement("return $S", "").build();
@@ -236,7 +226,7 @@ final class HandlersWriter {
                 .build();
     }
 
-    /** From what a handler is called to the numbers of its messages. */
+    /** Maps each handler's label to its comma-separated message numbers. */
     private Map<String, String> labels() {
         var labels = new LinkedHashMap<String, String>();
         for (int number = 0; number < cases().size(); number++) {

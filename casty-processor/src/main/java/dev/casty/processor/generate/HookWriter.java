@@ -5,9 +5,8 @@ import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Hook;
-import javax.lang.model.element.Modifier;
 
-/** Writes the calls of an actor's hooks. */
+/** Generates the dispatch methods that call an actor's lifecycle hooks. */
 final class HookWriter {
     private HookWriter() {}
 
@@ -42,10 +41,7 @@ final class HookWriter {
     //     return actor.decide(child, cause);
     // }
     private static void addChildFailed(ActorModel actor, Hook hook, TypeSpec.Builder dispatch) {
-        dispatch.addMethod(MethodSpec.methodBuilder("decidesChildFailures")
-                .addAnnotation(Override.class)
-                .addModifiers(Modifier.PUBLIC)
-                .returns(TypeName.BOOLEAN)
+        dispatch.addMethod(SourceFile.overriding("decidesChildFailures", TypeName.BOOLEAN)
                 .addStatement("return true")
                 .build());
         dispatch.addMethod(call(
@@ -62,9 +58,7 @@ final class HookWriter {
     //     actor.begin((CartContext) context);
     // }
     private static MethodSpec.Builder begin(String name, ActorModel actor) {
-        return MethodSpec.methodBuilder(name)
-                .addAnnotation(Override.class)
-                .addModifiers(Modifier.PUBLIC)
+        return SourceFile.overriding(name)
                 .addException(Library.THROWABLE)
                 .addParameter(actor.declaration().name(), "actor");
     }

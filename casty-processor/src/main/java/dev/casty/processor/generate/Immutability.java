@@ -19,12 +19,12 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Which types have only values that can't change themselves: primitives and the JDK's values, enums, refs, recipients and
- * askers, and records, sealed types and {@code Optional}s of such. A field of one has changed only if something else stands in it.
+ * Decides whether a type is deeply immutable, so that a field of that type changes only by assignment. Immutable types
+ * are primitives, JDK value types, enums, refs, {@code Recipient} and {@code ReplyTo}, and records, sealed types and
+ * {@code Optional}s of these.
  *
- * <p>A ref is written as an address, and two that are not equal may have the same one: that of an actor that has stopped, and that
- * of the next one with its path. So edits that name a key must not name it by a ref: replayed, the removal of the one
- * would remove the other.
+ * <p>Refs don't qualify as keys of tracked collections. A ref is serialized as an address, which a stopped actor shares
+ * with its successor at the same path, so replaying the removal of one would remove the other.
  */
 final class Immutability {
     private final TypeTable types;
@@ -40,12 +40,12 @@ final class Immutability {
         return new Immutability(types, true).holds(type);
     }
 
-    /** Whether values are immutable, and those that differ are written differently. */
+    /** Returns whether values are immutable and distinct values have distinct encodings. */
     static boolean isKey(TypeTable types, TypeName type) {
         return new Immutability(types, false).holds(type);
     }
 
-    /** A type that contains itself is immutable if the rest of it is. */
+    /** A recursive type is immutable if the rest of it is. */
     private boolean holds(TypeName annotated) {
         var type = annotated.withoutAnnotations();
         if (!seen.add(type)) {

@@ -5,7 +5,6 @@ import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.NameAllocator;
 import com.palantir.javapoet.TypeName;
 import dev.casty.processor.generate.BridgeClassWriter.Bridge;
-import dev.casty.processor.generate.GeneratedFile.Bytecode;
 import dev.casty.processor.model.Declaration;
 import dev.casty.processor.model.KotlinType.Argument;
 import dev.casty.processor.model.KotlinType.DataClass;
@@ -51,6 +50,6 @@ final class KotlinDefaults {
     Optional<GeneratedFile> file(Declaration owner) {
         return bridges.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Bytecode(owner, holder, List.copyOf(bridges.values())));
+                : Optional.of(new GeneratedFile.Bytecode(owner, holder, List.copyOf(bridges.values())));
     }
 }

@@ -5,7 +5,7 @@ import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.WildcardTypeName;
 
-/** The classes that generated code calls. */
+/** The names of the Casty and JDK classes that generated code refers to. */
 final class Library {
     static final ClassName ACTOR_REF = api("ActorRef");
     static final ClassName ACTOR_SPEC = api("ActorSpec");

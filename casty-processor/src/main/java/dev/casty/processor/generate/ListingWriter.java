@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Lists an actor, so that another node or a journal can name it: in a file of its own, which nothing but its class decides. So the
- * list is whole however the program is compiled, one file after the other or module by module, and put together.
+ * Generates the resources through which the runtime finds an actor class by its stable name. Each actor has its own
+ * files, so the index is complete after incremental builds and when modules are merged into one jar.
  */
 final class ListingWriter {
     private ListingWriter() {}
@@ -17,7 +17,7 @@ final class ListingWriter {
     // META-INF/casty/actors/demo.Cart
     //
     // demo.CartDispatch
-    /** None for an older version of a class: its name is that of today's. */
+    /** An older version of a class gets no files, because the current version has the same stable name. */
     static List<Resource> write(ActorModel actor) {
         if (actor.mayShareNames()) {
             return List.of();
@@ -39,7 +39,7 @@ final class ListingWriter {
     // META-INF/native-image/dev.casty/demo.CartDispatch/reflect-config.json
     //
     // [{"name": "demo.CartDispatch", "fields": [{"name": "TYPE"}]}]
-    /** By its listing the runtime reads a field. In a native image only that works of which its builder was told. */
+    /** The runtime reads the field {@code TYPE} reflectively, which a native image allows only if it is registered. */
     private static Resource reflection(ActorModel actor, String table) {
         return new Resource(
                 actor.declaration(),
@@ -47,7 +47,7 @@ final class ListingWriter {
                 "[{\"name\": \"" + table + "\", \"fields\": [{\"name\": \"TYPE\"}]}]\n");
     }
 
-    /** {@code dev.casty.runtime.host.ListedActors} does the same. */
+    /** Must agree with the runtime's lookup of these resources. */
     private static String fileName(String name) {
         return URLEncoder.encode(name, StandardCharsets.UTF_8)
                 .replace("%24", "$")

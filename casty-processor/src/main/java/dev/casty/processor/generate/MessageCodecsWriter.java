@@ -1,18 +1,15 @@
 package dev.casty.processor.generate;
 
 import com.palantir.javapoet.CodeBlock;
-import com.palantir.javapoet.FieldSpec;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Encodability;
 import dev.casty.processor.model.Message;
-import dev.casty.processor.model.Spelling;
-import javax.lang.model.element.Modifier;
 
 /**
- * Writes by which codecs the messages, replies and exceptions of an actor travel. In a class of its own, which nobody loads before the
- * first one does. What can't be written says why when it is to be: a message that stays on its machine needs no codec.
+ * Generates the class {@code Wire}, which holds the codecs for an actor's messages, replies and exceptions and is
+ * loaded on first use. An unserializable type fails only when it is serialized, because local messages need no codec.
  */
 final class MessageCodecsWriter {
     private final ActorModel actor;
@@ -22,8 +19,7 @@ final class MessageCodecsWriter {
     private MessageCodecsWriter(ActorModel actor, CodecTable codecs) {
         this.actor = actor;
         this.codecs = codecs;
-        encodability =
-                new Encodability(actor.types(), new Spelling(actor.declaration().name()));
+        encodability = actor.serializability();
     }
 
     // private static final class Wire {
@@ -38,10 +34,8 @@ final class MessageCodecsWriter {
     // }
     static void emit(ActorModel actor, ExceptionsWriter exceptions, CodecTable codecs, TypeSpec.Builder dispatch) {
         var all = new MessageCodecsWriter(actor, codecs).all(exceptions.all(codecs));
-        dispatch.addType(TypeSpec.classBuilder("Wire")
-                .addModifiers(Modifier.PRIVATE, Modifier.STATIC, Modifier.FINAL)
-                .addField(FieldSpec.builder(
-                                Library.MESSAGE_CODECS, "CODECS", Modifier.PRIVATE, Modifier.STATIC, Modifier.FINAL)
+        dispatch.addType(SourceFile.nestedClass("Wire")
+                .addField(SourceFile.constant(Library.MESSAGE_CODECS, "CODECS")
                         .initializer(all)
                         .build())
                 .addTypes(exceptions.records())
@@ -55,7 +49,7 @@ final class MessageCodecsWriter {
                     "\n.message($S, $L, $S, $L, $S)",
                     each.stableName(),
                     codec(each.label(), each.type()),
-                    signature(each.label(), each.type()),
+                    signature(each.type()),
                     reply(each),
                     replySignature(each));
         }
@@ -69,15 +63,11 @@ final class MessageCodecsWriter {
     }
 
     private String replySignature(Message message) {
-        return message.reply().equals(TypeName.VOID)
-                ? SignatureWriter.UNKNOWN
-                : signature("the reply to " + message.label(), message.reply());
+        return message.reply().equals(TypeName.VOID) ? SignatureWriter.UNKNOWN : signature(message.reply());
     }
 
-    private String signature(String what, TypeName type) {
-        return encodability.obstacles(what, type).isEmpty()
-                ? SignatureWriter.of(actor.types(), type)
-                : SignatureWriter.UNKNOWN;
+    private String signature(TypeName type) {
+        return encodability.isSerializable(type) ? SignatureWriter.of(actor.types(), type) : SignatureWriter.UNKNOWN;
     }
 
     // MessageCodecs.unencodable("Add", "Add.sink -> OutputStream", "OutputStream has no encoding")

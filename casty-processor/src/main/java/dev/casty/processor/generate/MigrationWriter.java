@@ -37,7 +37,7 @@ final class MigrationWriter {
 
     void emit(TypeSpec.Builder state) {
         if (durable.version() > 1) {
-            state.addMethod(StateWriter.overriding("version", TypeName.INT)
+            state.addMethod(SourceFile.overriding("version", TypeName.INT)
                     .addStatement("return $L", durable.version())
                     .build());
         }
@@ -57,7 +57,7 @@ final class MigrationWriter {
     //     }
     //     return true;
     private MethodSpec dispatch() {
-        var method = StateWriter.overriding("migrate", TypeName.BOOLEAN)
+        var method = SourceFile.overriding("migrate", TypeName.BOOLEAN)
                 .addParameter(TypeName.INT, "from")
                 .addParameter(STORED_FIELDS, "fields")
                 .addException(Exception.class)

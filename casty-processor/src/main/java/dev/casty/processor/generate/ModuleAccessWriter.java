@@ -9,17 +9,16 @@ import java.lang.invoke.MethodHandles;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.Modifier;
 
-/** Writes the class by which a named module opens a package with actors to the runtime. */
+/** Generates the service class through which a named module opens a package with actors to the runtime. */
 public final class ModuleAccessWriter {
     private ModuleAccessWriter() {}
 
-    /** The name of the class of a package: {@code module-info.java} has to say it, so it is always the same. */
+    /** Returns the class's name, which is fixed because {@code module-info.java} has to list it. */
     public static ClassName name(String packageName) {
         return ClassName.get(packageName, "CastyActorTypes");
     }
 
-    // /** Opens the actors of this package to the runtime, for a node that is asked for one by the name of its class.
-    // */
+    // /** Lets the runtime look up the actors of this package by class name. */
     // @Generated("dev.casty.processor")
     // public final class CastyActorTypes extends ModuleAccess {
     //     /** For {@code ServiceLoader}. */
@@ -29,9 +28,7 @@ public final class ModuleAccessWriter {
     // }
     public static JavaFile write(ClassName name, Element actors) {
         var access = TypeSpec.classBuilder(name)
-                .addJavadoc(
-                        "Opens the actors of this package to the runtime, for a node that is asked for one by the name"
-                                + " of its class.\n")
+                .addJavadoc("Lets the runtime look up the actors of this package by class name.\n")
                 .addAnnotation(AnnotationSpec.builder(Library.GENERATED)
                         .addMember("value", "$S", "dev.casty.processor")
                         .build())

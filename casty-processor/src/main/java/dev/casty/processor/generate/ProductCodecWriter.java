@@ -1,7 +1,6 @@
 package dev.casty.processor.generate;
 
 import com.palantir.javapoet.CodeBlock;
-import com.palantir.javapoet.FieldSpec;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.NameAllocator;
 import com.palantir.javapoet.ParameterizedTypeName;
@@ -14,12 +13,11 @@ import dev.casty.processor.model.TypeShape.Product;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import javax.lang.model.element.Modifier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the codec of a record with components: a map from their names to their values. They are read in the order in which
- * they were written; whatever comes out of that order (another version of the record has written it) is found by name.
+ * Generates the codec of a record or data class, which is serialized as a map from component names to values. Reading
+ * expects declaration order, and falls back to matching by name for data from another version.
  */
 final class ProductCodecWriter {
     private final String name;
@@ -39,7 +37,7 @@ final class ProductCodecWriter {
         values = new ValueCode(codecs);
         List.of("in", "out", "value", "left").forEach(names::newName);
         components.forEach(each -> names.newName(CodecNames.variable(each.name()), each));
-        // By the same allocator: without capitals a constant is called like its variable, which would hide it.
+        // Use the same allocator: in scripts without case, a variable would otherwise shadow its constant.
         components.forEach(each -> names.newName(CodecNames.constant(each.name()), each.name()));
         kotlin = data == null ? null : new DataClassCode(codecs, type, data, names);
     }
@@ -51,11 +49,9 @@ final class ProductCodecWriter {
     // private static final class PointCodec implements Codec<Point> {
     //     private static final Key X = Key.of("x");
     private TypeSpec write() {
-        var codec = TypeSpec.classBuilder(name)
-                .addModifiers(Modifier.PRIVATE, Modifier.STATIC, Modifier.FINAL)
-                .addSuperinterface(ParameterizedTypeName.get(Library.CODEC, type));
+        var codec = SourceFile.nestedClass(name).addSuperinterface(ParameterizedTypeName.get(Library.CODEC, type));
         for (var each : components) {
-            codec.addField(FieldSpec.builder(Library.KEY, key(each), Modifier.PRIVATE, Modifier.STATIC, Modifier.FINAL)
+            codec.addField(SourceFile.constant(Library.KEY, key(each))
                     .initializer("$T.of($S)", Library.KEY, each.stableName())
                     .build());
         }
@@ -74,9 +70,7 @@ final class ProductCodecWriter {
     //     out.packInt(value.x());
     //     ...
     private MethodSpec writeMethod() {
-        var method = MethodSpec.methodBuilder("write")
-                .addAnnotation(Override.class)
-                .addModifiers(Modifier.PUBLIC)
+        var method = SourceFile.overriding("write")
                 .addParameter(Library.PACKER, "out")
                 .addParameter(type, "value");
         var verification = kotlin == null ? CodeBlock.of("") : kotlin.verifyDerived(localType(), constructor());
@@ -114,13 +108,10 @@ final class ProductCodecWriter {
     //     in.leave();
     //     return new Point(x);
     //
-    // Of a record with wildcards, for which no arguments could be inferred, or others:
+    // A record with wildcards is created raw, because its type arguments can't be inferred:
     //     return new Pair(left, right);
     private MethodSpec readMethod() {
-        var method = MethodSpec.methodBuilder("read")
-                .addAnnotation(Override.class)
-                .addModifiers(Modifier.PUBLIC)
-                .returns(type)
+        var method = SourceFile.overriding("read", type)
                 .addParameter(Library.UNPACKER, "in")
                 .addStatement("in.enter()");
         if (hasWildcard()) {

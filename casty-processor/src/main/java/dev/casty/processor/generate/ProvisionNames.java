@@ -16,7 +16,7 @@ final class ProvisionNames {
     private final Map<String, Provision> provisions = new LinkedHashMap<>();
     private final Map<String, Constructor> signatures = new LinkedHashMap<>();
 
-    /** Constructors that take the same share a constant. */
+    /** Identical parameters of different constructors share a constant. */
     private record Key(String parameter, TypeName type, String name, boolean canMiss) {
         static Key of(Provision provision) {
             return new Key(provision.parameter().name(), provision.type(), provision.name(), provision.canMiss());
@@ -47,7 +47,7 @@ final class ProvisionNames {
         return new ProvisionNames(actor);
     }
 
-    /** What each constant stands for. */
+    /** Returns the provided parameters, by the name of their constant. */
     Map<String, Provision> all() {
         return provisions;
     }
@@ -57,12 +57,12 @@ final class ProvisionNames {
         return signatures;
     }
 
-    /** The constant for a parameter. */
+    /** Returns the name of a parameter's constant. */
     String of(Provision provision) {
         return Objects.requireNonNull(constants.get(Key.of(provision)));
     }
 
-    /** Those of what is required by all these constructors, and can't be missed. */
+    /** Returns the constants of the dependencies that all of these constructors require. */
     List<String> inAll(List<Constructor> constructors) {
         return provisions.entrySet().stream()
                 .filter(each -> !each.getValue().canMiss())

@@ -60,7 +60,7 @@ final class ProvisionsWriter {
         var parameterTypes = constructor.parameters().stream()
                 .map(each -> CodeBlock.of("$T.class", erased(each.type(), constructor)))
                 .collect(CodeBlock.joining(", "));
-        return FieldSpec.builder(ACTOR_CONSTRUCTOR, constant, Modifier.PRIVATE, Modifier.STATIC, Modifier.FINAL)
+        return SourceFile.constant(ACTOR_CONSTRUCTOR, constant)
                 .initializer(
                         "$T.of($T.class, $T.of($L), $L)",
                         ACTOR_CONSTRUCTOR,
@@ -90,10 +90,8 @@ final class ProvisionsWriter {
     //     return List.of(CONSTRUCTOR);
     // }
     private MethodSpec injectedConstructors() {
-        return MethodSpec.methodBuilder("injectedConstructors")
-                .addAnnotation(Override.class)
-                .addModifiers(Modifier.PUBLIC)
-                .returns(ParameterizedTypeName.get(ClassName.get(List.class), ACTOR_CONSTRUCTOR))
+        return SourceFile.overriding(
+                        "injectedConstructors", ParameterizedTypeName.get(ClassName.get(List.class), ACTOR_CONSTRUCTOR))
                 .addStatement(
                         "return $T.of($L)",
                         List.class,
@@ -103,12 +101,7 @@ final class ProvisionsWriter {
 
     // private static final Requirement<Bank> BANK = new Requirement<>("Payment", "bank", Bank.class, "", false);
     private FieldSpec requirement(String constant, Provision provision) {
-        return FieldSpec.builder(
-                        ParameterizedTypeName.get(Library.REQUIREMENT, provision.type()),
-                        constant,
-                        Modifier.PRIVATE,
-                        Modifier.STATIC,
-                        Modifier.FINAL)
+        return SourceFile.constant(ParameterizedTypeName.get(Library.REQUIREMENT, provision.type()), constant)
                 .initializer(
                         "new $T<>($S, $S, $L, $S, $L)",
                         Library.REQUIREMENT,
@@ -148,11 +141,11 @@ final class ProvisionsWriter {
     //     return List.of(BANK);
     // }
     private static MethodSpec requirements(List<String> constants) {
-        return MethodSpec.methodBuilder("requirements")
-                .addAnnotation(Override.class)
-                .addModifiers(Modifier.PUBLIC)
-                .returns(ParameterizedTypeName.get(
-                        ClassName.get(List.class), ParameterizedTypeName.get(Library.REQUIREMENT, Library.any())))
+        return SourceFile.overriding(
+                        "requirements",
+                        ParameterizedTypeName.get(
+                                ClassName.get(List.class),
+                                ParameterizedTypeName.get(Library.REQUIREMENT, Library.any())))
                 .addStatement("return $T.of($L)", List.class, String.join(", ", constants))
                 .build();
     }
@@ -206,7 +199,7 @@ final class ProvisionsWriter {
 
     // () -> new Cart(userId)
     // PaymentDispatch.make(account)
-    /** An actor's constructor with its arguments, each of which is a variable of its parameter's name. */
+    /** Returns an actor factory for a constructor. Each argument must be in a variable with its parameter's name. */
     static CodeBlock factory(ActorModel actor, Constructor constructor) {
         var arguments = constructor.arguments().stream().map(Parameter::name).collect(Collectors.joining(", "));
         return constructor.provisions().isEmpty()
@@ -214,7 +207,7 @@ final class ProvisionsWriter {
                 : CodeBlock.of("$T.make($L)", actor.dispatch().name(), arguments);
     }
 
-    /** Whether a system can lack what the actor needs, whichever constructor is called. */
+    /** Returns whether the actor has a dependency that every constructor requires. */
     static boolean isRequiring(ActorModel actor) {
         return !ProvisionNames.of(actor).inAll(actor.constructors()).isEmpty();
     }

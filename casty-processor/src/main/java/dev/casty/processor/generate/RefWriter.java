@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import javax.lang.model.element.Modifier;
 
-/** Writes the ref of an actor: how others see it. */
+/** Generates an actor's ref class, with its {@code spec} factories and typed {@code send} and {@code ask} methods. */
 final class RefWriter {
     private static final List<Rule<ActorModel>> RULES = List.of(
             RefWriter::addConstructor,
@@ -35,7 +35,7 @@ final class RefWriter {
         var file = new SourceFile(actor.declaration(), actor.javaLangNames(), actor.warnings());
         var type = file.beginVisible(actor.ref().name())
                 .addJavadoc(
-                        "How others see {@link $T}: what can be sent to it and asked of it.\n",
+                        "A reference to a {@link $T} actor, with typed methods to send and ask.\n",
                         actor.declaration().name())
                 .superclass(Library.GENERATED_REF);
         soleSealedType(actor)
@@ -44,7 +44,7 @@ final class RefWriter {
         return file.end(type);
     }
 
-    /** The sealed type that the protocol consists of, if it is just one. */
+    /** Returns the sealed type, if it is the only member of the protocol. */
     private static Optional<Supertype> soleSealedType(ActorModel actor) {
         var members = actor.protocol().members();
         return members.size() == 1 && members.get(0).form() == MessageForm.SEALED
@@ -79,8 +79,7 @@ final class RefWriter {
         var actorClass = actor.declaration().name();
         var method = MethodSpec.methodBuilder("spec")
                 .addJavadoc(
-                        "A recipe for a {@link $T} made with these arguments, for {@code actor(...)} of a system or a"
-                                + " context.\n",
+                        "Returns a spec for a {@link $T} with these arguments, to pass to {@code actor(...)}.\n",
                         actorClass)
                 .addModifiers(Visible.factory(constructor.visibility().and(constructor.reach())))
                 .addModifiers(Modifier.STATIC)
@@ -101,7 +100,7 @@ final class RefWriter {
                 .build();
     }
 
-    /** What the compiler has told the author of the constructor it need not say again of generated code. */
+    /** The compiler has already warned about the constructor, so it shouldn't warn again in generated code. */
     private static void addVarargsAnnotations(Constructor constructor, MethodSpec.Builder method) {
         if (!constructor.varargs()) {
             return;
@@ -122,7 +121,7 @@ final class RefWriter {
     // }
     private static void addCodec(ActorModel actor, TypeSpec.Builder ref) {
         ref.addMethod(MethodSpec.methodBuilder("codec")
-                .addJavadoc("How a ref is written, and found again where it is read.\n")
+                .addJavadoc("Returns the codec for refs of this type.\n")
                 .addModifiers(Visible.factory(actor.declaration().reach()))
                 .addModifiers(Modifier.STATIC)
                 .returns(ParameterizedTypeName.get(Library.CODEC, actor.ref().name()))

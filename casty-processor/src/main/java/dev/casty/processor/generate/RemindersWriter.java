@@ -6,13 +6,15 @@ import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Encodability;
-import dev.casty.processor.model.Spelling;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 
-/** Writes how a durable actor reminds itself. For messages that can't be kept the methods are there, too, and a call of them does not compile. */
+/**
+ * Generates the reminder methods of a durable actor's context. For an unserializable message they declare a checked
+ * exception, so that a call doesn't compile.
+ */
 final class RemindersWriter {
     private static final ParameterSpec NAME =
             ParameterSpec.builder(String.class, "name").build();
@@ -28,12 +30,11 @@ final class RemindersWriter {
     private final Encodability encodability;
 
     RemindersWriter(ActorModel actor) {
-        encodability =
-                new Encodability(actor.types(), new Spelling(actor.declaration().name()));
+        encodability = actor.serializability();
     }
 
     void add(TypeName message, Modifier[] modifiers, TypeSpec.Builder context) {
-        boolean isKept = encodability.obstacles("message", message).isEmpty();
+        boolean isKept = encodability.isSerializable(message);
         Stream.of(
                         method("remind", "remindOnce", List.of(NAME, DELAY), message, isKept),
                         method("remind", "remindOnce", List.of(NAME, TIME), message, isKept),

@@ -3,8 +3,6 @@ package dev.casty.processor.generate;
 import static java.util.stream.Collectors.joining;
 
 import com.palantir.javapoet.CodeBlock;
-import com.palantir.javapoet.FieldSpec;
-import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.NameAllocator;
 import com.palantir.javapoet.TypeSpec;
 import dev.casty.processor.model.ActorModel;
@@ -21,7 +19,6 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.TreeMap;
-import javax.lang.model.element.Modifier;
 
 /** Writes the {@code @Retry} settings of an actor's handlers. Adds nothing to an actor without the annotation. */
 final class RetryWriter {
@@ -47,18 +44,14 @@ final class RetryWriter {
             var first = messages.getFirst();
             var constant =
                     names.newName(CodecNames.constant(first.handler().method().name()) + "_RETRY");
-            dispatch.addField(FieldSpec.builder(
-                            Library.RETRY_SETTINGS, constant, Modifier.PRIVATE, Modifier.STATIC, Modifier.FINAL)
+            dispatch.addField(SourceFile.constant(Library.RETRY_SETTINGS, constant)
                     .initializer(settings(first.retry()))
                     .build());
             var numbers =
                     messages.stream().map(each -> String.valueOf(each.number())).collect(joining(", "));
             body.add("case $L -> $L;\n", numbers, constant);
         }
-        dispatch.addMethod(MethodSpec.methodBuilder("retry")
-                .addAnnotation(Override.class)
-                .addModifiers(Modifier.PUBLIC)
-                .returns(Library.RETRY_SETTINGS)
+        dispatch.addMethod(SourceFile.overriding("retry", Library.RETRY_SETTINGS)
                 .addParameter(int.class, "message")
                 .addCode(body.add("default -> $T.NONE;\n$<};\n", Library.RETRY_SETTINGS)
                         .build())

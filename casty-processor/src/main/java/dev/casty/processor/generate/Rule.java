@@ -2,13 +2,12 @@ package dev.casty.processor.generate;
 
 import com.palantir.javapoet.TypeSpec;
 
-/** One kind of members of a generated class. An emitter is a list of them, in the order in which the members stand. */
+/** Adds one kind of member to a generated class. A writer applies a list of these in the order of the members. */
 @FunctionalInterface
 interface Rule<M> {
-    /** Adds what the model asks for; nothing, if the rule doesn't apply. */
+    /** Adds the members that the model requires, if any. */
     void emit(M model, TypeSpec.Builder type);
 
-    /** Applies rules in order. */
     static <M> void emitAll(Iterable<Rule<M>> rules, M model, TypeSpec.Builder type) {
         for (var each : rules) {
             each.emit(model, type);

@@ -8,7 +8,6 @@ import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Durability.Field;
 import dev.casty.processor.model.Encodability;
 import dev.casty.processor.model.Message;
-import dev.casty.processor.model.Spelling;
 import dev.casty.processor.model.TypeShape;
 import dev.casty.processor.model.TypeShape.Custom;
 import dev.casty.processor.model.TypeShape.Enumeration;
@@ -18,8 +17,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Writes, for people and for their version control, what an actor's state and messages are made of where they are written.
- * One line a fact, in an order that stays, so that two versions can be compared.
+ * Generates the human-readable description of an actor's serialized state and messages in {@code META-INF/casty}. The
+ * lines have a stable order, so that two versions can be diffed.
  */
 final class SchemaWriter {
     private final ActorModel actor;
@@ -28,11 +27,9 @@ final class SchemaWriter {
 
     private SchemaWriter(ActorModel actor) {
         this.actor = actor;
-        encodability =
-                new Encodability(actor.types(), new Spelling(actor.declaration().name()));
+        encodability = actor.serializability();
     }
 
-    /** All of it. */
     static Resource write(ActorModel actor) {
         var writer = new SchemaWriter(actor);
         var name = actor.declaration().name().reflectionName();
@@ -44,7 +41,7 @@ final class SchemaWriter {
         return new Resource(actor.declaration(), "casty/" + name + ".schema", writer.text.toString());
     }
 
-    /** What is persisted, and how it is noticed that it has changed; empty if nothing is. */
+    /** Describes the persisted fields and their change detection; empty if the actor is not durable. */
     static String writeState(ActorModel actor) {
         var writer = new SchemaWriter(actor);
         writer.state();

@@ -27,14 +27,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Writes the signature of a type: a short text that says as what its values are written, so that a later version of the program does not take an
- * {@code Instant} for a {@code Duration}. The runtime's package {@code dev.casty.runtime.signature} reads it and says what stands for what.
+ * Generates the signature of a type: a compact string that records how its values are serialized, so that a later
+ * version doesn't misread an {@code Instant} as a {@code Duration}. The runtime's {@code signature} package documents
+ * and parses the syntax.
  */
 final class SignatureWriter {
-    /** Stands for a type of which nothing is known. */
+    /** The signature of an unknown type. */
     static final String UNKNOWN = ".";
 
-    /** The text is a constant of a class, which can't be longer. */
+    /** A signature must fit into a string constant of a class file. */
     private static final int MAX_CHARS = 16_000;
 
     private static final Map<String, String> VALUES = Map.ofEntries(
@@ -71,7 +72,7 @@ final class SignatureWriter {
 
     private final TypeTable types;
     private final StringBuilder text = new StringBuilder();
-    /** The records and sealed types that have begun, with their numbers: where one comes again its number is enough. */
+    /** The numbers of the records and sealed types seen so far. A repeated type is written as a back reference. */
     private final Map<TypeName, Integer> begun = new HashMap<>();
 
     private int groups;
@@ -86,7 +87,10 @@ final class SignatureWriter {
         return writer.text();
     }
 
-    /** Of the arguments of a constructor, as of a record. Its parameters say all themselves if none is made of other types: then it has none. */
+    /**
+     * Returns the signature of a constructor's arguments, in the form of a record. It is empty if all of them have
+     * simple types, which the parameter list already identifies.
+     */
     static Optional<String> ofArguments(TypeTable types, List<Parameter> parameters) {
         var writer = new SignatureWriter(types);
         writer.begin('(');
@@ -100,7 +104,7 @@ final class SignatureWriter {
         return hasParts ? Optional.of(writer.text()) : Optional.empty();
     }
 
-    /** Of the behaviours of an actor that keep something: they are written as the permitted types of a sealed one are. */
+    /** Returns the signature of the behaviors that have persisted fields, in the form of a sealed type. */
     static String ofBehaviors(TypeTable types, List<BehaviorState> behaviors) {
         var writer = new SignatureWriter(types);
         writer.begin('<');
@@ -210,7 +214,7 @@ final class SignatureWriter {
         text.append(escaped(name, ':')).append(':');
     }
 
-    /** So that the name ends where its mark is. */
+    /** Escapes the delimiter that ends a name. */
     private static String escaped(String name, char mark) {
         return name.replace("\\", "\\\\").replace("" + mark, "\\" + mark);
     }

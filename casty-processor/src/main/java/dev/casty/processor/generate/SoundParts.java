@@ -33,9 +33,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * What of an actor can be generated so that it compiles, whatever mistakes there are. One mistake must stay one error:
- * without {@code CartRef} everybody who names it would get another. Of an actor without mistakes that is all but its
- * private constructors.
+ * Reduces an actor's model to the parts for which generated code compiles, even if the actor has errors. Without this,
+ * {@code CartRef} would be missing and every use of it would be a follow-up error. A valid actor loses only its private
+ * constructors.
  */
 final class SoundParts {
     private final ActorModel actor;
@@ -67,7 +67,7 @@ final class SoundParts {
                         .toList(),
                 hooks(),
                 isReadable(actor.supervision()) ? actor.supervision() : new Unsaid(),
-                // Nobody else's code names what is written for it.
+                // User code never refers to the generated state and codec classes, so they can be omitted.
                 flawless ? actor.durability() : new Transient(),
                 flawless ? actor.exceptions() : List.of(),
                 flawless ? actor.types() : new TypeTable(Map.of()),
@@ -120,7 +120,7 @@ final class SoundParts {
                 && !declaration.inner();
     }
 
-    /** Of those that would have one spec the first. */
+    /** Keeps only the first of several constructors that would have the same {@code spec} method. */
     private List<Constructor> constructors() {
         var callable = new ArrayList<Constructor>();
         for (var each : actor.constructors()) {
@@ -177,7 +177,7 @@ final class SoundParts {
         return span instanceof Parsed;
     }
 
-    /** A generic class can be named without its arguments only. */
+    /** Generated code can refer to a generic actor class only as a raw type. */
     private Set<String> warnings() {
         var warnings = new TreeSet<>(actor.warnings());
         if (!actor.declaration().typeParameters().isEmpty()) {
@@ -186,7 +186,7 @@ final class SoundParts {
         return warnings;
     }
 
-    /** Whether code of another package, or of this one, can name a class of this reach. */
+    /** Returns whether code in a package can refer to a class with this effective visibility. */
     static boolean isNameableFrom(String packageName, ClassName type, Visibility reach) {
         return reach == Visibility.PUBLIC
                 || (reach != Visibility.PRIVATE && type.packageName().equals(packageName));

@@ -2,7 +2,11 @@ package dev.casty.processor.generate;
 
 import com.palantir.javapoet.AnnotationSpec;
 import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.CodeBlock;
+import com.palantir.javapoet.FieldSpec;
 import com.palantir.javapoet.JavaFile;
+import com.palantir.javapoet.MethodSpec;
+import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
 import dev.casty.processor.model.Declaration;
 import dev.casty.processor.model.Visibility;
@@ -10,16 +14,18 @@ import java.util.Set;
 import java.util.TreeSet;
 import javax.lang.model.element.Modifier;
 
-/** The frame of every generated file: one class, made for one declaration of the user's. */
+/** Creates the boilerplate that all generated source files share, such as the class header and its annotations. */
 final class SourceFile {
     private final Declaration owner;
     private final Set<String> javaLangNames;
     private final Set<String> warnings;
 
     /**
-     * @param owner for what the file is generated: its one originating element
-     * @param javaLangNames names of {@code java.lang} that have to be imported
-     * @param warnings what to suppress
+     * Creates a file for one declaration.
+     *
+     * @param owner the file's originating element
+     * @param javaLangNames the {@code java.lang} names that must be imported explicitly
+     * @param warnings the warnings to suppress
      */
     SourceFile(Declaration owner, Set<String> javaLangNames, Set<String> warnings) {
         this.owner = owner;
@@ -43,13 +49,36 @@ final class SourceFile {
         return type;
     }
 
-    /** The same for a class with the visibility of its owner. */
+    /** Starts a class that is public if its owner is. */
     TypeSpec.Builder beginVisible(ClassName name) {
         var type = begin(name);
         if (owner.reach() == Visibility.PUBLIC) {
             type.addModifiers(Modifier.PUBLIC);
         }
         return type;
+    }
+
+    /** Starts a private static final class. */
+    static TypeSpec.Builder nestedClass(String name) {
+        return TypeSpec.classBuilder(name).addModifiers(Modifier.PRIVATE, Modifier.STATIC, Modifier.FINAL);
+    }
+
+    /** Starts a private static final field. */
+    static FieldSpec.Builder constant(TypeName type, String name) {
+        return FieldSpec.builder(type, name, Modifier.PRIVATE, Modifier.STATIC, Modifier.FINAL);
+    }
+
+    static FieldSpec constant(TypeName type, String name, CodeBlock value) {
+        return constant(type, name).initializer(value).build();
+    }
+
+    /** Starts a public void method with {@code @Override}. */
+    static MethodSpec.Builder overriding(String name) {
+        return MethodSpec.methodBuilder(name).addAnnotation(Override.class).addModifiers(Modifier.PUBLIC);
+    }
+
+    static MethodSpec.Builder overriding(String name, TypeName returnType) {
+        return overriding(name).returns(returnType);
     }
 
     static AnnotationSpec suppress(Set<String> warnings) {

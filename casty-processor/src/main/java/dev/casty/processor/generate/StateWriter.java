@@ -13,9 +13,8 @@ import dev.casty.processor.model.Method;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import javax.lang.model.element.Modifier;
 
-/** Writes what the runtime needs to know of a durable actor's state: the class {@code State}. */
+/** Generates the class {@code State}, through which the runtime persists and restores a durable actor. */
 final class StateWriter {
     private final ActorModel actor;
     private final Durable durable;
@@ -29,9 +28,9 @@ final class StateWriter {
         values = new ValueCode(codecs);
     }
 
-    /** Adds the class {@code State}; the codecs that it needs go into the table. */
-    static void emit(ActorModel actor, Durable durable, CodecTable codecs, TypeSpec.Builder dispatch) {
-        new StateWriter(actor, durable, codecs).emit(dispatch);
+    /** Adds the class {@code State} to the dispatch class, and the codecs that it needs to the table. */
+    static void emit(ActorModel actor, Durable durable, CodecTable codecs, ClassName name, TypeSpec.Builder dispatch) {
+        new StateWriter(actor, durable, codecs).emit(name, dispatch);
     }
 
     // private static final class State extends StateType<Cart> {
@@ -43,18 +42,14 @@ final class StateWriter {
     //     public String name() {
     //         return "demo.Cart";
     //     }
-    private void emit(TypeSpec.Builder dispatch) {
-        var state = TypeSpec.classBuilder(DispatchWriter.nested(actor, "State"))
-                .addModifiers(Modifier.PRIVATE, Modifier.STATIC, Modifier.FINAL)
+    private void emit(ClassName name, TypeSpec.Builder dispatch) {
+        var state = SourceFile.nestedClass(name.simpleName())
                 .superclass(ParameterizedTypeName.get(
                         Library.STATE_TYPE, actor.declaration().name()))
                 .addMethod(MethodSpec.constructorBuilder()
                         .addStatement("super($L)", fieldNames())
                         .build())
-                .addMethod(MethodSpec.methodBuilder("name")
-                        .addAnnotation(Override.class)
-                        .addModifiers(Modifier.PUBLIC)
-                        .returns(String.class)
+                .addMethod(SourceFile.overriding("name", ClassName.get(String.class))
                         .addStatement("return $S", durable.stableName())
                         .build());
         if (durable.isCustom() || !durable.persisted().isEmpty()) {
@@ -92,7 +87,8 @@ final class StateWriter {
         var types = durable.isCustom()
                 ? List.of(durable.saves().get(0).returnType())
                 : durable.persisted().stream().map(Field::type).toList();
-        var method = overriding("signature", ClassName.get(String.class)).addParameter(TypeName.INT, "field");
+        var method =
+                SourceFile.overriding("signature", ClassName.get(String.class)).addParameter(TypeName.INT, "field");
         method.addCode("return switch (field) {\n$>");
         for (int field = 0; field < types.size(); field++) {
             method.addStatement("case $L -> $S", field, SignatureWriter.of(codecs.types(), types.get(field)));
@@ -118,7 +114,7 @@ final class StateWriter {
     // }
     private void addCustom(Method save, Method load, TypeSpec.Builder state) {
         var type = Erasure.boxed(save.returnType());
-        state.addMethod(overriding("detection", Library.DETECTION)
+        state.addMethod(SourceFile.overriding("detection", Library.DETECTION)
                 .addParameter(TypeName.INT, "field")
                 .addStatement("return $T.ENCODING", Library.DETECTION)
                 .build());
@@ -140,7 +136,7 @@ final class StateWriter {
     private MethodSpec queryable() {
         var hidden = setOf(actor.types().sensitive().stream());
         var names = durable.persisted().stream().filter(Field::isQueryable).map(Field::stableName);
-        return overriding("queryable", Library.QUERYABLE_FIELDS)
+        return SourceFile.overriding("queryable", Library.QUERYABLE_FIELDS)
                 .addStatement(
                         durable.isQueryable()
                                 ? CodeBlock.of("return $T.all($L)", Library.QUERYABLE_FIELDS, hidden)
@@ -157,15 +153,8 @@ final class StateWriter {
     }
 
     private MethodSpec.Builder perField(String name) {
-        return overriding(name, TypeName.VOID)
+        return SourceFile.overriding(name)
                 .addParameter(actor.declaration().name(), "actor")
                 .addParameter(TypeName.INT, "field");
-    }
-
-    static MethodSpec.Builder overriding(String name, TypeName returned) {
-        return MethodSpec.methodBuilder(name)
-                .addAnnotation(Override.class)
-                .addModifiers(Modifier.PUBLIC)
-                .returns(returned);
     }
 }

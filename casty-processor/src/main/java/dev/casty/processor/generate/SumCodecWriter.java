@@ -2,7 +2,6 @@ package dev.casty.processor.generate;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
-import com.palantir.javapoet.FieldSpec;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.NameAllocator;
 import com.palantir.javapoet.ParameterizedTypeName;
@@ -13,11 +12,10 @@ import dev.casty.processor.model.TypeShape.Sum;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import javax.lang.model.element.Modifier;
 
 /**
- * Writes the codec of a sealed type: a map with one entry, from the name of the permitted type to its value. So a reader that
- * doesn't know the type can say which one it is.
+ * Generates the codec of a sealed type, which is serialized as a single-entry map from the subtype's name to its value.
+ * The name lets a reader report which subtype it doesn't know.
  */
 final class SumCodecWriter {
     private final CodecTable codecs;
@@ -25,14 +23,14 @@ final class SumCodecWriter {
     private final TypeName type;
     private final List<Case> cases = new ArrayList<>();
 
-    /** A permitted type: as the table knows it, how it is called in the bytes, and the constant with its key. */
+    /** A permitted subtype with its stable name and the constant that holds its key. */
     private record Case(TypeName type, String label, String constant) {
-        /** As its codec has it. */
+        /** Returns the type argument of the subtype's codec. */
         TypeName plain() {
             return CodecNames.plain(type);
         }
 
-        /** For {@code instanceof}, which can't check arguments. */
+        /** Returns the type for {@code instanceof}, which can't check type arguments. */
         TypeName pattern() {
             return plain() instanceof ParameterizedTypeName generic
                     ? ParameterizedTypeName.get(
@@ -63,14 +61,11 @@ final class SumCodecWriter {
     // private static final class ShapeCodec implements Codec<Shape> {
     //     private static final Key CIRCLE = Key.of("Circle");
     private TypeSpec write() {
-        var codec = TypeSpec.classBuilder(name)
-                .addModifiers(Modifier.PRIVATE, Modifier.STATIC, Modifier.FINAL)
-                .addSuperinterface(ParameterizedTypeName.get(Library.CODEC, type));
+        var codec = SourceFile.nestedClass(name).addSuperinterface(ParameterizedTypeName.get(Library.CODEC, type));
         for (var each : cases) {
-            codec.addField(
-                    FieldSpec.builder(Library.KEY, each.constant(), Modifier.PRIVATE, Modifier.STATIC, Modifier.FINAL)
-                            .initializer("$T.of($S)", Library.KEY, each.label())
-                            .build());
+            codec.addField(SourceFile.constant(Library.KEY, each.constant())
+                    .initializer("$T.of($S)", Library.KEY, each.label())
+                    .build());
         }
         return codec.addMethod(writeMethod()).addMethod(readMethod()).build();
     }
@@ -84,15 +79,13 @@ final class SumCodecWriter {
     //         Encoding.SHAPE_CIRCLE.write(out, each);
     //     } else ...
     //
-    // Of a generic type, where None may be a Maybe<Void> and no Maybe<String>:
+    // For a generic type, where None may be a Maybe<Void> rather than a Maybe<String>:
     //     Object any = value;
     //     if (any instanceof Maybe.Some<?> each) {
     //         out.packKey(SOME);
     //         Encoding.MAYBE_SOME_OF_STRING.write(out, (Maybe.Some<String>) each);
     private MethodSpec writeMethod() {
-        var method = MethodSpec.methodBuilder("write")
-                .addAnnotation(Override.class)
-                .addModifiers(Modifier.PUBLIC)
+        var method = SourceFile.overriding("write")
                 .addParameter(Library.PACKER, "out")
                 .addParameter(type, "value")
                 .addStatement("out.enter()")
@@ -138,14 +131,11 @@ final class SumCodecWriter {
     //     in.leave();
     //     return read;
     //
-    // Of a generic type, it is an Object until then:
+    // For a generic type, the variable is an Object and is cast at the end:
     //     return (Maybe<String>) read;
     private MethodSpec readMethod() {
         var label = Labels.of(Erasure.of(type));
-        var method = MethodSpec.methodBuilder("read")
-                .addAnnotation(Override.class)
-                .addModifiers(Modifier.PUBLIC)
-                .returns(type)
+        var method = SourceFile.overriding("read", type)
                 .addParameter(Library.UNPACKER, "in")
                 .addStatement("in.enter()")
                 .addStatement("in.unpackSingleEntry($S)", label)
@@ -174,7 +164,7 @@ final class SumCodecWriter {
                 .build();
     }
 
-    /** Then the compiler may say that a permitted type is none of these, although a value has been cast to be one. */
+    /** For a generic type, javac may reject a check for a subtype that an unchecked cast makes possible. */
     private boolean isGeneric() {
         return type instanceof ParameterizedTypeName;
     }

@@ -7,7 +7,7 @@ import dev.casty.processor.model.SupervisionModel.Supervised;
 import java.time.Duration;
 import java.util.Locale;
 
-/** Writes what {@code @Supervised} says. */
+/** Generates the expression that builds a {@code Supervision} from a {@code @Supervised} annotation. */
 final class SupervisionWriter {
     private SupervisionWriter() {}
 

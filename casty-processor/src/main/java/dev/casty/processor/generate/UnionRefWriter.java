@@ -26,17 +26,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 
-/** Writes the ref of a union: several actors as one, with the messages of all. */
+/** Generates a union's ref class, which forwards each message to the member that accepts it. */
 final class UnionRefWriter {
-    private static final List<Rule<UnionRefWriter>> RULES = List.of(
-            (writer, type) -> writer.addFields(type),
-            (writer, type) -> writer.addConstructor(type),
-            (writer, type) -> writer.addFactory(type),
-            (writer, type) -> writer.addCodec(type),
-            (writer, type) -> writer.addMembers(type),
-            (writer, type) -> writer.addWithMembers(type),
-            (writer, type) -> writer.addMessages(type));
-
     private final UnionModel union;
     private final List<Field> fields;
 
@@ -54,10 +45,18 @@ final class UnionRefWriter {
         var file = new SourceFile(union.declaration(), union.javaLangNames(), union.warnings());
         var type = file.beginVisible(union.ref().name())
                 .addJavadoc(
-                        "The members of {@link $T} as one: each message goes to the member that takes it.\n",
+                        "A reference to the union {@link $T}, which sends each message to the member that accepts"
+                                + " it.\n",
                         union.declaration().name())
                 .superclass(Library.GENERATED_UNION);
-        Rule.emitAll(RULES, new UnionRefWriter(union), type);
+        var writer = new UnionRefWriter(union);
+        writer.addFields(type);
+        writer.addConstructor(type);
+        writer.addFactory(type);
+        writer.addCodec(type);
+        writer.addMembers(type);
+        writer.addWithMembers(type);
+        writer.addMessages(type);
         return file.end(type);
     }
 
@@ -119,7 +118,7 @@ final class UnionRefWriter {
     private void addFactory(TypeSpec.Builder type) {
         var reach = fields.stream().map(Field::reach).reduce(union.declaration().reach(), Visibility::and);
         var factory = MethodSpec.methodBuilder("of")
-                .addJavadoc("These actors as one.\n")
+                .addJavadoc("Returns a union of these refs.\n")
                 .addModifiers(Visible.factory(reach))
                 .addModifiers(Modifier.STATIC)
                 .returns(union.ref().name());
@@ -144,7 +143,7 @@ final class UnionRefWriter {
             arguments.add(CodeBlock.of("($T) members.get($L)", fields.get(i).type(), i));
         }
         type.addMethod(MethodSpec.methodBuilder("codec")
-                .addJavadoc("How such a ref is written, and found again where it is read.\n")
+                .addJavadoc("Returns the codec for refs of this type.\n")
                 .addModifiers(Visible.factory(union.declaration().reach()))
                 .addModifiers(Modifier.STATIC)
                 .returns(ParameterizedTypeName.get(Library.CODEC, union.ref().name()))
@@ -169,10 +168,7 @@ final class UnionRefWriter {
     //     return List.of(logger, metrics);
     // }
     private void addMembers(TypeSpec.Builder type) {
-        var method = MethodSpec.methodBuilder("members")
-                .addAnnotation(Override.class)
-                .addModifiers(Modifier.PUBLIC)
-                .returns(ParameterizedTypeName.get(Library.LIST, Library.ACTOR_REF));
+        var method = SourceFile.overriding("members", ParameterizedTypeName.get(Library.LIST, Library.ACTOR_REF));
         type.addMethod(
                 fields.stream().anyMatch(Field::isUnion)
                         ? flattened(method).build()
@@ -214,7 +210,7 @@ final class UnionRefWriter {
                 .build());
     }
 
-    /** A message that two members take is a mistake; it goes to the first. */
+    /** If two members accept a message, which validation reports, it goes to the first. */
     private void addMessages(TypeSpec.Builder type) {
         var seen = new HashSet<ClassName>();
         for (var field : fields) {

@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The code that writes and reads one value: a component of a record, a field of an actor. */
+/** Generates the expressions that serialize and deserialize one value, such as a record component or a field. */
 final class ValueCode {
-    /** What a missing value of a type is, where null would not do. */
+    /** The default values of the primitive types for which {@code 0} is not the right literal. */
     private static final Map<TypeName, String> EMPTY =
             Map.of(TypeName.BOOLEAN, "false", TypeName.FLOAT, "0f", TypeName.DOUBLE, "0d", TypeName.LONG, "0L");
 
@@ -31,7 +31,7 @@ final class ValueCode {
         return writeTo("out", type, value);
     }
 
-    /** As {@link #write}, where the packer has another name. */
+    /** Like {@link #write}, with a different variable name for the packer. */
     CodeBlock writeTo(String out, TypeName type, CodeBlock value) {
         return type.isPrimitive()
                 ? CodeBlock.of("$L.pack$L($L)", out, packed(type), value)
@@ -44,7 +44,7 @@ final class ValueCode {
         return readFrom("in", type);
     }
 
-    /** As {@link #read}, where the unpacker has another name. */
+    /** Like {@link #read}, with a different variable name for the unpacker. */
     CodeBlock readFrom(String in, TypeName type) {
         return type.isPrimitive()
                 ? CodeBlock.of(
@@ -61,7 +61,7 @@ final class ValueCode {
         return hasInnerWildcard(type) ? CodeBlock.of("$T.withWildcards($L)", Library.MESSAGE_CODECS, codec) : codec;
     }
 
-    /** A {@code List<Point>} is a {@code List<? extends Point>}, but a list of the one is no list of the other. */
+    /** A {@code List<Point>} is assignable to {@code List<? extends Point>}, but not if both are type arguments. */
     private static boolean hasInnerWildcard(TypeName type) {
         return switch (type) {
             case ParameterizedTypeName generic ->
@@ -74,19 +74,19 @@ final class ValueCode {
         };
     }
 
-    /** A list of some kind of shapes, as the list of shapes as which it is written: nothing is put into it. */
+    /** Casts a value with wildcards to its codec's type. This is safe because the codec only reads it. */
     static CodeBlock asPlain(TypeName type, CodeBlock value) {
         return hasWildcard(type) ? CodeBlock.of("($T) ($T) $L", CodecNames.plain(type), Object.class, value) : value;
     }
 
-    /** The way back: a map to lists of shapes as the map to lists of some kind of shapes that the field wants. */
+    /** Casts a deserialized value back to a declared type with nested wildcards. */
     static CodeBlock fromPlain(TypeName type, CodeBlock value) {
         return hasInnerWildcard(type) && !isPlainWithin(type)
                 ? CodeBlock.of("($T) ($T) $L", type.withoutAnnotations(), Object.class, value)
                 : value;
     }
 
-    /** A {@code List<? extends Amount<?>>} can be given the list of amounts as which it is written. */
+    /** Returns whether the codec's type is assignable without a cast, as for {@code List<? extends Amount<?>>}. */
     private static boolean isPlainWithin(TypeName type) {
         return type instanceof ParameterizedTypeName generic
                 && generic.typeArguments().stream()
@@ -96,19 +96,19 @@ final class ValueCode {
                         .allMatch(each -> each.equals(CodecNames.plain(each)));
     }
 
-    /** For a method in which {@link #asPlain} casts values of these types: the compiler can't check that. */
+    /** Suppresses the unchecked warning in a method that applies {@link #asPlain} to these types. */
     static void suppressCasts(MethodSpec.Builder method, Stream<TypeName> types) {
         if (types.anyMatch(ValueCode::hasWildcard)) {
             method.addAnnotation(SourceFile.suppress(Set.of("unchecked")));
         }
     }
 
-    /** Whether there is any in it, however deep. */
+    /** Returns whether a type contains a wildcard at any depth. */
     static boolean hasWildcard(TypeName type) {
         return type.toString().contains("?");
     }
 
-    /** What a value is that was never written: the component is younger than the bytes. */
+    /** Returns the default for a value that is missing because the data predates the component. */
     CodeBlock missing(TypeName annotated) {
         var type = annotated.withoutAnnotations();
         if (type.isPrimitive()) {
@@ -124,7 +124,7 @@ final class ValueCode {
                 || name.packageName().equals("java.util") && name.simpleName().startsWith("Optional");
     }
 
-    /** Small integers are written as what they are, in as many bytes as they need. */
+    /** All small integer types share one variable-length encoding. */
     private static String packed(TypeName type) {
         var name = type.withoutAnnotations().toString();
         return switch (name) {

@@ -3,7 +3,7 @@ package dev.casty.processor.generate;
 import dev.casty.processor.model.Visibility;
 import javax.lang.model.element.Modifier;
 
-/** The modifiers of generated methods: what names a hidden type is hidden itself. */
+/** Chooses the access modifiers of generated methods, so that none exposes a type that is less visible than itself. */
 final class Visible {
     private static final Modifier[] PUBLIC = {Modifier.PUBLIC};
     private static final Modifier[] PACKAGE = {};
@@ -11,14 +11,14 @@ final class Visible {
     private Visible() {}
 
     /**
-     * Of a method in a class of reach {@code owner} whose signature has the reach {@code signature}. In a class that isn't
-     * public all methods are, as a person would write it.
+     * Returns the modifiers of an instance method, given the effective visibility of its class and its signature. In a
+     * non-public class, all methods are public.
      */
     static Modifier[] method(Visibility owner, Visibility signature) {
         return owner == Visibility.PUBLIC && signature != Visibility.PUBLIC ? PACKAGE.clone() : PUBLIC.clone();
     }
 
-    /** Of a static method that is as visible as what it stands for. */
+    /** Returns the modifiers of a static factory method that mirrors a declaration with this visibility. */
     static Modifier[] factory(Visibility visibility) {
         return visibility == Visibility.PUBLIC ? PUBLIC.clone() : PACKAGE.clone();
     }

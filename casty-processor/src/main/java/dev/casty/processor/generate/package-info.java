@@ -1,6 +1,6 @@
 /**
- * Turns models into source: refs, contexts, dispatch tables and union refs. Sees neither the compiler nor a validator; of
- * an actor with mistakes it writes what is sound.
+ * Generates refs, contexts, dispatch classes and resources from the model. It doesn't depend on readers or validators,
+ * and for an actor with errors it generates the parts that compile.
  */
 @NullMarked
 package dev.casty.processor.generate;

@@ -5,29 +5,22 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * All that the processor knows of an actor's class.
+ * Describes an {@code @Actor} class: its protocol, handlers, hooks, state and the names of its generated classes.
  *
- * @param declaration the class
- * @param stableName how it is called where it is written
- * @param ref the name of its ref
- * @param context the name of its context
- * @param dispatch the name of its dispatch table
- * @param protocol what may be sent to it
- * @param constructors its constructors, in the order of the source; private ones too
- * @param base how it handles messages at first
- * @param behaviors the other ways, in the order of the source
- * @param hooks its hooks; two of a kind are a mistake
- * @param supervision what {@code @Supervised} says
- * @param durability what {@code @Durable} says
- * @param exceptions with what it may fail that others are told; by their names
- * @param types what the messages, the replies, the state and the exceptions are made of
- * @param ambiguousNames names of generated classes in its signatures that need a package
- * @param resolved whether the compiler knows all types of the signatures and annotations, generated ones aside. If not
- *     it is going to say so, and no error of ours may stand beside that
- * @param javaLangNames names of {@code java.lang} that mean something else in the actor's package
- * @param warnings the compiler warnings that generated code can't help, for {@code @SuppressWarnings}: it uses what the
- *     user has declared {@code deprecation} or {@code removal}
- * @param mayShareNames whether the user has said that it and another one may be of the same names, for no cluster has both
+ * @param stableName the name that identifies the actor class in journals and on the wire
+ * @param constructors all constructors in source order, including private ones
+ * @param base the initial behavior, made up of the handlers of the actor class itself
+ * @param behaviors the nested behaviors, in source order
+ * @param hooks the lifecycle hooks; two of the same kind are an error
+ * @param exceptions the exceptions that can be sent to remote callers, sorted by name
+ * @param types the structure of all types in the messages, replies, state and exceptions
+ * @param ambiguousNames the names of generated classes in its signatures that must be qualified
+ * @param resolved whether the compiler resolved all types in signatures and annotations, apart from generated ones. If
+ *     not, the compiler reports the error and the processor must not add follow-up errors
+ * @param javaLangNames the {@code java.lang} names that are shadowed by a class in the actor's package
+ * @param warnings the warnings that generated code must suppress because it uses deprecated declarations
+ * @param mayShareNames whether the user declared that another actor may have the same stable names, because no cluster
+ *     runs both
  * @param kotlinProblems the Kotlin declarations that generated code can't use or can't see
  */
 public record ActorModel(
@@ -62,9 +55,36 @@ public record ActorModel(
         kotlinProblems = List.copyOf(kotlinProblems);
     }
 
-    /** The base behaviour, then the others. */
+    /** Returns a formatter for type names as seen from the actor class. */
+    public Spelling formatter() {
+        return new Spelling(declaration.name());
+    }
+
+    /** Returns the serializability check for the types that this actor uses. */
+    public Encodability serializability() {
+        return new Encodability(types, formatter());
+    }
+
+    /** Returns the base behavior, followed by the nested behaviors. */
     public Stream<BehaviorModel> allBehaviors() {
         return Stream.concat(Stream.of(base), behaviors.stream());
+    }
+
+    /** Returns the handlers of all behaviors. */
+    public Stream<Handler> allHandlers() {
+        return allBehaviors().flatMap(each -> each.handlers().stream());
+    }
+
+    /** Returns the handler selections of all behaviors. */
+    public Stream<BehaviorModel.Case> allCases() {
+        return allBehaviors().flatMap(each -> each.cases().stream());
+    }
+
+    /** Returns the constructors that are not private. */
+    public List<Constructor> usableConstructors() {
+        return constructors.stream()
+                .filter(each -> each.visibility() != Visibility.PRIVATE)
+                .toList();
     }
 
     /**
@@ -79,7 +99,7 @@ public record ActorModel(
                 : List.of();
     }
 
-    /** The hooks of a kind; one, if there is no mistake. */
+    /** Returns the hooks of one kind. A valid actor has at most one. */
     public List<Hook> hooks(Hook.Kind kind) {
         return hooks.stream().filter(each -> each.kind() == kind).toList();
     }

@@ -4,12 +4,11 @@ import com.palantir.javapoet.ClassName;
 import java.util.List;
 
 /**
- * A simple name of a generated class that several packages offer, used where the compiler can't tell which is imported:
- * the qualified name must be written.
+ * A simple name that matches generated classes in several packages and therefore has to be qualified.
  *
- * @param name the name, such as {@code CartRef}
- * @param candidates which classes it may be, sorted
- * @param origin where it is used
+ * @param name the simple name, such as {@code CartRef}
+ * @param candidates the matching classes, sorted
+ * @param origin the position where the name is used
  */
 public record AmbiguousName(String name, List<ClassName> candidates, Origin origin) {
     public AmbiguousName {

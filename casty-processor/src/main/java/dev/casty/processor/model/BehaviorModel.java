@@ -3,11 +3,10 @@ package dev.casty.processor.model;
 import java.util.List;
 
 /**
- * One way to handle messages: the actor itself, or a concrete class nested in it that implements {@code Behavior}.
+ * Describes a class that has handlers: the actor itself, or a concrete nested class that implements {@code Behavior}.
  *
- * @param declaration the class that holds the handlers
- * @param handlers its {@code @On} methods, inherited ones included; own ones first, in the order of the source
- * @param cases what becomes of each message of the actor, in the order of their numbers
+ * @param handlers its {@code @On} methods in source order, declared ones before inherited ones
+ * @param cases the handler selected for each message of the actor, ordered by message number
  */
 public record BehaviorModel(Declaration declaration, List<Handler> handlers, List<Case> cases) {
     public BehaviorModel {
@@ -15,42 +14,32 @@ public record BehaviorModel(Declaration declaration, List<Handler> handlers, Lis
         cases = List.copyOf(cases);
     }
 
-    /**
-     * What becomes of one message.
-     *
-     * @param message the message
-     * @param choice who handles it
-     */
+    /** A message and the handler selected for it. */
     public record Case(Message message, Choice choice) {}
 
-    /** Who handles a message. */
+    /** The result of selecting a handler for a message. */
     public sealed interface Choice {}
 
-    /**
-     * One handler is more specific than all others.
-     *
-     * @param handler the handler
-     * @param fit how its reply and the message's go together
-     */
+    /** One handler is more specific than all others. */
     public record Handled(Handler handler, Fit fit) implements Choice {}
 
-    /** Several handlers, none more specific than the others; in the order of {@link BehaviorModel#handlers}. */
+    /** Several handlers match and none is the most specific. They are ordered as in {@link BehaviorModel#handlers}. */
     public record Ambiguous(List<Handler> handlers) implements Choice {
         public Ambiguous {
             handlers = List.copyOf(handlers);
         }
     }
 
-    /** No handler. In a closed protocol that is a mistake. */
+    /** No handler matches, which is an error in a closed protocol. */
     public record Unhandled() implements Choice {}
 
-    /** How the reply of a handler and that of the message go together. */
+    /** How a handler's reply type relates to the message's reply type. */
     public enum Fit {
-        /** The handler answers with the message's type, or for a {@code Request} with a subtype of it. */
+        /** The handler replies with the message's reply type or, for a {@code Request}, with a subtype of it. */
         AGREES,
-        /** A {@code void} fallback for a message that has a reply: {@code ctx.reply} is to be called. */
+        /** A {@code void} fallback handles a message that expects a reply, so it must call {@code ctx.reply}. */
         SILENT,
-        /** Another type: a mistake. */
+        /** The types differ, which is an error. */
         DIFFERS
     }
 }

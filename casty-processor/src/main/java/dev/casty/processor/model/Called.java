@@ -4,22 +4,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * What something is called in the source, and where it is written.
- *
- * @param name in the source
- * @param stableName where it is written
- */
+/** Pairs the name of a field, constant or type in the source with the stable name under which it is serialized. */
 public record Called(String name, String stableName) {
     /**
-     * What is wrong with a name.
+     * An invalid or duplicate stable name.
      *
-     * @param index whose, in the list of all
-     * @param reason a clause that says what
+     * @param index the position of the offending name in the list
+     * @param reason a clause that describes the problem
      */
     public record Flaw(int index, String reason) {}
 
-    /** What is wrong with the names of things that are written side by side; empty if each can be told. */
+    /** Returns the first invalid or duplicate name among names that are serialized together. */
     public static Optional<Flaw> flaw(List<Called> all) {
         var owners = new HashMap<String, String>();
         for (int index = 0; index < all.size(); index++) {

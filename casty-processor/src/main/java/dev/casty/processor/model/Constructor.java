@@ -5,18 +5,14 @@ import com.palantir.javapoet.TypeVariableName;
 import java.util.List;
 
 /**
- * A constructor of an actor.
+ * Describes a constructor of an actor or behavior.
  *
- * @param visibility as declared
- * @param typeVariables its own type parameters, with their bounds
- * @param parameters its parameters
- * @param provisions those of them that the process gives
- * @param varargs whether the last argument is variable
- * @param safeVarargs whether it is {@code @SafeVarargs}
- * @param thrown what it declares to throw
- * @param reach who can name the types of its arguments; private also if what the process gives is
- * @param resolved whether the compiler knows the types of all its parameters
- * @param origin the constructor, or the class where it is implicit
+ * @param provisions the {@code @Provided} parameters
+ * @param varargs whether the last argument is variable-arity
+ * @param safeVarargs whether it is annotated with {@code @SafeVarargs}
+ * @param reach the narrowest visibility of its argument types; private also if a provided type is private
+ * @param resolved whether the compiler resolved all parameter types
+ * @param origin the constructor, or the class if the constructor is implicit
  */
 public record Constructor(
         Visibility visibility,
@@ -36,14 +32,14 @@ public record Constructor(
         thrown = List.copyOf(thrown);
     }
 
-    /** The parameters that a spec has, too. */
+    /** Returns the parameters that are not {@code @Provided}, which become the parameters of {@code spec(...)}. */
     public List<Parameter> arguments() {
         return parameters.stream()
                 .filter(each -> each.role() != Parameter.Role.PROVIDED)
                 .toList();
     }
 
-    /** Whether the specs of both would be one method. */
+    /** Returns whether both constructors would generate {@code spec} methods with the same erasure. */
     public boolean hasSpecOf(Constructor other) {
         return erasedArguments().equals(other.erasedArguments());
     }

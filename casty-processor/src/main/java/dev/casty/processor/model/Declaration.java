@@ -4,16 +4,12 @@ import com.palantir.javapoet.ClassName;
 import java.util.List;
 
 /**
- * What the head of a class declaration says.
+ * Describes the header of a class declaration: its name, kind, modifiers and type parameters.
  *
- * @param name the class
- * @param kind which kind of class
- * @param visibility its own visibility
- * @param reach who can name it: its own visibility and that of all classes around it
- * @param isAbstract whether it is an abstract class, or an interface
- * @param inner whether an instance needs one of a class around it: nested and not static
- * @param typeParameters the names of its type parameters
- * @param origin the class
+ * @param visibility the declared visibility
+ * @param reach the narrowest visibility of the class and its enclosing classes
+ * @param isAbstract whether it is an abstract class or an interface
+ * @param inner whether it is nested and not static
  */
 public record Declaration(
         ClassName name,
@@ -28,7 +24,6 @@ public record Declaration(
         typeParameters = List.copyOf(typeParameters);
     }
 
-    /** The kinds of classes. */
     public enum Kind {
         CLASS,
         RECORD,
@@ -37,7 +32,7 @@ public record Declaration(
         ANNOTATION
     }
 
-    /** The name without its package, such as {@code Outer.Cart}. */
+    /** Returns the name without its package, such as {@code Outer.Cart}. */
     public String label() {
         return String.join(".", name.simpleNames());
     }

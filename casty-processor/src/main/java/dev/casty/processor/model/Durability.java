@@ -5,23 +5,22 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** What {@code @Durable} says, and the state that it is about. */
+/** Describes whether an actor is {@code @Durable} and, if so, which state it persists. */
 public sealed interface Durability {
-    /** There is no annotation: the state lives as long as the instance. */
+    /** The actor is not durable, so its state lives only as long as the instance. */
     record Transient() implements Durability {}
 
     /**
-     * The state is to survive.
+     * The actor's state is persisted.
      *
-     * @param stableName how the actor's class is called where it is written
-     * @param excludes the names that the annotation excludes
-     * @param fields all fields of the class and its superclasses that are not static
-     * @param saves the methods with {@code @SaveState}; one, or none, if there is no mistake
-     * @param loads the methods with {@code @LoadState}; as many
-     * @param behaviors what the actor's behaviours are made of, in their order
+     * @param stableName the name under which the actor class is stored
+     * @param fields all instance fields of the class and its superclasses
+     * @param saves the {@code @SaveState} methods; a valid actor has at most one
+     * @param loads the {@code @LoadState} methods; a valid actor has as many as {@code saves}
+     * @param behaviors the state of each nested behavior, in source order
      * @param version the version of the stored state
-     * @param migrations the methods with {@code @Migrate}, oldest first
-     * @param isQueryable whether databases are to be asked for all of it
+     * @param migrations the {@code @Migrate} methods, oldest first
+     * @param isQueryable whether the whole state is {@code @Queryable}
      * @param origin the annotation
      */
     record Durable(
@@ -50,19 +49,19 @@ public sealed interface Durability {
             return migrations.stream().filter(each -> each.from() == from).findFirst();
         }
 
-        /** Whether methods of the user's say what the state is, and not the fields. */
+        /** Returns whether {@code @SaveState} and {@code @LoadState} methods define the state instead of the fields. */
         public boolean isCustom() {
             return !saves.isEmpty() || !loads.isEmpty();
         }
 
-        /** The fields that are part of the state. */
+        /** Returns the fields that are part of the state. */
         public List<Field> persisted() {
             return isCustom()
                     ? List.of()
                     : fields.stream().filter(Field::isPersisted).toList();
         }
 
-        /** Those of them that generated code would not find: it finds the one of the same name in a subclass, which comes first. */
+        /** Returns the persisted fields that generated code can't access because a subclass field hides them. */
         public List<Field> hidden() {
             var names = fields.stream().map(Field::name).toList();
             return persisted().stream()
@@ -72,12 +71,11 @@ public sealed interface Durability {
     }
 
     /**
-     * What is needed to make a behaviour again: the stack of them is part of the state.
+     * The information needed to restore a behavior. The behavior stack is part of the persisted state.
      *
-     * @param declaration the behaviour's class
-     * @param stableName how it is called where it is written
-     * @param constructors its constructors, private ones too
-     * @param fields its fields that are not static, own ones before inherited ones
+     * @param stableName the name under which the behavior is stored
+     * @param constructors all constructors, including private ones
+     * @param fields the instance fields, declared ones before inherited ones
      */
     record BehaviorState(
             Declaration declaration, String stableName, List<Constructor> constructors, List<Field> fields) {
@@ -87,8 +85,8 @@ public sealed interface Durability {
         }
 
         /**
-         * The constructor that makes it again: of those whose parameters are all in fields the one that loses the fewest
-         * fields, and of these the shortest.
+         * Returns the constructor that recovery calls. Among those whose parameters all have a matching field, it is
+         * the one that loses the fewest fields, and then the one with the fewest parameters.
          */
         public Optional<Constructor> restoring() {
             return callable().stream()
@@ -98,14 +96,14 @@ public sealed interface Durability {
                             .thenComparingInt(each -> each.parameters().size()));
         }
 
-        /** The constructors that are not private. */
+        /** Returns the constructors that are not private. */
         public List<Constructor> callable() {
             return constructors.stream()
                     .filter(each -> each.visibility() != Visibility.PRIVATE)
                     .toList();
         }
 
-        /** The field of the name and the type of a parameter. */
+        /** Returns the field with the same name and type as a parameter. */
         public Optional<Field> field(Parameter parameter) {
             return fields.stream()
                     .filter(each ->
@@ -113,12 +111,12 @@ public sealed interface Durability {
                     .findFirst();
         }
 
-        /** The fields that are written for {@link #restoring}. */
+        /** Returns the fields that are persisted as arguments for {@link #restoring}. */
         public List<Field> restored() {
             return restoring().map(this::taken).orElse(List.of());
         }
 
-        /** The fields that {@link #restoring} does not bring back, though they are state. */
+        /** Returns the non-transient fields that {@link #restoring} doesn't restore. */
         public List<Field> lost() {
             return restoring().map(this::lost).orElse(List.of());
         }
@@ -137,25 +135,19 @@ public sealed interface Durability {
         }
     }
 
-    /** A name of {@code exclude}, and where it stands. */
+    /** One name in the annotation's {@code exclude} element. */
     record Exclude(String name, Origin origin) {}
 
     /**
-     * A field of a durable actor.
+     * A field of a durable actor or behavior.
      *
-     * @param name its name
-     * @param stableName how it is called where it is written
-     * @param type its type
-     * @param visibility as declared
-     * @param accessible whether code in the actor's package may use it
-     * @param isFinal whether it is final
-     * @param isTransient whether it is transient
-     * @param isExcluded whether the annotation excludes it
-     * @param fromConstructor whether it is final and a constructor that is not private has a parameter of its name and
-     *     type, every one if it is a collection: it belongs to the constructor
-     * @param isClaimed whether the user has said that it is state, though the process provides one of its type
-     * @param isQueryable whether databases are to be asked for it
-     * @param origin the field, or for an inherited one from a class file the actor
+     * @param stableName the name under which the field is stored
+     * @param accessible whether code in the actor's package can access it
+     * @param isExcluded whether {@code @Durable} excludes it
+     * @param fromConstructor whether it is final and matches the name and type of a parameter of a non-private
+     *     constructor (of every such constructor, if it is a collection). Such a field is not persisted
+     * @param isClaimed whether the user declared it to be state although it has the type of a provided value
+     * @param origin the field, or the actor if the field is inherited from a class file
      */
     record Field(
             String name,
@@ -170,7 +162,7 @@ public sealed interface Durability {
             boolean isClaimed,
             boolean isQueryable,
             Origin origin) {
-        /** Whether it is part of the state that is written, if fields are. */
+        /** Returns whether the field is persisted, assuming that the actor has no {@code @SaveState} method. */
         public boolean isPersisted() {
             return !isTransient && !isExcluded && !fromConstructor;
         }

@@ -25,22 +25,27 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Which types can be written and read back: primitives and the JDK's values, enums; records, sealed types, arrays and
- * the JDK's containers of such. Types may contain themselves.
+ * Checks whether a type can be serialized. Supported types are primitives, JDK value types and enums, and records,
+ * sealed types, arrays and JDK containers that consist of supported types. Types may be recursive.
  *
- * @param types what the types are made of
- * @param spelling how to call them
+ * <p>The reasons that it reports also appear in generated code and in the descriptions in {@code META-INF/casty}.
+ *
+ * @param spelling formats the type names in problem descriptions
  */
 public record Encodability(TypeTable types, Spelling spelling) {
     private static final List<String> ANOTHER_TYPE = List.of(
-            "make it a record of types that can be written: primitives, String, enums, records, sealed",
-            "types of them, collections, java.time, refs");
+            "make it a record of serializable types: primitives, String, enums, records, sealed",
+            "types of these, collections, java.time types, refs");
 
-    /** What stands in the way of writing {@code root}, a field or the like of this type; nothing if it can be written. */
+    /** Returns the problems that prevent serializing {@code type}. Their paths start with {@code root}. */
     public List<Obstacle> obstacles(String root, TypeName type) {
         var walk = new Walk();
         walk.visit(type, new Step(root, root));
         return walk.found;
+    }
+
+    public boolean isSerializable(TypeName type) {
+        return obstacles("", type).isEmpty();
     }
 
     /** Returns the types that are serialized as part of {@code type}; none if it can't be serialized. */
@@ -51,10 +56,10 @@ public record Encodability(TypeTable types, Spelling spelling) {
     }
 
     /**
-     * Where a walk is.
+     * A position in the traversal.
      *
-     * @param path the way there
-     * @param culprit the last field or component on it
+     * @param path the path from the root
+     * @param culprit the last field or component on the path
      */
     private record Step(String path, String culprit) {
         Step into(String label) {
@@ -66,7 +71,7 @@ public record Encodability(TypeTable types, Spelling spelling) {
         }
     }
 
-    /** One walk over a type and all that is in it; remembers where it has been, for types may contain themselves. */
+    /** One traversal of a type and everything it contains. It tracks visited types because types may be recursive. */
     private final class Walk {
         private final List<Obstacle> found = new ArrayList<>();
         private final Set<TypeName> seen = new LinkedHashSet<>();
@@ -114,8 +119,8 @@ public record Encodability(TypeTable types, Spelling spelling) {
                             step.into(label),
                             label + " cannot be seen from the package "
                                     + spelling.scope().packageName(),
-                            List.of((isPrivate ? "leave out private" : "make it public")
-                                    + ", so that generated code can see " + label));
+                            List.of((isPrivate ? "remove private" : "make it public")
+                                    + ", so that generated code can access " + label));
                 case Singleton singleton -> {}
                 case Reference reference -> {}
                 case AnyReference any -> {}
@@ -177,7 +182,7 @@ public record Encodability(TypeTable types, Spelling spelling) {
             return List.of(
                     ANOTHER_TYPE.get(0),
                     ANOTHER_TYPE.get(1) + ";",
-                    "or write a codec, and name it where " + name + " is used: @EncodedBy(" + name + "Codec.class)");
+                    "or write a codec, and add @EncodedBy(" + name + "Codec.class) where " + name + " is used");
         }
 
         private void refuse(Step step, String reason) {

@@ -6,32 +6,31 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * An exception with which an actor may fail, and which can be made again for askers on other nodes.
+ * Describes an exception that an actor may throw and that can be recreated for a caller on another node.
  *
- * @param name its class
- * @param stableName how it is called between nodes
- * @param arguments what its constructor takes, in order; nothing if a codec of the user's makes it
+ * @param stableName the name that identifies the exception class on the wire
+ * @param arguments the constructor's arguments in order; empty if a custom codec creates the exception
  */
 public record ExceptionModel(ClassName name, String stableName, List<Argument> arguments) {
     public ExceptionModel {
         arguments = List.copyOf(arguments);
     }
 
-    /** What a constructor takes. */
+    /** An argument of the exception's constructor. */
     public sealed interface Argument {}
 
     /**
-     * Something that the exception has.
+     * An argument that is read from the original exception.
      *
-     * @param name the field's; {@code message} for the exception's text
-     * @param access how code gets it from the exception, such as {@code item()}
+     * @param name the field's name, or {@code message} for the detail message
+     * @param access the member that returns the value, such as {@code item()}
      */
     public record Part(String name, TypeName type, String access) implements Argument {}
 
-    /** The exception that was the reason. */
+    /** The exception's cause. */
     public record Cause() implements Argument {}
 
-    /** The arguments that are written with it: all but the cause. */
+    /** Returns the arguments that are serialized, which is all of them except the cause. */
     public List<Part> parts() {
         return arguments.stream()
                 .flatMap(each -> each instanceof Part part ? Stream.of(part) : Stream.empty())

@@ -2,23 +2,16 @@ package dev.casty.processor.model;
 
 import com.palantir.javapoet.ClassName;
 
-/**
- * The name of a class to generate.
- *
- * @param name the class
- * @param state whether a class can have it; if not, nothing is generated under it
- */
+/** The name of a class to generate, and whether that name is available. If it isn't, the class is not generated. */
 public record GeneratedName(ClassName name, State state) {
-    /** Whether a class can be generated under a name. */
     public enum State {
         FREE,
-        /** Another class, written by hand or generated for another actor, has it already. */
+        /** A handwritten class, or one generated for another actor, already has the name. */
         TAKEN,
-        /** Java has no such names. */
+        /** The name is not a valid Java identifier. */
         NO_NAME
     }
 
-    /** Whether a class can be generated under it. */
     public boolean isFree() {
         return state == State.FREE;
     }

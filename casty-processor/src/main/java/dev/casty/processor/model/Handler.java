@@ -6,12 +6,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An {@code @On} method of an actor or a behaviour.
+ * Describes an {@code @On} method of an actor or behavior.
  *
- * @param method the method
- * @param reply how it answers
- * @param takes which messages of the actor are instances of its parameter's type, whoever handles them; empty if it takes
- *     none, or if the method has not exactly one message parameter
+ * @param takes the actor's messages that are assignable to its parameter, even if a more specific handler exists; empty
+ *     if the method doesn't have exactly one message parameter
  * @param retry its {@code @Retry} annotation, declared or inherited; null if it has none
  */
 public record Handler(
@@ -23,18 +21,18 @@ public record Handler(
         takes = List.copyOf(takes);
     }
 
-    /** The parameters that no other role explains; a handler without a mistake has exactly one. */
+    /** Returns the message parameters. A valid handler has exactly one. */
     public List<Parameter> messages() {
         return method.parameters(Parameter.Role.MESSAGE);
     }
 
-    /** The name with the message's type, such as {@code closed(CartMessage)}. */
+    /** Returns the method name with the message type, such as {@code closed(CartMessage)}. */
     public String label() {
         return method.name()
                 + messages().stream().map(each -> Labels.of(each.type())).collect(Collectors.joining(", ", "(", ")"));
     }
 
-    /** Whether generated code can call it. */
+    /** Returns whether generated code can call the handler. */
     public boolean callable() {
         return method.callable()
                 && messages().size() == 1
@@ -47,10 +45,5 @@ public record Handler(
             case MESSAGE, CONTEXT, REPLY_TO -> true;
             default -> false;
         };
-    }
-
-    /** Whether its parameter is above the class of this message, rather than the class itself. */
-    public boolean isFallbackFor(Message message) {
-        return !Labels.erased(messages().get(0).type()).equals(message.name());
     }
 }

@@ -1,13 +1,8 @@
 package dev.casty.processor.model;
 
-/**
- * A method of an actor that the runtime calls at a point of its life.
- *
- * @param kind when
- * @param method the method, the roles of whose parameters are those of the kind
- */
+/** Describes a lifecycle method of an actor, such as an {@code @OnStart} method. */
 public record Hook(Kind kind, Method method) {
-    /** When a hook runs: one for each annotation. */
+    /** The lifecycle events, one per annotation. */
     public enum Kind {
         ON_START("OnStart"),
         ON_STOP("OnStop"),
@@ -21,13 +16,13 @@ public record Hook(Kind kind, Method method) {
             this.annotation = annotation;
         }
 
-        /** The simple name of the annotation. */
+        /** Returns the simple name of the annotation. */
         public String annotation() {
             return annotation;
         }
     }
 
-    /** Whether generated code can call it. */
+    /** Returns whether generated code can call the hook. */
     public boolean callable() {
         return method.callable() && method.parameters().stream().allMatch(Hook::passable);
     }

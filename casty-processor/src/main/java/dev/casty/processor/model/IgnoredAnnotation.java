@@ -9,7 +9,7 @@ package dev.casty.processor.model;
  * @param target the annotated class or member, as shown in messages
  */
 public record IgnoredAnnotation(String name, String meaning, Purpose purpose, String target, Origin origin) {
-    /** What the annotation is meant to do, which determines the alternative. */
+    /** The annotation's intended effect, which determines the suggested alternative. */
     public enum Purpose {
         TRANSACTION,
         ASYNC,

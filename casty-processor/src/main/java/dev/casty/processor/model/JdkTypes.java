@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The types of the JDK that have an encoding: values, and containers of a number of other types. */
+/** Classifies the JDK types that have built-in codecs: value types, collections, maps and {@code Optional}. */
 public final class JdkTypes {
     private static final Set<ClassName> VALUES = Stream.of(
                     names(
@@ -76,18 +76,6 @@ public final class JdkTypes {
                     "EnumMap")
             .collect(Collectors.toUnmodifiableSet());
 
-    /** Those that have an order of their own, by a comparator perhaps, which can't be written. */
-    private static final Set<ClassName> SORTED = names(
-                    "java.util",
-                    "SortedSet",
-                    "NavigableSet",
-                    "TreeSet",
-                    "PriorityQueue",
-                    "SortedMap",
-                    "NavigableMap",
-                    "TreeMap")
-            .collect(Collectors.toUnmodifiableSet());
-
     private static final ClassName MAP = ClassName.get("java.util", "Map");
     private static final ClassName LIST = ClassName.get("java.util", "List");
     private static final ClassName SET = ClassName.get("java.util", "Set");
@@ -96,38 +84,37 @@ public final class JdkTypes {
 
     private JdkTypes() {}
 
-    /** Whether it is a value, with nothing in it to ask about. */
+    /** Returns whether the type is a value type, which contains no other types that need checking. */
     public static boolean isValue(ClassName name) {
         return VALUES.contains(name);
     }
 
-    /** Whether it has an encoding of its own, whatever its class is made of. */
+    /** Returns whether the type has a built-in codec. */
     public static boolean isEncoded(ClassName name) {
         return isValue(name) || isContainer(name);
     }
 
-    /** Whether it can be emptied and filled again, so that a final field may hold it. */
+    /** Returns whether the type is a collection or map. A final field can hold one, because recovery can refill it. */
     public static boolean isCollection(TypeName type) {
         var erased = Labels.erased(type);
         return erased instanceof ClassName name && (COLLECTIONS.contains(name) || MAPS.contains(name));
     }
 
-    /** Whether it contains values of other types, those of its type arguments. */
+    /** Returns whether the type holds values of its type arguments. */
     public static boolean isContainer(ClassName name) {
         return COLLECTIONS.contains(name) || MAPS.contains(name) || name.equals(OPTIONAL);
     }
 
-    /** Whether it maps keys to values. */
     public static boolean isMap(ClassName name) {
         return MAPS.contains(name);
     }
 
-    /** Whether it finds what is in it by the key, or the element itself: a {@code Map} or a {@code Set}. */
+    /** Returns whether the type is {@code Map} or {@code Set}, which identify their entries by key. */
     public static boolean isKeyed(ClassName name) {
         return name.equals(MAP) || name.equals(SET);
     }
 
-    /** Which of {@code Map}, {@code List}, {@code Set} and {@code Deque} it is; empty if none. */
+    /** Returns which of {@code Map}, {@code List}, {@code Set} and {@code Deque} tracks edits to this type, if any. */
     public static Optional<ClassName> recordedAs(ClassName name) {
         var simpleName = name.simpleName();
         if (!isContainer(name)) {
@@ -138,12 +125,6 @@ public final class JdkTypes {
                 .findFirst();
     }
 
-    /** Whether it may be ordered by a comparator. */
-    public static boolean isSorted(ClassName name) {
-        return SORTED.contains(name);
-    }
-
-    /** Whether it is {@code Optional}: like a value, if what is in it is one. */
     public static boolean isOptional(ClassName name) {
         return OPTIONAL.equals(name);
     }

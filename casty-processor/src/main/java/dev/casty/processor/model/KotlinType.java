@@ -4,7 +4,7 @@ import com.palantir.javapoet.TypeName;
 import dev.casty.processor.model.TypeShape.Component;
 import java.util.List;
 
-/** What serialization has to know about a Kotlin class in addition to its {@link TypeShape}. */
+/** Describes the parts of a Kotlin class that serialization needs in addition to its {@link TypeShape}. */
 public sealed interface KotlinType {
 
     /**

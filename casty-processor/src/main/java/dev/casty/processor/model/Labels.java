@@ -6,11 +6,11 @@ import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import java.util.stream.Collectors;
 
-/** Types as people call them: without packages. */
+/** Formats type names without their packages, and erases their type arguments. */
 public final class Labels {
     private Labels() {}
 
-    /** The type without packages, such as {@code Map<String, Cart.Item>}. */
+    /** Returns the type without packages, such as {@code Map<String, Cart.Item>}. */
     public static String of(TypeName type) {
         if (type instanceof ClassName name) {
             return String.join(".", name.simpleNames());
@@ -26,7 +26,7 @@ public final class Labels {
         return type.withoutAnnotations().toString();
     }
 
-    /** The type without its arguments; what has no class is returned as it is. */
+    /** Returns the type without annotations and type arguments. Type variables and wildcards are not erased. */
     public static TypeName erased(TypeName type) {
         var plain = type.withoutAnnotations();
         if (plain instanceof ArrayTypeName array) {

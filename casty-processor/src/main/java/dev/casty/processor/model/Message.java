@@ -4,17 +4,15 @@ import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeName;
 
 /**
- * One class of messages that an actor takes.
+ * Describes a message class that an actor accepts, and its reply type.
  *
- * @param name the class
- * @param stableName how it is called where it is written
+ * @param stableName the name that identifies the class in journals and on the wire
  * @param type the class with its type arguments, as {@code send} takes it
- * @param reply what it is answered with: {@link TypeName#VOID} for an acknowledgement; primitive where the handler that
- *     decided is
- * @param replySource who decided that
- * @param reach who can name the message's class
- * @param replyReach who can name the reply's type
- * @param origin the annotation value or the parameter through which it became a message
+ * @param reply the reply type: {@link TypeName#VOID} for an acknowledgement, and primitive if the handler that
+ *     determines it returns a primitive
+ * @param reach the effective visibility of the message class
+ * @param replyReach the effective visibility of the reply type
+ * @param origin the annotation value or handler parameter that introduced the message
  */
 public record Message(
         ClassName name,
@@ -26,17 +24,17 @@ public record Message(
         Visibility replyReach,
         Origin origin) {
 
-    /** Who decides what a message is answered with. */
+    /** The declaration that determines a message's reply type. */
     public enum ReplySource {
-        /** The message, which is a {@code Request}. */
+        /** The message implements {@code Request}. */
         REQUEST,
-        /** The first handler of it that is not a {@code void} fallback: the base behaviour's, else another's. */
+        /** The first handler that is not a {@code void} fallback, starting with the base behavior. */
         HANDLER,
-        /** Nobody: it has no handler, or only {@code void} fallbacks. */
+        /** The message has no handler, or only {@code void} fallbacks. */
         NOBODY
     }
 
-    /** The name without its package. */
+    /** Returns the name without its package. */
     public String label() {
         return Labels.of(name);
     }

@@ -1,25 +1,22 @@
 package dev.casty.processor.model;
 
-/** What kind of type stands where a message is expected. */
+/** Classifies a type that is used where a message type is expected. */
 public enum MessageForm {
-    /** A class, record or enum that is not sealed: a message itself, and so are instances of its subclasses. */
+    /** A class, record or enum that is not sealed. Instances of its subclasses count as the same message. */
     CLASS,
-    /** An interface that is not sealed: a message itself, of whatever class. */
+    /** An interface that is not sealed. */
     INTERFACE,
-    /** A sealed class or interface: stands for what it permits. */
+    /** A sealed class or interface, which stands for its permitted subtypes. */
     SEALED,
-    /** {@code Object}: no message. */
     OBJECT,
-    /** A primitive: no message. */
     PRIMITIVE,
-    /** An array: no message. */
     ARRAY,
-    /** A type parameter of the method, or anything else that has no class: no message. */
+    /** A type variable, or any other type that has no class. */
     OTHER,
-    /** A type that the compiler doesn't know: left to the compiler. */
+    /** An unresolved type, which the compiler reports. */
     UNRESOLVED;
 
-    /** Whether a value of this form can be a message. */
+    /** Returns whether a value of this kind can be a message. */
     public boolean isMessage() {
         return this == CLASS || this == INTERFACE || this == SEALED;
     }

@@ -5,20 +5,12 @@ import com.palantir.javapoet.TypeName;
 import java.util.List;
 
 /**
- * A method of an actor or of a behaviour that generated code calls.
+ * Describes a method of an actor or behavior that generated code calls.
  *
- * @param name its name
- * @param declaredIn the class or interface whose source holds it
- * @param inherited whether that is another class than the one whose handlers or hooks are read
- * @param visibility as declared
- * @param accessible whether code in the actor's package may call it on the actor
- * @param isStatic whether it is static
- * @param isAbstract whether it is abstract
- * @param typeParameters the names of its own type parameters
- * @param parameters its parameters, in order
- * @param returnType what it returns; {@link TypeName#VOID} for nothing
- * @param resolved whether the compiler knows all types of its signature
- * @param origin the method, or for an inherited one from a class file the actor
+ * @param inherited whether it is declared in a supertype of the class being read
+ * @param accessible whether code in the actor's package can call it
+ * @param resolved whether the compiler resolved all types in its signature
+ * @param origin the method, or the actor if the method is inherited from a class file
  */
 public record Method(
         String name,
@@ -38,12 +30,12 @@ public record Method(
         parameters = List.copyOf(parameters);
     }
 
-    /** Whether generated code can call it, going by all but its parameters' roles. */
+    /** Returns whether generated code can call the method, not considering the roles of its parameters. */
     boolean callable() {
         return accessible && resolved && !isStatic && typeParameters.isEmpty();
     }
 
-    /** The parameters with this role, in order. */
+    /** Returns the parameters with this role, in order. */
     public List<Parameter> parameters(Parameter.Role role) {
         return parameters.stream().filter(each -> each.role() == role).toList();
     }

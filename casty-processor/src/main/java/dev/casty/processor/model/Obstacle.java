@@ -3,12 +3,12 @@ package dev.casty.processor.model;
 import java.util.List;
 
 /**
- * Why a value can't be written: something in it that has no encoding.
+ * Explains why a value can't be serialized, and how to fix it.
  *
- * @param path the way from the field to it, such as {@code lines -> List<Line> -> Line.sink -> OutputStream}
- * @param culprit what has to change: the field or the component of a record, and its type
- * @param reason what is wrong with the type
- * @param remedy what to write so that it can be written, in lines
+ * @param path the path from the field to the type, such as {@code lines -> List<Line> -> Line.sink -> OutputStream}
+ * @param culprit the field or record component that has to change
+ * @param reason the problem with the type
+ * @param remedy the lines of help text
  */
 public record Obstacle(String path, String culprit, String reason, List<String> remedy) {
     public Obstacle {

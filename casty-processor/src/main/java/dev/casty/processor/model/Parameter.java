@@ -3,22 +3,20 @@ package dev.casty.processor.model;
 import com.palantir.javapoet.TypeName;
 
 /**
- * A parameter of a handler, a hook or a constructor.
+ * Describes a parameter of a handler, hook or constructor.
  *
- * @param name its name
- * @param type its type as the actor sees it: type parameters of superclasses replaced, generated names resolved
- * @param role what is passed for it
- * @param form what kind of message it would be
- * @param origin the parameter, or for an inherited method from a class file the actor
+ * @param type its type as seen from the actor, with inherited type variables substituted and generated names resolved
+ * @param form the kind of message that it would be
+ * @param origin the parameter, or the actor if the method is inherited from a class file
  */
 public record Parameter(String name, TypeName type, Role role, MessageForm form, Origin origin) {
-    /** What is passed for a parameter. */
+    /** The value that generated code passes for a parameter. */
     public enum Role {
-        /** A handler's message: whatever has no other role. */
+        /** A handler's message. Any handler parameter without another role counts as one. */
         MESSAGE,
         /** The actor's own generated context, or a supertype of it. */
         CONTEXT,
-        /** The generated context of another actor: a mistake. */
+        /** The generated context of another actor, which is an error. */
         FOREIGN_CONTEXT,
         /** A handler's {@code ReplyTo<R>}. */
         REPLY_TO,
@@ -30,9 +28,9 @@ public record Parameter(String name, TypeName type, Role role, MessageForm form,
         CHILD,
         /** A constructor's argument. */
         ARGUMENT,
-        /** A constructor's argument that the process gives. */
+        /** A {@code @Provided} constructor parameter. */
         PROVIDED,
-        /** A hook's parameter for which there is nothing to pass: a mistake. */
+        /** An unsupported hook parameter, which is an error. */
         UNKNOWN
     }
 }

@@ -4,13 +4,13 @@ import com.palantir.javapoet.TypeName;
 import java.util.List;
 
 /**
- * What may be sent to an actor.
+ * The set of messages that an actor accepts.
  *
- * @param closed whether {@code @Actor} names it; else it is what the handlers take
+ * @param closed whether {@code @Actor} lists the messages; otherwise they are inferred from the handlers
  * @param members the values of {@code @Actor}, in order
- * @param messages all messages, sealed types expanded: subclasses before superclasses, else in the order of the source.
- *     Their places are their numbers
- * @param supertypes the sealed types all of whose instances are messages, by name
+ * @param messages all messages, with sealed types expanded: subclasses before superclasses, otherwise in source order.
+ *     A message's index is its number
+ * @param supertypes the sealed types whose instances are all messages, sorted by name
  */
 public record Protocol(boolean closed, List<Member> members, List<Message> messages, List<Supertype> supertypes) {
     public Protocol {
@@ -19,12 +19,13 @@ public record Protocol(boolean closed, List<Member> members, List<Message> messa
         supertypes = List.copyOf(supertypes);
     }
 
-    /**
-     * A value of {@code @Actor}.
-     *
-     * @param type the type, without arguments
-     * @param form what kind of type it is
-     * @param origin the value in the annotation
-     */
+    /** Returns whether a type is one of the message classes or their sealed supertypes. */
+    public boolean contains(TypeName type) {
+        var erased = Labels.erased(type);
+        return messages.stream().anyMatch(each -> each.name().equals(erased))
+                || supertypes.stream().anyMatch(each -> each.name().equals(erased));
+    }
+
+    /** One value of {@code @Actor}, without type arguments. */
     public record Member(TypeName type, MessageForm form, Origin origin) {}
 }

@@ -3,11 +3,11 @@ package dev.casty.processor.model;
 import java.util.Set;
 
 /**
- * Which actors a named module lets others find.
+ * The {@code provides ActorTypes} directive of a named module.
  *
- * @param module its name
- * @param indexes the classes by which it says that it provides {@code ActorTypes}
- * @param origin its declaration
+ * @param module the module's name
+ * @param indexes the implementation classes that the directive lists
+ * @param origin the module declaration
  */
 public record ProvidedTypes(String module, Set<String> indexes, Origin origin) {
     public ProvidedTypes {

@@ -9,23 +9,21 @@ import com.palantir.javapoet.WildcardTypeName;
 import java.util.stream.Stream;
 
 /**
- * A constructor's parameter that the process gives.
+ * Describes a {@code @Provided} constructor parameter, whose value is injected.
  *
- * @param parameter the parameter, as the constructor declares it
- * @param name the name of its {@code @Provided}, empty if it has none
- * @param nullable whether it may be null
+ * @param name the value of the annotation; empty if it has none
  */
 public record Provision(Parameter parameter, String name, boolean nullable) {
     private static final ClassName OPTIONAL = ClassName.get("java.util", "Optional");
 
-    /** Whether the constructor takes an {@code Optional} of what is provided. */
+    /** Returns whether the parameter is an {@code Optional} of the provided type. */
     public boolean isOptional() {
         return parameter.type().withoutAnnotations() instanceof ParameterizedTypeName generic
                 && generic.rawType().equals(OPTIONAL)
                 && !(generic.typeArguments().get(0) instanceof WildcardTypeName);
     }
 
-    /** What is provided: boxed, and without the {@code Optional} around it. */
+    /** Returns the provided type, boxed and unwrapped from its {@code Optional}. */
     public TypeName type() {
         var type = parameter.type().withoutAnnotations();
         if (isOptional()) {
@@ -34,12 +32,12 @@ public record Provision(Parameter parameter, String name, boolean nullable) {
         return type.isPrimitive() ? type.box() : type;
     }
 
-    /** Whether the constructor can be called without it. */
+    /** Returns whether the constructor can be called if no value is provided. */
     public boolean canMiss() {
         return nullable || isOptional();
     }
 
-    /** Whether the type is known where the program is compiled, and not only to who calls the constructor. */
+    /** Returns whether the type is known at compile time, which means that it contains no type variable. */
     public boolean isProvidable() {
         return !hasVariable(type());
     }

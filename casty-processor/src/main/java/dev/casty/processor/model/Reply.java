@@ -2,9 +2,9 @@ package dev.casty.processor.model;
 
 import com.palantir.javapoet.TypeName;
 
-/** How a handler answers, going by its signature. */
+/** Describes how a handler replies, as determined by its signature. */
 public sealed interface Reply {
-    /** What it answers with: {@link TypeName#VOID} for an acknowledgement, primitive where declared so. */
+    /** Returns the reply type, which may be primitive, or {@link TypeName#VOID} for an acknowledgement. */
     TypeName type();
 
     /** The method is {@code void}, or returns {@code Void}. */

@@ -8,19 +8,14 @@ import com.palantir.javapoet.WildcardTypeName;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/**
- * How types are written inside a class: what is nested in it, or beside it in a class around it, without the names of the
- * classes around.
- *
- * @param scope the class
- */
+/** Formats type names relative to a class, omitting the enclosing classes that the type shares with that class. */
 public record Spelling(ClassName scope) {
-    /** The type as a sentence calls it, without packages: {@code Message.AddItem}. */
+    /** Returns the type for use in a message, without packages: {@code Message.AddItem}. */
     public String label(TypeName type) {
         return spell(type, false);
     }
 
-    /** The type as source that compiles without imports: with its package if that is another. */
+    /** Returns the type as source code that compiles without imports. */
     public String code(TypeName type) {
         return spell(type, true);
     }

@@ -4,10 +4,9 @@ import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeName;
 
 /**
- * A sealed type all of whose instances are messages of the actor.
+ * A sealed type whose instances are all messages of an actor.
  *
- * @param name the type
- * @param type the type with wildcards for its parameters, as {@code send} takes it
- * @param reach who can name it
+ * @param type the type with wildcard arguments, as {@code send} takes it
+ * @param reach its effective visibility
  */
 public record Supertype(ClassName name, TypeName type, Visibility reach) {}

@@ -2,22 +2,21 @@ package dev.casty.processor.model;
 
 import java.time.Duration;
 
-/** What {@code @Supervised} says. */
+/** The values of an actor's {@code @Supervised} annotation, if it has one. */
 public sealed interface SupervisionModel {
-    /** There is no annotation. */
+    /** The actor has no annotation. */
     record Unsaid() implements SupervisionModel {}
 
     /**
-     * What the annotation says, its defaults filled in. Each value has its own origin; that of a default is the annotation.
+     * The annotation's values, with defaults filled in. The origin of a default value is the annotation.
      *
-     * @param strategy the name of the constant of {@code SupervisionStrategy}
-     * @param maxRestarts how many restarts
-     * @param within in which window
-     * @param initial the first backoff
-     * @param max the longest backoff
-     * @param multiplier the factor from one backoff to the next
-     * @param jitter the random share of each backoff
-     * @param children the name of the constant of {@code MultiChildStrategy}
+     * @param strategy the name of a {@code SupervisionStrategy} constant
+     * @param within the window in which restarts are counted
+     * @param initial the initial backoff
+     * @param max the maximum backoff
+     * @param multiplier the factor between consecutive backoffs
+     * @param jitter the fraction of each backoff that is random
+     * @param children the name of a {@code MultiChildStrategy} constant
      */
     record Supervised(
             String strategy,
@@ -30,18 +29,16 @@ public sealed interface SupervisionModel {
             String children)
             implements SupervisionModel {}
 
-    /** A value of an annotation and where it stands. */
+    /** An annotation value and its source position. */
     record Value<T>(T value, Origin origin) {}
 
-    /** A duration as written: {@code "1m30s"}. */
+    /** A duration string in an annotation, such as {@code "1m30s"}. */
     sealed interface Span {
-        /** As written. */
         String text();
     }
 
-    /** One that can be read. */
     record Parsed(String text, Duration duration) implements Span {}
 
-    /** One that can't: not a sequence of numbers with units {@code h}, {@code m}, {@code s}, {@code ms}, largest first. */
+    /** Not a sequence of numbers with the units {@code h}, {@code m}, {@code s} and {@code ms}, in that order. */
     record Malformed(String text) implements Span {}
 }

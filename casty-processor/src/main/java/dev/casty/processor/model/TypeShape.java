@@ -4,54 +4,39 @@ import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeName;
 import java.util.List;
 
-/** What one type is made of, as far as writing and reading its values is concerned. */
+/** Describes the structure of a type, to the extent that serialization depends on it. */
 public sealed interface TypeShape {
-    /** A primitive. */
     record Primitive() implements TypeShape {}
 
-    /** An array of a type. */
     record Array(TypeName component) implements TypeShape {}
 
-    /** An enum. */
     record Enumeration(List<Constant> constants) implements TypeShape {
         public Enumeration {
             constants = List.copyOf(constants);
         }
     }
 
-    /**
-     * A constant of an enum.
-     *
-     * @param stableName how it is called where it is written
-     */
+    /** An enum constant and the name under which it is serialized. */
     record Constant(String name, String stableName) {}
 
-    /**
-     * A record.
-     *
-     * @param components its components, type parameters replaced by the arguments
-     */
+    /** A record or Kotlin data class. Type arguments are substituted into the component types. */
     record Product(List<Component> components) implements TypeShape {
         public Product {
             components = List.copyOf(components);
         }
     }
 
-    /**
-     * A component of a record, or a property of a data class of Kotlin.
-     *
-     * @param stableName how it is called where it is written
-     */
+    /** A record component or data class property, and the name under which it is serialized. */
     record Component(String name, String stableName, TypeName type) {}
 
-    /** An object of Kotlin: a class with one instance, called {@code INSTANCE}. */
+    /** A Kotlin {@code object}, whose only instance is the field {@code INSTANCE}. */
     record Singleton() implements TypeShape {}
 
     /**
      * A sealed type.
      *
-     * @param alternatives what it permits directly
-     * @param isAbstract whether all instances are of a permitted type
+     * @param alternatives its directly permitted subtypes
+     * @param isAbstract whether every instance belongs to a permitted subtype
      */
     record Sum(List<Alternative> alternatives, boolean isAbstract) implements TypeShape {
         public Sum {
@@ -59,29 +44,20 @@ public sealed interface TypeShape {
         }
     }
 
-    /**
-     * A type that a sealed one permits.
-     *
-     * @param type the type; type parameters that can't be told are wildcards
-     * @param stableName how it is called where it is written
-     */
+    /** A permitted subtype and its serialized name. Type arguments that can't be inferred are wildcards. */
     record Alternative(TypeName type, String stableName) {}
 
-    /** A generated ref, of an actor or a union, of this compilation or an earlier one: it says itself how it is written. */
+    /** A generated actor or union ref, from this or an earlier compilation. It supplies its own codec. */
     record Reference() implements TypeShape {}
 
-    /**
-     * An {@code ActorRef}, or a {@code UnionRef} of such.
-     *
-     * @param isUnion whether it is a union
-     */
+    /** An untyped {@code ActorRef} or {@code UnionRef}. */
     record AnyReference(boolean isUnion) implements TypeShape {}
 
     /**
      * A {@code Recipient} or {@code ReplyTo}.
      *
      * @param isAsker whether it is a {@code ReplyTo}
-     * @param messages what may be sent to it: classes of which none is sealed
+     * @param messages the classes that can be sent to it, with sealed types expanded
      */
     record Addressee(boolean isAsker, List<Alternative> messages) implements TypeShape {
         public Addressee {
@@ -90,12 +66,10 @@ public sealed interface TypeShape {
     }
 
     /**
-     * Any other class or interface: of the JDK or of somebody who writes no records.
+     * Any other class or interface, including those of the JDK.
      *
-     * @param name the class
-     * @param arguments its type arguments; entries of their own
-     * @param isInterface whether it is an interface
-     * @param isAbstract whether it is abstract, or an interface
+     * @param arguments its type arguments, each of which has its own table entry
+     * @param isAbstract whether it is an abstract class or an interface
      */
     record Plain(ClassName name, List<TypeName> arguments, boolean isInterface, boolean isAbstract)
             implements TypeShape {
@@ -105,24 +79,23 @@ public sealed interface TypeShape {
     }
 
     /**
-     * A type for which the user names a codec, {@code @EncodedBy}.
+     * A type with a custom codec, which is set with {@code @EncodedBy}.
      *
-     * @param codec the codec's class
-     * @param stableName how the codec is called where it is said by which one a value was written
-     * @param flaw why generated code can't make one, as a clause such as {@code "it is abstract"}; empty if it can
+     * @param stableName the name that records which codec wrote a value
+     * @param flaw why generated code can't instantiate the codec, such as {@code "it is abstract"}; empty if it can
      */
     record Custom(ClassName codec, String stableName, String flaw) implements TypeShape {}
 
     /**
-     * A class that code in the actor's package can't name.
+     * A class that is not accessible from the actor's package.
      *
-     * @param isPrivate whether it, or a class around it, is private
+     * @param isPrivate whether it or an enclosing class is private
      */
     record Hidden(boolean isPrivate) implements TypeShape {}
 
-    /** A type variable, a wildcard (whose upper bound has an entry of its own), or a type nested too deep to be looked at. */
+    /** A type variable, a wildcard (whose upper bound has its own entry), or a type that is nested too deeply. */
     record Opaque() implements TypeShape {}
 
-    /** A type that the compiler doesn't know: it will say so itself. */
+    /** An unresolved type, which the compiler reports. */
     record Unknown() implements TypeShape {}
 }

@@ -9,11 +9,11 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * What types are made of: an entry for each type that can be reached from the ones asked about. Types that contain
- * themselves are why it is a table and no tree: whoever walks it remembers where it has been.
+ * Maps every type that is reachable from an actor's messages and state to its structure. It is a table rather than a
+ * tree because types may be recursive, so a traversal must track the types it has visited.
  *
  * @param shapes the entries; a type without one is {@link TypeShape.Opaque}
- * @param sensitive the names of fields and components whose values are shown to nobody, as they are written
+ * @param sensitive the stable names of the fields and components whose values are redacted
  * @param kotlin additional facts about the Kotlin classes among the entries
  */
 public record TypeTable(
@@ -24,7 +24,7 @@ public record TypeTable(
         sensitive = Collections.unmodifiableSortedSet(new TreeSet<>(sensitive));
     }
 
-    /** Of types of which nothing is sensitive. */
+    /** Creates a table without sensitive fields or Kotlin classes. */
     public TypeTable(Map<TypeName, TypeShape> shapes) {
         this(shapes, Collections.emptySortedSet(), Map.of());
     }
@@ -43,7 +43,7 @@ public record TypeTable(
         return kotlinType(type).filter(KotlinType.DataClass.class::isInstance).map(KotlinType.DataClass.class::cast);
     }
 
-    /** What this type is made of; a wildcard, what it is at most. */
+    /** Returns the structure of a type, or of the upper bound of a wildcard. */
     public TypeShape shape(TypeName annotated) {
         var type = annotated.withoutAnnotations();
         return type instanceof WildcardTypeName wildcard

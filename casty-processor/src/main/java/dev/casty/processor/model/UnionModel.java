@@ -6,14 +6,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * All that the processor knows of a union.
+ * Describes a {@code @Union} interface and its members.
  *
- * @param declaration the annotated type
- * @param ref the name of its ref
  * @param members the values of {@code @Union}, in order
- * @param resolved whether the compiler knows all of them. If not it is going to say so
- * @param javaLangNames names of {@code java.lang} that mean something else in the union's package
- * @param warnings the compiler warnings that generated code can't help
+ * @param resolved whether the compiler resolved all members; if not, it reports the error itself
+ * @param javaLangNames the {@code java.lang} names that are shadowed by a class in the union's package
+ * @param warnings the warnings that generated code must suppress
  * @param origin the annotation
  */
 public record UnionModel(
@@ -32,14 +30,12 @@ public record UnionModel(
 
     /** A value of {@code @Union}. */
     public sealed interface Member {
-        /** The value in the annotation. */
         Origin origin();
 
-        /** The actors that it stands for. */
+        /** Returns the actors that this member stands for. */
         Stream<ActorModel> actors();
     }
 
-    /** An actor. */
     public record ActorMember(ActorModel actor, Origin origin) implements Member {
         @Override
         public Stream<ActorModel> actors() {
@@ -47,7 +43,6 @@ public record UnionModel(
         }
     }
 
-    /** Another union. */
     public record NestedUnion(UnionModel union, Origin origin) implements Member {
         @Override
         public Stream<ActorModel> actors() {
@@ -55,7 +50,7 @@ public record UnionModel(
         }
     }
 
-    /** A union that contains this one: a mistake. */
+    /** A union that contains the enclosing union, which is an error. */
     public record Circular(TypeName type, Origin origin) implements Member {
         @Override
         public Stream<ActorModel> actors() {
@@ -63,7 +58,7 @@ public record UnionModel(
         }
     }
 
-    /** Something that is neither: a mistake. */
+    /** A type that is neither an actor nor a union, which is an error. */
     public record NoActor(TypeName type, Origin origin) implements Member {
         @Override
         public Stream<ActorModel> actors() {
@@ -71,7 +66,7 @@ public record UnionModel(
         }
     }
 
-    /** The actors that the union stands for, flattened, in order. */
+    /** Returns the union's actors in order, including those of nested unions. */
     public Stream<ActorModel> actors() {
         return members.stream().flatMap(Member::actors);
     }

@@ -1,13 +1,13 @@
 package dev.casty.processor.model;
 
-/** Who may name a declaration, from the most to the fewest. */
+/** The Java access levels, from widest to narrowest. */
 public enum Visibility {
     PUBLIC,
     PROTECTED,
     PACKAGE,
     PRIVATE;
 
-    /** The narrower of two. */
+    /** Returns the narrower of the two. */
     public Visibility and(Visibility other) {
         return compareTo(other) >= 0 ? this : other;
     }

@@ -2,14 +2,14 @@ package dev.casty.processor.model;
 
 import java.nio.charset.StandardCharsets;
 
-/** The number by which nodes know a message's class: of its stable name, as {@code StableHash} of casty-cluster makes it. */
+/** Computes the 64-bit id of a message class on the wire. Must agree with {@code StableHash} in casty-cluster. */
 public final class WireNumber {
     private static final long OFFSET = 0xcbf2_9ce4_8422_2325L;
     private static final long PRIME = 0x0000_0100_0000_01b3L;
 
     private WireNumber() {}
 
-    /** Of a stable name: FNV-1a over UTF-8, and the finalizer of MurmurHash3. */
+    /** Hashes a stable name with FNV-1a over its UTF-8 bytes, followed by the MurmurHash3 finalizer. */
     public static long of(String stableName) {
         long hash = OFFSET;
         for (byte each : stableName.getBytes(StandardCharsets.UTF_8)) {

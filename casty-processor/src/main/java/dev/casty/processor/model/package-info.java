@@ -1,7 +1,6 @@
 /**
- * What the processor knows of actors and unions, in immutable records: filled by the reader, checked by validators, turned
- * into source by the generator. Nothing of {@code javax.lang.model} stands here but the {@link
- * dev.casty.processor.model.Origin} that a diagnostic points at.
+ * Immutable descriptions of actors and unions, which readers create and validators and generators consume. The only
+ * reference to {@code javax.lang.model} is the source position of a diagnostic.
  */
 @NullMarked
 package dev.casty.processor.model;

@@ -6,7 +6,6 @@ import dev.casty.processor.model.MessageForm;
 import dev.casty.processor.model.Origin;
 import dev.casty.processor.model.Protocol;
 import dev.casty.processor.model.Protocol.Member;
-import dev.casty.processor.read.Assembly.Sketch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +14,7 @@ import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.TypeMirror;
 
-/** Reads one class with {@code @Actor}. */
+/** Reads an {@code @Actor} class into an {@link ActorModel}. */
 public final class ActorReader {
     private final Compilation compilation;
     private final TypeElement actor;
@@ -39,12 +38,11 @@ public final class ActorReader {
         this.retries = new RetryReader(compilation, types, actor);
     }
 
-    /** Whether a type is annotated as an actor. */
     public static boolean isActor(TypeElement type) {
         return Annotations.has(type, Names.ACTOR);
     }
 
-    /** All that the compiler knows of {@code actor} at this time. */
+    /** Reads the actor as the compiler sees it in the current round. */
     public static ActorModel read(Compilation compilation, TypeElement actor) {
         return new ActorReader(compilation, actor).read();
     }
@@ -93,15 +91,15 @@ public final class ActorReader {
                 new KotlinActorReader(compilation, types, durability).read(actor, behaviors, table.kotlinClasses()));
     }
 
-    private List<Sketch> sketches(MethodReader methods, List<Members.Member> members) {
-        var sketches = new ArrayList<Sketch>();
+    private List<Assembly.Sketch> sketches(MethodReader methods, List<Members.Member> members) {
+        var sketches = new ArrayList<Assembly.Sketch>();
         var handlers = new Handlers(compilation, types, methods, retries).read(members);
-        sketches.add(new Sketch(Declarations.read(actor, types.origin(actor)), handlers));
+        sketches.add(new Assembly.Sketch(Declarations.read(actor, types.origin(actor)), handlers));
         behaviors.forEach(each -> sketches.add(behavior(each)));
         return sketches;
     }
 
-    private Sketch behavior(TypeElement type) {
+    private Assembly.Sketch behavior(TypeElement type) {
         var ancestors = Lineage.of(type);
         if (!ancestors.isResolved()) {
             types.unresolved();
@@ -110,7 +108,7 @@ public final class ActorReader {
         var methods = new MethodReader(compilation, types, type, context);
         var members = Members.of(compilation.elements(), type, ancestors);
         var handlers = new Handlers(compilation, types, methods, retries).read(members);
-        return new Sketch(Declarations.read(type, types.origin(type)), handlers);
+        return new Assembly.Sketch(Declarations.read(type, types.origin(type)), handlers);
     }
 
     private List<Member> values() {
@@ -130,7 +128,7 @@ public final class ActorReader {
         return new Member(use.name(), new MethodReader(compilation, types, actor, context).form(type, use), origin);
     }
 
-    private Messages messages(List<Member> values, List<Sketch> sketches) {
+    private Messages messages(List<Member> values, List<Assembly.Sketch> sketches) {
         var messages = new Messages(types);
         values.forEach(each -> element(each).ifPresent(type -> messages.add(type, each.origin())));
         for (var sketch : sketches) {

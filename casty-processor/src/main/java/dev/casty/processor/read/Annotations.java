@@ -3,13 +3,15 @@ package dev.casty.processor.read;
 import com.palantir.javapoet.ClassName;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.lang.model.AnnotatedConstruct;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.AnnotationValue;
+import javax.lang.model.element.Element;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.TypeKind;
 
-/** Looks up annotations and their values by name. What has not the expected type, because the code is broken, is not there. */
+/** Looks up annotations and their values by name. A value of the wrong type, as in erroneous code, counts as absent. */
 final class Annotations {
     private Annotations() {}
 
@@ -31,25 +33,33 @@ final class Annotations {
                 && type.getQualifiedName().contentEquals(annotation.canonicalName());
     }
 
-    /** Whether an annotation stands on an element that the compiler doesn't know: it might be any, misspelled. */
+    /** Returns whether an element has an unresolved annotation, which could be a misspelling of any other. */
     static boolean anyUnknown(AnnotatedConstruct element) {
         return element.getAnnotationMirrors().stream()
                 .anyMatch(each -> each.getAnnotationType().getKind() == TypeKind.ERROR);
     }
 
-    /** Whether an element has a {@code @SuppressWarnings} for this. */
+    /** Returns whether an element's own {@code @SuppressWarnings} lists a warning. */
     static boolean suppresses(AnnotatedConstruct element, String warning) {
         return find(element, ClassName.get(SuppressWarnings.class)).stream()
                 .flatMap(each -> values(each, "value").stream())
                 .anyMatch(each -> warning.equals(each.getValue()));
     }
 
-    /** A value as text; empty if it is none, or what compilers put in place of a mistake. */
+    /** Returns whether a variable or its type has any annotation named {@code Nullable}. */
+    static boolean isNullable(Element variable) {
+        return Stream.concat(
+                        variable.getAnnotationMirrors().stream(), variable.asType().getAnnotationMirrors().stream())
+                .anyMatch(each ->
+                        each.getAnnotationType().asElement().getSimpleName().contentEquals("Nullable"));
+    }
+
+    /** Returns a string value; empty for other types and for the compiler's error placeholder. */
     static Optional<String> text(Object value) {
         return value instanceof String text && !text.equals("<error>") ? Optional.of(text) : Optional.empty();
     }
 
-    /** The value of a member as written; empty where the default stands. */
+    /** Returns an element's explicit value; empty if the default applies. */
     static Optional<AnnotationValue> value(AnnotationMirror annotation, String member) {
         for (var each : annotation.getElementValues().entrySet()) {
             if (each.getKey().getSimpleName().contentEquals(member)) {
@@ -59,7 +69,7 @@ final class Annotations {
         return Optional.empty();
     }
 
-    /** The values of a member that is an array; one value may stand without braces. */
+    /** Returns the values of an array element, which may be a single value without braces. */
     static List<AnnotationValue> values(AnnotationMirror annotation, String member) {
         return value(annotation, member).map(Annotations::elements).orElse(List.of());
     }

@@ -13,8 +13,8 @@ import dev.casty.processor.read.Handlers.Written;
 import java.util.List;
 
 /**
- * Brings handlers and messages together: who handles what in each behaviour, and what each message is answered with, which
- * all behaviours decide together.
+ * Matches an actor's handlers with its messages. It selects a handler per message in each behavior, and determines each
+ * message's reply type across all behaviors.
  */
 final class Assembly {
     private final Messages messages;
@@ -22,17 +22,17 @@ final class Assembly {
     private final List<Sketch> sketches;
     private final List<Numbered> numbered;
 
-    /** A class that holds handlers, before it is known which messages there are. */
+    /** A class and its handlers, before they are matched with messages. */
     record Sketch(Declaration declaration, List<Written> handlers, Cases cases) {
         Sketch(Declaration declaration, List<Written> handlers) {
             this(declaration, handlers, new Cases(handlers));
         }
     }
 
-    /** A message in its place, and what it is answered with. */
+    /** A message and its reply type. */
     private record Numbered(Messages.Entry entry, Replies.Decided reply, Message message) {}
 
-    /** The base behaviour comes first. */
+    /** The first element of {@code sketches} must be the base behavior. */
     Assembly(Messages messages, Replies replies, List<Sketch> sketches) {
         this.messages = messages;
         this.replies = replies;
@@ -57,12 +57,12 @@ final class Assembly {
         return new Numbered(entry, reply, message);
     }
 
-    /** The messages in the order of their numbers. */
+    /** Returns the messages, ordered by number. */
     List<Message> messages() {
         return numbered.stream().map(Numbered::message).toList();
     }
 
-    /** The behaviours in the order of their sketches. */
+    /** Returns the behaviors in the order in which they were given. */
     List<BehaviorModel> behaviors() {
         return sketches.stream().map(this::behavior).toList();
     }

@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Finds the handlers of a message among those of one behaviour: the most specific ones. */
+/** Selects the most specific handlers for a message within one behavior. */
 final class Cases {
     private final List<Written> handlers;
     private final Map<ClassName, Lineage> lineages = new HashMap<>();
@@ -20,7 +20,7 @@ final class Cases {
         }
     }
 
-    /** The handlers that take a message and have none more specific beside them: one, unless there is a mistake. */
+    /** Returns the most specific handlers that accept a message. More than one means that they are ambiguous. */
     List<Written> handlersOf(Messages.Entry message) {
         var taking = handlers.stream().filter(each -> takes(each, message)).toList();
         return taking.stream()

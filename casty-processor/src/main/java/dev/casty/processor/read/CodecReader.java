@@ -14,14 +14,14 @@ import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.ElementFilter;
 
-/** Reads {@code @EncodedBy}: which codecs the user has written, and for which types they count where. */
+/** Reads {@code @EncodedBy} annotations to find the custom codec that applies to a use of a type. */
 final class CodecReader {
     private final Compilation compilation;
     private final TypeReader types;
     private final TypeElement owner;
     private final Map<Element, List<Named>> byElement = new HashMap<>();
 
-    /** A codec that is named somewhere, and the type that it is for. */
+    /** A codec listed in an annotation, and the type that it serializes. */
     private record Named(TypeName type, Custom codec) {}
 
     CodecReader(Compilation compilation, TypeReader types, TypeElement owner) {
@@ -30,7 +30,7 @@ final class CodecReader {
         this.owner = owner;
     }
 
-    /** The codec of a type that is used in {@code where}: named at its own class, or from there outwards. */
+    /** Looks for a codec on the type's own class, then on {@code where} and its enclosing elements. */
     Optional<Custom> of(TypeName type, Optional<TypeElement> element, Element where) {
         return Stream.concat(
                         element.stream(), Stream.iterate(where, each -> each != null, Element::getEnclosingElement))
@@ -72,7 +72,7 @@ final class CodecReader {
         if (Declarations.isInner(codec)) {
             return "it is inner: make it static";
         }
-        if (!compilation.isVisible(codec, Declarations.reach(codec), owner)) {
+        if (!compilation.isTypeVisible(codec, owner)) {
             return "it cannot be seen from the package of " + owner.getSimpleName();
         }
         return ElementFilter.constructorsIn(codec.getEnclosedElements()).stream()
@@ -83,7 +83,6 @@ final class CodecReader {
     }
 
     private boolean isCallable(ExecutableElement constructor) {
-        return constructor.getParameters().isEmpty()
-                && compilation.isVisible(constructor, Declarations.visibility(constructor), owner);
+        return constructor.getParameters().isEmpty() && compilation.isMemberVisible(constructor, owner);
     }
 }

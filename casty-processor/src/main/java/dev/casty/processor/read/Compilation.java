@@ -15,10 +15,8 @@ import javax.lang.model.util.Elements;
 import javax.lang.model.util.Types;
 
 /**
- * What one round of a compilation offers to its readers.
+ * The compiler utilities and the facts about the current round that all readers share.
  *
- * @param elements the compiler's declarations
- * @param types the compiler's types
  * @param names the classes that this compilation generates
  * @param sources the qualified names of the top-level classes that are compiled from source
  */
@@ -37,8 +35,17 @@ public record Compilation(Elements elements, Types types, GeneratedNames names, 
         return false;
     }
 
-    /** Whether code in the package of {@code from} may use a declaration of this visibility. */
-    boolean isVisible(Element element, Visibility visibility, Element from) {
+    /** Returns whether code in the package of {@code from} can access a field, method or constructor. */
+    boolean isMemberVisible(Element member, Element from) {
+        return isVisible(member, Declarations.visibility(member), from);
+    }
+
+    /** Returns whether code in the package of {@code from} can access a class and its enclosing classes. */
+    boolean isTypeVisible(TypeElement type, Element from) {
+        return isVisible(type, Declarations.reach(type), from);
+    }
+
+    private boolean isVisible(Element element, Visibility visibility, Element from) {
         return switch (visibility) {
             case PUBLIC -> true;
             case PRIVATE -> false;
@@ -46,21 +53,21 @@ public record Compilation(Elements elements, Types types, GeneratedNames names, 
         };
     }
 
-    /** A name of what is generated for {@code owner}, and whether somebody else has it. */
+    /** Returns the name of a class to generate for {@code owner}, and whether the name is available. */
     GeneratedName claim(TypeElement owner, GeneratedNames.Role role) {
         var name = GeneratedNames.name(owner, role);
         if (!SourceVersion.isIdentifier(name.simpleName())) {
             return new GeneratedName(name, State.NO_NAME);
         }
         var existing = elements.getTypeElement(elements.getModuleOf(owner), name.canonicalName());
-        // What an earlier compilation left behind as a class file is about to be replaced.
+        // A generated class file from an earlier compilation is about to be replaced, so it is no conflict.
         var byHand = existing != null && (isSource(existing) || !Annotations.has(existing, Names.GENERATED));
         return new GeneratedName(name, byHand || !names.isFirst(name, ClassName.get(owner)) ? State.TAKEN : State.FREE);
     }
 
     /**
-     * The class of a type, if it is one that the compiler knows. ECJ calls {@code List<CartRef>} as a whole an error where
-     * only its argument is unknown.
+     * Returns the class of a resolved type. ECJ marks all of {@code List<CartRef>} as erroneous even if only its
+     * argument is unresolved.
      */
     Optional<TypeElement> classOf(TypeMirror type) {
         return switch (type.getKind()) {
@@ -76,7 +83,10 @@ public record Compilation(Elements elements, Types types, GeneratedNames names, 
                 : Optional.ofNullable(elements.getTypeElement(qualifiedName((TypeElement) type.asElement())));
     }
 
-    /** The type's one argument as this supertype: for {@code CompletableFuture<String>} as {@code CompletionStage} it is {@code String}. */
+    /**
+     * Returns the first type argument of a supertype, such as {@code String} for {@code CompletableFuture<String>} as a
+     * {@code CompletionStage}.
+     */
     Optional<TypeMirror> argument(TypeMirror type, ClassName supertype) {
         return Lineage.as(this, type, supertype)
                 .flatMap(each -> each.getTypeArguments().stream().findFirst());

@@ -8,20 +8,17 @@ import dev.casty.processor.model.Provision;
 import dev.casty.processor.model.Visibility;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
-import javax.lang.model.element.VariableElement;
 import javax.lang.model.type.TypeVariable;
 import javax.lang.model.util.ElementFilter;
 
-/** Reads the constructors of an actor. */
+/** Reads the constructors of an actor or behavior, and adds their argument types to the type table. */
 final class ConstructorReader {
     private final TypeReader types;
     private final TypeTableReader table;
 
-    /** What the parameters are made of goes into the table. */
     ConstructorReader(TypeReader types, TypeTableReader table) {
         this.types = types;
         this.table = table;
@@ -49,8 +46,8 @@ final class ConstructorReader {
                     types.origin(each));
             parameters.add(parameter);
             if (provided.isPresent()) {
-                provisions.add(new Provision(parameter, name(provided.get()), isNullable(each)));
-                // Only code of the actor's package names it.
+                provisions.add(new Provision(parameter, name(provided.get()), Annotations.isNullable(each)));
+                // Only generated code in the actor's package refers to a provided type.
                 reach = use.reach() == Visibility.PRIVATE ? Visibility.PRIVATE : reach;
             } else {
                 table.add(each.asType(), each);
@@ -83,13 +80,5 @@ final class ConstructorReader {
                     return "";
                 }))
                 .orElse("");
-    }
-
-    /** Whose annotation it is doesn't matter, nor whether it stands on the parameter or its type. */
-    private static boolean isNullable(VariableElement parameter) {
-        return Stream.concat(
-                        parameter.getAnnotationMirrors().stream(), parameter.asType().getAnnotationMirrors().stream())
-                .anyMatch(each ->
-                        each.getAnnotationType().asElement().getSimpleName().contentEquals("Nullable"));
     }
 }

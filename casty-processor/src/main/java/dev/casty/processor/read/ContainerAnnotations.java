@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.TypeElement;
 
-/** The annotations of Spring and Jakarta that work only on objects that a container manages. They are matched by name. */
+/** Recognizes, by name, the Spring and Jakarta annotations that work only on container-managed objects. */
 final class ContainerAnnotations {
     private static final Map<String, Purpose> PURPOSES = Stream.of(
                     spring(Purpose.TRANSACTION, "transaction.annotation", "Transactional"),

@@ -32,8 +32,8 @@ import javax.lang.model.type.DeclaredType;
 import javax.lang.model.util.ElementFilter;
 
 /**
- * Reads one data class. Every property with a field, declared or inherited, ends up in one of three groups: it is
- * serialized, it is recomputed by the constructor, or it makes the class unsupported. {@code @Transient} exempts it.
+ * Reads how a Kotlin data class is serialized. Every property with a field, declared or inherited, is either serialized
+ * or recomputed by the constructor, or else makes the class unsupported. {@code @Transient} exempts it.
  */
 final class DataClassReader {
     private static final String MOVE_OR_EXEMPT = "move it to the primary constructor, or annotate it with ";
@@ -138,7 +138,7 @@ final class DataClassReader {
             readable.ifPresent(types::uses);
             derived.add(new Derived(
                     property.name(),
-                    readable.map(DataClassReader::access).orElse(""),
+                    readable.map(ExceptionParts::access).orElse(""),
                     readable.map(each -> table.add(table.typeSeenThrough(each, type), place))
                             .orElse(TypeName.VOID),
                     property.is(Trait.DELEGATED),
@@ -201,8 +201,7 @@ final class DataClassReader {
     }
 
     private boolean isUsable(Element member) {
-        return SourceVersion.isName(member.getSimpleName())
-                && compilation.isVisible(member, Declarations.visibility(member), owner);
+        return SourceVersion.isName(member.getSimpleName()) && compilation.isMemberVisible(member, owner);
     }
 
     private void add(KotlinClass holder, Property property, Element reader, Restore restore) {
@@ -220,14 +219,10 @@ final class DataClassReader {
                         field.map(Element.class::cast).orElse(holder.element())));
         properties.add(new KotlinType.Property(
                 component,
-                access(reader),
+                ExceptionParts.access(reader),
                 restore,
                 property.is(Trait.VAR) || restore instanceof Refill,
                 property.type().acceptsNull() || property.is(Trait.LATEINIT)));
-    }
-
-    private static String access(Element member) {
-        return member.getSimpleName() + (member instanceof ExecutableElement ? "()" : "");
     }
 
     /** Returns whether a property is declared as a collection that can be modified in place. */

@@ -11,9 +11,13 @@ import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 
-/** Reads the heads of declarations. */
+/** Reads the kind, visibility and modifiers of declarations. */
 final class Declarations {
     private Declarations() {}
+
+    static Declaration read(TypeElement type) {
+        return read(type, Origin.of(type));
+    }
 
     static Declaration read(TypeElement type, Origin origin) {
         return new Declaration(
@@ -65,7 +69,7 @@ final class Declarations {
         return modifiers.contains(Modifier.PRIVATE) ? Visibility.PRIVATE : Visibility.PACKAGE;
     }
 
-    /** Who can name a class: the least visible of it and of all that stand around it. */
+    /** Returns the narrowest visibility of a class and its enclosing classes. */
     static Visibility reach(TypeElement type) {
         var reach = visibility(type);
         for (var each = type.getEnclosingElement();

@@ -22,9 +22,9 @@ import javax.lang.model.element.VariableElement;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.util.ElementFilter;
 
-/** Reads {@code @Durable} and the state of a class that has it. */
+/** Reads an actor's {@code @Durable} annotation and the state that it persists. */
 final class DurabilityReader {
-    /** The code of the error that is about fields whose values the process provides. */
+    /** Suppressing this code declares a field to be state although it has the type of a provided value. */
     private static final String CLAIMED = "CASTY-0211";
 
     private final Compilation compilation;
@@ -124,7 +124,7 @@ final class DurabilityReader {
                 StableNames.of(field),
                 use.name(),
                 Declarations.visibility(field),
-                compilation.isVisible(field, Declarations.visibility(field), actor),
+                compilation.isMemberVisible(field, actor),
                 isFinal,
                 field.getModifiers().contains(Modifier.TRANSIENT),
                 excluded.contains(name),
@@ -139,8 +139,9 @@ final class DurabilityReader {
     }
 
     /**
-     * Whether all constructors that a spec may call have a parameter of this name and type. One is enough where the field can't be written later: the others give
-     * it a value as well, such as one that is there for an earlier version of the program.
+     * Returns whether the non-private constructors take a parameter with this name and type. For a collection, all of
+     * them must. For other types one is enough, because the final field can't be restored anyway and the other
+     * constructors, such as one kept for an earlier version, assign it too.
      */
     private boolean isConstructorParameter(String name, TypeUse type) {
         var constructors = ElementFilter.constructorsIn(actor.getEnclosedElements()).stream()

@@ -19,21 +19,19 @@ import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.ElementFilter;
 
 /**
- * How an exception is made again: by a constructor that takes all of its fields, and maybe its message and its cause. Whether it does with them
- * what its parameters say is for the runtime to find out.
+ * Determines how to recreate an exception: with a constructor that takes all of its fields, and optionally its message
+ * and cause. The runtime verifies that the constructor actually stores them.
  *
- * @param constructor the constructor
- * @param arguments what it takes
- * @param used the fields and methods from which that comes
+ * @param used the fields and accessors that supply the arguments
  */
 record ExceptionParts(ExecutableElement constructor, List<Argument> arguments, List<Element> used) {
     private static final String MESSAGE = "message";
 
-    /** What no component of a record may be called. */
+    /** The names that a record component must not have. */
     private static final Set<String> RESERVED =
             Set.of("clone", "finalize", "getClass", "hashCode", "notify", "notifyAll", "toString", "wait");
 
-    /** The best constructor; none if there is none for all fields. */
+    /** Chooses the constructor with the most parameters; empty if none covers all fields. */
     static Optional<ExceptionParts> of(Compilation compilation, TypeElement actor, TypeElement type) {
         var reader = new Reader(compilation, actor, type);
         return ElementFilter.constructorsIn(type.getEnclosedElements()).stream()
@@ -41,9 +39,14 @@ record ExceptionParts(ExecutableElement constructor, List<Argument> arguments, L
                 .max(Comparator.comparingInt(each -> each.arguments().size()));
     }
 
-    /** The type of a field, or of what a method returns. */
+    /** Returns the type of a field, or the return type of a method. */
     static TypeMirror typeOf(Element element) {
         return element instanceof ExecutableElement method ? method.getReturnType() : element.asType();
+    }
+
+    /** Returns the source code that reads a field or calls an accessor, such as {@code item()}. */
+    static String access(Element member) {
+        return member.getSimpleName() + (member instanceof ExecutableElement ? "()" : "");
     }
 
     /** Matches the constructors of one class with its fields. */
@@ -57,7 +60,7 @@ record ExceptionParts(ExecutableElement constructor, List<Argument> arguments, L
         Reader(Compilation compilation, TypeElement actor, TypeElement type) {
             this.compilation = compilation;
             this.actor = actor;
-            // Its own: what it doesn't know must not keep the actor from being generated.
+            // A separate reader, so that an unresolved type here doesn't block generating the actor.
             types = new TypeReader(compilation, actor);
             for (var each : Lineage.of(type).classes()) {
                 if (ExceptionReader.isOfProgram(ClassName.get(each).packageName())) {
@@ -70,7 +73,8 @@ record ExceptionParts(ExecutableElement constructor, List<Argument> arguments, L
         }
 
         Optional<ExceptionParts> read(ExecutableElement constructor) {
-            if (!isVisible(constructor) || !constructor.getThrownTypes().isEmpty()) {
+            if (!compilation.isMemberVisible(constructor, actor)
+                    || !constructor.getThrownTypes().isEmpty()) {
                 return Optional.empty();
             }
             var left = new ArrayList<>(fields);
@@ -112,7 +116,10 @@ record ExceptionParts(ExecutableElement constructor, List<Argument> arguments, L
             return types.read(type, actor).name().withoutAnnotations();
         }
 
-        /** The field of that name and type. Class files may not have the names of parameters: then the next one of the type. */
+        /**
+         * Finds the field with the parameter's name and type. Class files may lack parameter names, in which case the
+         * next field of that type is used.
+         */
         private Optional<VariableElement> field(List<VariableElement> left, VariableElement parameter, TypeName type) {
             var named = left.stream()
                     .filter(each -> each.getSimpleName().equals(parameter.getSimpleName()))
@@ -122,7 +129,7 @@ record ExceptionParts(ExecutableElement constructor, List<Argument> arguments, L
                     .findFirst();
         }
 
-        /** From where code in the actor's package gets a field. */
+        /** Returns the accessor or field through which code in the actor's package can read the value. */
         private Optional<Element> source(VariableElement field, TypeName type) {
             var name = field.getSimpleName().toString();
             var getter = Character.toUpperCase(name.charAt(0)) + name.substring(1);
@@ -131,19 +138,11 @@ record ExceptionParts(ExecutableElement constructor, List<Argument> arguments, L
                     .filter(each -> accessors.contains(each.getSimpleName().toString())
                             && each.getParameters().isEmpty()
                             && each.getThrownTypes().isEmpty()
-                            && isVisible(each)
+                            && compilation.isMemberVisible(each, actor)
                             && type(each.getReturnType()).equals(type))
                     .map(Element.class::cast)
                     .findFirst()
-                    .or(() -> Optional.<Element>of(field).filter(this::isVisible));
-        }
-
-        private boolean isVisible(Element member) {
-            return compilation.isVisible(member, Declarations.visibility(member), actor);
-        }
-
-        private static String access(Element source) {
-            return source.getSimpleName() + (source instanceof ExecutableElement ? "()" : "");
+                    .or(() -> Optional.<Element>of(field).filter(each -> compilation.isMemberVisible(each, actor)));
         }
     }
 }

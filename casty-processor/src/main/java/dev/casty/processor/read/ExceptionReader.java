@@ -14,8 +14,8 @@ import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.ElementFilter;
 
 /**
- * Finds the exceptions with which an actor may fail: those that its methods declare, those that its file makes in order to throw
- * them, and those for which it names a codec. The runtime knows those of the JDK and its own.
+ * Finds the exceptions that an actor may throw: those that its methods declare, those that its source file throws, and
+ * those with a custom codec. It skips the JDK's and Casty's exceptions, which the runtime handles.
  */
 final class ExceptionReader {
     private static final Set<String> OWN_PACKAGES =
@@ -26,7 +26,6 @@ final class ExceptionReader {
     private final TypeTableReader table;
     private final TypeElement actor;
 
-    /** What the exceptions are made of goes into the table. */
     ExceptionReader(Compilation compilation, TypeReader types, TypeTableReader table, TypeElement actor) {
         this.compilation = compilation;
         this.types = types;
@@ -34,7 +33,7 @@ final class ExceptionReader {
         this.actor = actor;
     }
 
-    /** In the order of their names. */
+    /** Returns the exceptions sorted by name, and adds the types of their fields to the type table. */
     List<ExceptionModel> read(Lineage lineage, List<TypeElement> behaviors) {
         var found = new LinkedHashSet<TypeElement>();
         lineage.classes().forEach(each -> found.addAll(declared(each)));
@@ -60,7 +59,7 @@ final class ExceptionReader {
                 .toList();
     }
 
-    /** For what codecs are named there. */
+    /** Returns the types for which an element's {@code @EncodedBy} lists codecs. */
     private List<TypeElement> encoded(Element where) {
         return Annotations.find(where, Names.ENCODED_BY).stream()
                 .flatMap(each -> Annotations.values(each, "value").stream())
@@ -76,7 +75,7 @@ final class ExceptionReader {
                 && !Sealed.isAbstract(type)
                 && !Declarations.isInner(type)
                 && Lineage.of(type).contains(Names.THROWABLE)
-                && compilation.isVisible(type, Declarations.reach(type), actor);
+                && compilation.isTypeVisible(type, actor);
     }
 
     static boolean isOfProgram(String packageName) {

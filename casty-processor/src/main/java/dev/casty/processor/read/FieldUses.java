@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
  * modifying it.
  */
 record FieldUses(String name, Shape shape) {
-    /** What the field holds, which determines the calls that modify it. */
+    /** The kind of object in the field, which determines the calls that modify it. */
     enum Shape {
         /** An array, a collection, a map, a string builder or an atomic variable. */
         CONTAINER,

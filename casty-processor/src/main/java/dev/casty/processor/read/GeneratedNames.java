@@ -11,8 +11,8 @@ import javax.lang.model.element.Element;
 import javax.lang.model.element.TypeElement;
 
 /**
- * The classes that this compilation generates, and what unresolved names therefore mean. While the first round is read
- * none of them exists: {@code CartRef} in a constructor is a name that the compiler doesn't know.
+ * Tracks the classes that this compilation generates, and resolves references to them. They don't exist yet in the
+ * first round, so the compiler sees a name such as {@code CartRef} as an unresolved type.
  */
 public final class GeneratedNames {
     private final Map<String, List<Entry>> bySimpleName = new HashMap<>();
@@ -22,7 +22,7 @@ public final class GeneratedNames {
         this.imports = imports;
     }
 
-    /** What a generated class is for. */
+    /** The kinds of generated classes. */
     enum Role {
         REF,
         CONTEXT,
@@ -32,31 +32,28 @@ public final class GeneratedNames {
     /** A class to generate for {@code owner}. */
     record Entry(ClassName name, Role role, ClassName owner, Visibility reach) {}
 
-    /** What an unresolved name means. */
+    /** The result of resolving a name. */
     sealed interface Meaning {}
 
-    /** This generated class. */
     record Means(Entry entry) implements Meaning {}
 
-    /** One of several. */
     record Ambiguous(List<ClassName> candidates) implements Meaning {}
 
-    /** Nothing that is generated here. */
+    /** The name doesn't match any generated class. */
     record Unknown() implements Meaning {}
 
-    /** What files import, and what stands in them. */
     ImportScope imports() {
         return imports;
     }
 
-    /** Adds what is generated for an actor. */
+    /** Registers the classes generated for an actor. */
     public void addActor(TypeElement actor) {
         for (var role : Role.values()) {
             add(actor, role);
         }
     }
 
-    /** Adds what is generated for a union. */
+    /** Registers the ref generated for a union. */
     public void addUnion(TypeElement union) {
         add(union, Role.REF);
     }
@@ -70,10 +67,7 @@ public final class GeneratedNames {
         }
     }
 
-    /**
-     * The name of a class that is generated for {@code owner}; {@code Outer.Cart} gives {@code Outer_CartRef}, unless it has
-     * another prefix.
-     */
+    /** Returns the name of a generated class, such as {@code Outer_CartRef} for {@code Outer.Cart} without a prefix. */
     static ClassName name(TypeElement owner, Role role) {
         var suffix = switch (role) {
             case REF -> "Ref";
@@ -91,7 +85,7 @@ public final class GeneratedNames {
                 .flatMap(each -> Annotations.text(each.getValue()));
     }
 
-    /** Whether {@code owner} was the first to want a name: {@code Outer.Cart} and {@code Outer_Cart} want the same. */
+    /** Returns whether {@code owner} registered a name first. {@code Outer.Cart} and {@code Outer_Cart} compete. */
     boolean isFirst(ClassName name, ClassName owner) {
         return entries(name).stream()
                 .findFirst()
@@ -100,7 +94,7 @@ public final class GeneratedNames {
                 .equals(owner);
     }
 
-    /** What a name means that the compiler doesn't know, used in the file of {@code user}. */
+    /** Resolves a name that the compiler couldn't resolve in the file of {@code user}. */
     Meaning meaning(String name, String packageOfUser, Element user) {
         var simpleName = name.substring(name.lastIndexOf('.') + 1);
         var candidates = bySimpleName.getOrDefault(simpleName, List.of());
@@ -113,7 +107,7 @@ public final class GeneratedNames {
         return simple(candidates, simpleName, packageOfUser, imports.importsOf(user));
     }
 
-    /** The order of Java's scopes, and where imports are hidden the guess that there is only one to mean. */
+    /** Follows Java's scoping rules. If the imports are unavailable, a single candidate is assumed to be the one. */
     private static Meaning simple(
             List<Entry> candidates, String simpleName, String packageOfUser, List<String> imported) {
         for (var each : imported) {
@@ -147,12 +141,12 @@ public final class GeneratedNames {
         return new Unknown();
     }
 
-    /** Whether what is generated under this name is the ref of an actor or a union. */
+    /** Returns whether a name belongs to a generated actor or union ref. */
     boolean isRef(ClassName name) {
         return entries(name).stream().anyMatch(each -> each.role() == Role.REF);
     }
 
-    /** What is generated under this name; none if nothing is. */
+    /** Returns the generated classes with this name. */
     List<Entry> entries(ClassName name) {
         return bySimpleName.getOrDefault(name.simpleName(), List.of()).stream()
                 .filter(each -> each.name().equals(name))

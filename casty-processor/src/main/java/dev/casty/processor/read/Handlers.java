@@ -20,7 +20,7 @@ import javax.lang.model.type.TypeMirror;
 import javax.lang.model.type.WildcardType;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the {@code @On} methods of one class, before it is known which messages there are. */
+/** Reads the {@code @On} methods of one class, before the actor's messages are known. */
 final class Handlers {
     private final Compilation compilation;
     private final TypeReader types;
@@ -35,13 +35,11 @@ final class Handlers {
     }
 
     /**
-     * A handler as it is written.
+     * A handler as declared, not yet matched with messages.
      *
-     * @param method the method
-     * @param reply how it answers
-     * @param replyReach who can name what it answers with
-     * @param replied the type of what it answers with
-     * @param message the class of its one message parameter; empty if it hasn't one, or if that is none
+     * @param replyReach the effective visibility of the reply type
+     * @param replied the reply type
+     * @param message its message parameter; empty unless it has exactly one, of a valid type
      * @param retry its {@code @Retry} annotation; null if it has none
      */
     record Written(
@@ -52,14 +50,14 @@ final class Handlers {
             Optional<Subject> message,
             @Nullable RetryModel retry) {}
 
-    /** The class of messages that a handler takes, as its parameter says it. */
+    /** The message class that a handler's parameter declares. */
     record Subject(TypeElement element, TypeMirror mirror, TypeName type, Origin origin) {
         ClassName name() {
             return ClassName.get(element);
         }
     }
 
-    /** The handlers among the methods of a class. */
+    /** Reads the handlers among the methods of a class. */
     List<Written> read(List<Members.Member> members) {
         var handlers = new ArrayList<Written>();
         for (var each : members) {
@@ -106,12 +104,12 @@ final class Handlers {
         return new Written(method, new Reply.Value(reply.name()), reply.reach(), returned, subject, retry);
     }
 
-    /** A type argument that is a reply. */
+    /** A type argument that is a reply type. */
     private record Argument(TypeMirror type, TypeUse use) {}
 
     /**
-     * The argument of a {@code ReplyTo} or {@code CompletionStage} as a reply: of a wildcard its bound, {@code Void} as void.
-     * Where nothing is said it is {@code Object}.
+     * Returns the reply type of a {@code ReplyTo} or {@code CompletionStage}. A wildcard becomes its bound,
+     * {@code Void} becomes void, and a missing argument becomes {@code Object}.
      */
     private Argument argument(TypeMirror type, ClassName supertype, Element where) {
         var argument = compilation.argument(type, supertype).flatMap(Handlers::bound);

@@ -11,7 +11,7 @@ import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 
-/** Finds the {@linkplain ContainerAnnotations container annotations} on an actor, its behaviors and their supertypes. */
+/** Finds the Spring and Jakarta annotations that have no effect on an actor, its behaviors and their supertypes. */
 public final class IgnoredAnnotationReader {
     private static final String NEEDS_BEAN = "CASTY-0416";
     private static final String NOT_INJECTED = "CASTY-0417";

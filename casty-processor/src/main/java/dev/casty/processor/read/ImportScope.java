@@ -13,9 +13,11 @@ import javax.lang.model.util.Elements;
 import javax.tools.JavaFileObject;
 
 /**
- * What the file of a declaration imports. The annotation processing API hides it: an import of a class that is yet to be
- * generated leaves nothing but an unresolved simple name. So the head of the file is read. javac's syntax trees would show the imports,
- * too, but not to a processor whose environment a build tool has wrapped.
+ * Reads the text and the imports of a declaration's source file.
+ *
+ * <p>The annotation processing API doesn't expose imports, so an import of a class that is yet to be generated leaves
+ * only an unresolved simple name. javac's syntax trees have them, but are unavailable if a build tool wraps the
+ * processing environment.
  */
 public final class ImportScope {
     private static final String COMMENT = "//[^\\n]*+|/\\*(?s:.*?)\\*/";
@@ -24,29 +26,26 @@ public final class ImportScope {
 
     private final Elements elements;
 
-    /** By file: several declarations stand in one, and use several names. */
+    /** The imports by file, cached because a file may have many declarations and unresolved names. */
     private final Map<URI, List<String>> known = new HashMap<>();
 
     public ImportScope(Elements elements) {
         this.elements = elements;
     }
 
-    /**
-     * The imports of the file in which a declaration stands, such as {@code "shop.CartRef"} and {@code "shop.*"}; none
-     * where the compiler doesn't show the file.
-     */
+    /** Returns imports such as {@code "shop.CartRef"} and {@code "shop.*"}; none if the source is unavailable. */
     List<String> importsOf(Element element) {
         return source(element)
                 .map(file -> known.computeIfAbsent(file.toUri(), any -> importsIn(text(file))))
                 .orElse(List.of());
     }
 
-    /** The text of the file in which a declaration stands; empty where the compiler doesn't show it. */
+    /** Returns the text of a declaration's file; empty if the source is unavailable. */
     CharSequence textOf(Element element) {
         return source(element).map(ImportScope::text).orElse("");
     }
 
-    /** Where the file is in which a declaration stands; empty where the compiler doesn't show it. */
+    /** Returns the location of a declaration's file; empty if the source is unavailable. */
     Optional<URI> placeOf(Element element) {
         return source(element).map(JavaFileObject::toUri);
     }
@@ -68,7 +67,7 @@ public final class ImportScope {
         }
     }
 
-    /** What a source file imports, apart from static members and modules. */
+    /** Returns a file's imports, except static and module imports. */
     static List<String> importsIn(CharSequence source) {
         var found = new ArrayList<String>();
         var statement = STATEMENT.matcher(source);

@@ -5,7 +5,7 @@ import java.util.stream.Collectors;
 import javax.lang.model.element.Element;
 import javax.lang.model.util.Elements;
 
-/** The names of {@code java.lang} that generated code uses without an import. */
+/** Finds the {@code java.lang} names used by generated code that a class in the user's package shadows. */
 final class JavaLang {
     private static final Set<String> USED = Set.of(
             "AssertionError",
@@ -30,10 +30,7 @@ final class JavaLang {
 
     private JavaLang() {}
 
-    /**
-     * Those of them that are classes of the package of {@code type} too, which come first there. Asked one by one: to list a
-     * package makes javac compile all sources that it finds there.
-     */
+    /** Looks up each name separately, because listing a package makes javac compile all sources in it. */
     static Set<String> hiddenIn(Elements elements, Element type) {
         var module = elements.getModuleOf(type);
         var packageName = elements.getPackageOf(type).getQualifiedName();

@@ -8,9 +8,9 @@ import javax.lang.model.util.Elements;
 import javax.lang.model.util.Elements.Origin;
 
 /**
- * Members that another processor has yet to change in place. Other processors write new files, which the compiler tells of by names that it
- * doesn't know. Lombok changes the class itself, and if it stands behind Casty on the processor path, it does so after
- * Casty has read the class. A round later all is there.
+ * Detects classes that Lombok has yet to modify, so that they can be deferred by one round. Other processors write new
+ * files, which show up as unresolved names. Lombok changes the class itself, and does so after Casty has read it if it
+ * comes later on the processor path.
  */
 public final class LateMembers {
     private static final Set<String> ADD_CONSTRUCTORS = Set.of(
@@ -21,12 +21,12 @@ public final class LateMembers {
             "lombok.RequiredArgsConstructor",
             "lombok.experimental.SuperBuilder");
 
-    /** What changes modifiers is seen a round later even where Lombok comes first. */
+    /** Changed modifiers become visible only in the next round, even if Lombok runs first. */
     private static final Set<String> CHANGE_FIELDS = Set.of("lombok.Value", "lombok.experimental.FieldDefaults");
 
     private LateMembers() {}
 
-    /** Whether an actor, or one of its behaviours, may look different in the next round. */
+    /** Returns whether an actor or one of its behaviors may change in the next round. */
     public static boolean isAwaitedBy(TypeElement actor, Elements elements) {
         return Stream.concat(Stream.of(actor), NestedBehaviors.of(actor).stream())
                 .anyMatch(each -> has(each, CHANGE_FIELDS)

@@ -13,8 +13,8 @@ import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 
 /**
- * A class and all that it extends and implements, superclasses before interfaces. Walked by hand, because it must come to
- * an end with broken code too: missing supertypes, circles.
+ * A class and all its supertypes, with superclasses before interfaces. The traversal is implemented here because it
+ * must also terminate on erroneous code with missing or cyclic supertypes.
  */
 final class Lineage {
     private final Map<ClassName, TypeElement> classes = new LinkedHashMap<>();
@@ -53,22 +53,22 @@ final class Lineage {
                 : Optional.empty();
     }
 
-    /** The class, its superclasses from below, its interfaces. */
+    /** Returns the class, its superclasses from nearest to farthest, and then its interfaces. */
     Iterable<TypeElement> classes() {
         return classes.values();
     }
 
-    /** Whether an instance of the class is one of this type too. */
+    /** Returns whether {@code type} is the class or one of its supertypes. */
     boolean contains(ClassName type) {
         return classes.containsKey(type);
     }
 
-    /** Whether all supertypes are known to the compiler. */
+    /** Returns whether the compiler resolved all supertypes. */
     boolean isResolved() {
         return resolved;
     }
 
-    /** A type as this supertype of it: {@code ArrayList<String>} as {@code Iterable} is {@code Iterable<String>}. */
+    /** Views a type as a supertype: {@code ArrayList<String>} as {@code Iterable} is {@code Iterable<String>}. */
     static Optional<DeclaredType> as(Compilation compilation, TypeMirror type, ClassName supertype) {
         var element = compilation.classOf(type);
         if (element.isEmpty() || !of(element.get()).contains(supertype)) {

@@ -5,28 +5,27 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import javax.lang.model.element.TypeElement;
 
-/** Finds declarations by the names that they have where they are written. */
+/** Finds the source positions of the classes and members that a schema file refers to. */
 public final class MemberPlaces {
     private final Compilation compilation;
 
-    /** Among all that a round knows. */
     public MemberPlaces(Compilation compilation) {
         this.compilation = compilation;
     }
 
-    /** The class of a binary name, with type arguments or not. */
+    /** Returns the class with a binary name, ignoring any type arguments. */
     public Optional<TypeElement> type(String name) {
         int end = name.indexOf('<');
         var canonicalName = (end < 0 ? name : name.substring(0, end)).replace('$', '.');
         return Optional.ofNullable(compilation.elements().getTypeElement(canonicalName));
     }
 
-    /** Where a class is, if it is compiled from source. */
+    /** Returns the position of a class, if it is compiled from source. */
     public Optional<Origin> of(String type) {
         return type(type).filter(compilation::isSource).map(Origin::of);
     }
 
-    /** Where the field, component or constant of a class is for whose stable name something holds, if the class is compiled from source. */
+    /** Returns the position of the field, component or constant with a matching stable name, if it is in source. */
     public Optional<Origin> of(String type, Predicate<String> stableName) {
         return type(type).filter(compilation::isSource).stream()
                 .flatMap(each -> each.getEnclosedElements().stream())

@@ -13,8 +13,8 @@ import javax.lang.model.util.ElementFilter;
 import javax.lang.model.util.Elements;
 
 /**
- * The methods of a class with Casty's annotations, inherited ones included. An override stands for what it overrides, and
- * has its annotations too: what was a handler remains one.
+ * Collects the declared and inherited methods of a class with their Casty annotations. An override replaces the
+ * overridden method and inherits its annotations, so an overridden handler remains a handler.
  */
 final class Members {
     private final Elements elements;
@@ -28,13 +28,13 @@ final class Members {
     }
 
     /**
-     * A method, and the annotations of Casty on it and on what it overrides.
+     * A method with the Casty annotations on it and on the methods it overrides.
      *
      * @param declarations the method itself, followed by the methods it overrides, nearest first
      */
     record Member(ExecutableElement method, Set<ClassName> annotations, List<ExecutableElement> declarations) {}
 
-    /** All methods; own ones first, in the order of the source. */
+    /** Returns all methods in source order, declared ones before inherited ones. */
     static List<Member> of(Elements elements, TypeElement type, Lineage lineage) {
         var reader = new Members(elements, type);
         for (var each : lineage.classes()) {

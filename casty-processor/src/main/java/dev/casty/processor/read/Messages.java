@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.TypeMirror;
 
-/** The classes of messages that an actor takes, collected from its annotation or from its handlers. */
+/** Collects the message classes of an actor from its {@code @Actor} annotation or its handlers. */
 final class Messages {
     private final TypeReader types;
     private final Map<ClassName, Entry> entries = new LinkedHashMap<>();
@@ -25,13 +25,11 @@ final class Messages {
     }
 
     /**
-     * A class of messages.
+     * A message class.
      *
-     * @param element the class
-     * @param mirror its type: as a handler takes it, else as it is declared
-     * @param type the same for {@code send}: wildcards where nobody says more
-     * @param lineage it and its supertypes
-     * @param origin through what it became a message
+     * @param mirror its type as a handler takes it, or else as it is declared
+     * @param type the same type for {@code send}, with wildcards for unspecified arguments
+     * @param origin the annotation value or handler parameter that introduced it
      */
     record Entry(TypeElement element, TypeMirror mirror, TypeName type, Lineage lineage, Origin origin) {
         ClassName name() {
@@ -43,7 +41,7 @@ final class Messages {
         }
     }
 
-    /** Adds a class, or all that a sealed one stands for. */
+    /** Adds a class, expanding a sealed type to its subtypes. */
     void add(TypeElement type, Origin origin) {
         var expansion = Sealed.expand(type);
         if (!expansion.isResolved()) {
@@ -63,7 +61,7 @@ final class Messages {
         return new Entry(element, mirror, type, lineage, origin);
     }
 
-    /** Takes the type arguments of a message from the first handler of just this class. */
+    /** Takes a message's type arguments from the first handler for exactly that class. */
     void refine(Handlers.Subject subject) {
         entries.computeIfPresent(
                 subject.name(),
@@ -83,7 +81,7 @@ final class Messages {
                                 .toArray(TypeName[]::new));
     }
 
-    /** The messages, subclasses before superclasses, else in the order in which they were added. */
+    /** Returns the messages with subclasses before superclasses, and otherwise in insertion order. */
     List<Entry> ordered() {
         var ordered = new ArrayList<Entry>();
         for (var each : entries.values()) {
@@ -92,7 +90,7 @@ final class Messages {
         return ordered;
     }
 
-    /** What is below the new one is below those too, and so stands before them already. */
+    /** Subtypes of the new entry are also subtypes of its supertypes, so they already precede this position. */
     private static int placeBeforeAllAbove(Entry added, List<Entry> ordered) {
         for (int i = 0; i < ordered.size(); i++) {
             if (ordered.get(i).isAbove(added)) {
@@ -102,7 +100,7 @@ final class Messages {
         return ordered.size();
     }
 
-    /** The sealed types above messages all of whose instances are messages, by name. */
+    /** Returns the sealed supertypes whose instances are all messages, sorted by name. */
     List<Supertype> supertypes() {
         var candidates = new TreeMap<ClassName, TypeElement>();
         for (var message : entries.values()) {
@@ -130,7 +128,7 @@ final class Messages {
                 && expansion.leaves().stream().allMatch(each -> entries.containsKey(ClassName.get(each)));
     }
 
-    /** The names of the messages that are instances of a type. */
+    /** Returns the messages that are assignable to a type. */
     List<ClassName> below(ClassName type) {
         var names = new ArrayList<ClassName>();
         for (var each : entries.values()) {

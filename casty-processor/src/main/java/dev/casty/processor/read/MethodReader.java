@@ -19,14 +19,14 @@ import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.ExecutableType;
 import javax.lang.model.type.TypeMirror;
 
-/** Reads the methods of one class, as they look from there: {@code T} of a superclass is what the class says it is. */
+/** Reads methods as members of one class, substituting the type arguments that it gives its supertypes. */
 final class MethodReader {
     private final Compilation compilation;
     private final TypeReader types;
     private final TypeElement type;
     private final ClassName context;
 
-    /** For the methods of {@code type}, whose own context is {@code context}. */
+    /** {@code context} is the generated context class of the actor that {@code type} belongs to. */
     MethodReader(Compilation compilation, TypeReader types, TypeElement type, ClassName context) {
         this.compilation = compilation;
         this.types = types;
@@ -34,13 +34,12 @@ final class MethodReader {
         this.context = context;
     }
 
-    /** The type of a method as a member of the class. */
     ExecutableType typeOf(ExecutableElement method) {
         var member = compilation.types().asMemberOf((DeclaredType) type.asType(), method);
         return (ExecutableType) member;
     }
 
-    /** Reads a method; {@code role} says what is passed for a parameter that is no context. */
+    /** Reads a method. {@code role} classifies each parameter that is not a context. */
     Method read(ExecutableElement method, BiFunction<TypeMirror, TypeName, Role> role) {
         var seen = typeOf(method);
         var parameters = new ArrayList<Parameter>();
@@ -60,7 +59,7 @@ final class MethodReader {
                 ClassName.get(declaredIn),
                 !declaredIn.equals(type),
                 Declarations.visibility(method),
-                compilation.isVisible(method, Declarations.visibility(method), type),
+                compilation.isMemberVisible(method, type),
                 method.getModifiers().contains(Modifier.STATIC),
                 method.getModifiers().contains(Modifier.ABSTRACT),
                 method.getTypeParameters().stream()
@@ -96,7 +95,7 @@ final class MethodReader {
                         .anyMatch(each -> each.role() == GeneratedNames.Role.CONTEXT);
     }
 
-    /** What kind of message a type would be. A ref that is yet to be generated is none. */
+    /** Classifies a type as a message. A ref that is yet to be generated can't be one. */
     MessageForm form(TypeMirror type, TypeUse use) {
         if (!use.resolved()) {
             return MessageForm.UNRESOLVED;

@@ -70,9 +70,7 @@ public final class MigrationReader {
                     && !mayBeDurableActor(holder)
                     && !isJvmStatic(method, holder)) {
                 misplaced.add(new MisplacedMigration(
-                        method.getSimpleName().toString(),
-                        Declarations.read(holder, Origin.of(holder)),
-                        Origin.of(method)));
+                        method.getSimpleName().toString(), Declarations.read(holder), Origin.of(method)));
             }
         }
         return misplaced;
@@ -82,7 +80,7 @@ public final class MigrationReader {
     public static List<Declaration> misplacedVersions(Collection<? extends Element> annotated) {
         return ElementFilter.typesIn(annotated).stream()
                 .filter(each -> !mayBeDurableActor(each))
-                .map(each -> Declarations.read(each, Origin.of(each)))
+                .map(each -> Declarations.read(each))
                 .toList();
     }
 

@@ -7,13 +7,13 @@ import javax.lang.model.element.ModuleElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.ElementFilter;
 
-/** Reads what a module says of itself. */
+/** Reads the {@code provides ActorTypes} directive of a named module. */
 public final class ModuleReader {
     private static final String ACTOR_TYPES = "dev.casty.spi.ActorTypes";
 
     private ModuleReader() {}
 
-    /** Not before the classes that it provides are generated: the compiler looks for them once, and remembers that they were missing. */
+    /** Must be called after the provided classes are generated, because the compiler caches a failed lookup. */
     public static ProvidedTypes read(ModuleElement module) {
         var provided = ElementFilter.providesIn(module.getDirectives()).stream()
                 .filter(each -> each.getService().getQualifiedName().contentEquals(ACTOR_TYPES))

@@ -2,7 +2,10 @@ package dev.casty.processor.read;
 
 import com.palantir.javapoet.ClassName;
 
-/** The classes of Casty that the reader looks for. Names, because the processor doesn't depend on the runtime. */
+/**
+ * The names of the classes that readers look for. They are names rather than class literals because the processor
+ * doesn't depend on the runtime.
+ */
 final class Names {
     static final ClassName ACTOR = annotation("Actor");
     static final ClassName UNION = annotation("Union");

@@ -5,7 +5,7 @@ import java.util.List;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.ElementFilter;
 
-/** The concrete classes nested in an actor, at whatever depth, that implement {@code Behavior}; in the order of the source. */
+/** Finds an actor's behaviors: the concrete classes nested in it, at any depth, that implement {@code Behavior}. */
 final class NestedBehaviors {
     private NestedBehaviors() {}
 
@@ -24,7 +24,7 @@ final class NestedBehaviors {
         }
     }
 
-    /** Whether instances of a class are behaviours: an abstract one is only what several have in common. */
+    /** Returns whether a class is a behavior. An abstract class only holds code that behaviors share. */
     static boolean isBehavior(TypeElement type) {
         return !Sealed.isAbstract(type) && Lineage.of(type).contains(Names.BEHAVIOR);
     }

@@ -9,8 +9,8 @@ import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.Types;
 
 /**
- * What a sealed type permits, with the arguments that follow from its own: {@code Tree<String>} permits {@code Leaf<String>}
- * where {@code record Leaf<T>(T value) implements Tree<T>}.
+ * Infers the type arguments of a sealed type's permitted subtypes. For example, {@code Tree<String>} permits
+ * {@code Leaf<String>} given {@code record Leaf<T>(T value) implements Tree<T>}.
  */
 final class Permitted {
     private Permitted() {}
@@ -32,7 +32,7 @@ final class Permitted {
         return types.getDeclaredType(subclass, arguments);
     }
 
-    /** What a parameter of the subclass stands for; a wildcard if the sealed type says nothing of it. */
+    /** Returns the argument for a type parameter of the subclass, or a wildcard if it can't be inferred. */
     private static TypeMirror argument(
             Types types, DeclaredType sealed, TypeElement subclass, TypeParameterElement parameter) {
         for (var supertype : types.directSupertypes(subclass.asType())) {
@@ -48,7 +48,7 @@ final class Permitted {
         return types.getWildcardType(null, null);
     }
 
-    /** {@code Tree<Object>} has no {@code Node<Object>} where {@code Node<T extends Comparable<T>>}. */
+    /** {@code Tree<Object>} doesn't permit {@code Node<Object>} given {@code Node<T extends Comparable<T>>}. */
     private static boolean isWithinBound(Types types, TypeMirror argument, TypeParameterElement parameter) {
         return argument.getKind() != TypeKind.DECLARED
                 || types.isSubtype(types.erasure(argument), types.erasure(parameter.asType()));

@@ -11,14 +11,13 @@ import java.util.Optional;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.TypeKind;
 
-/** Decides what each message is answered with, and whether a handler does so. */
+/** Determines the reply type of each message, and whether each handler conforms to it. */
 final class Replies {
     private final Compilation compilation;
     private final TypeReader types;
     private final TypeTableReader table;
     private final TypeElement actor;
 
-    /** What is decided goes into the table. */
     Replies(Compilation compilation, TypeReader types, TypeTableReader table, TypeElement actor) {
         this.compilation = compilation;
         this.types = types;
@@ -26,12 +25,15 @@ final class Replies {
         this.actor = actor;
     }
 
-    /** The reply of a message, and who decided it. */
+    /** A message's reply type and the declaration that determined it. */
     record Decided(TypeName type, ReplySource source, Visibility reach) {
         static final Decided NOTHING = new Decided(TypeName.VOID, ReplySource.NOBODY, Visibility.PUBLIC);
     }
 
-    /** The reply of a message: what it requests, else what the first of its handlers says that isn't silent. */
+    /**
+     * Uses the message's {@code Request} type, or else the first handler that is not a void fallback. The type is added
+     * to the type table.
+     */
     Decided decide(Messages.Entry message, List<Written> handlers) {
         return requested(message)
                 .orElseGet(() -> handlers.stream()
@@ -58,7 +60,7 @@ final class Replies {
         });
     }
 
-    /** Whether a handler of a message's supertype says nothing of a reply: it may call {@code ctx.reply}. */
+    /** Returns whether the handler is a void fallback for a supertype of the message. It may call {@code ctx.reply}. */
     private static boolean isSilent(Written handler, Messages.Entry message) {
         return handler.reply() instanceof Reply.Acknowledgement
                 && handler.message()
@@ -77,7 +79,7 @@ final class Replies {
         return boxed(reply).equals(boxed(decided.type()));
     }
 
-    /** Whether a handler answers with a subtype of what the message requests. */
+    /** Returns whether a handler replies with a subtype of the requested type. */
     private boolean isNarrower(Written handler, Messages.Entry message) {
         return handler.replied().getKind() == TypeKind.DECLARED
                 && compilation

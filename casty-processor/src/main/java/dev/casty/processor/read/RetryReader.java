@@ -81,7 +81,7 @@ final class RetryReader {
         var exception =
                 compilation.classOf(type).filter(each -> Lineage.of(each).contains(Names.THROWABLE));
         exception.ifPresent(this::noteUse);
-        return exception.map(each -> new AbortOn(ClassName.get(each), isAccessible(each)));
+        return exception.map(each -> new AbortOn(ClassName.get(each), compilation.isTypeVisible(each, actor)));
     }
 
     /** Generated code names the enclosing classes too, and any of them may be deprecated. */
@@ -89,9 +89,5 @@ final class RetryReader {
         for (var each = type; each instanceof TypeElement; each = each.getEnclosingElement()) {
             types.uses(each);
         }
-    }
-
-    private boolean isAccessible(TypeElement type) {
-        return compilation.isVisible(type, Declarations.reach(type), actor);
     }
 }

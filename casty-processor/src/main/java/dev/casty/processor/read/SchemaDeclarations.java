@@ -15,7 +15,6 @@ import javax.lang.model.util.Elements.Origin;
 /** Looks up what the schema checks need to know about declarations. Types are given by their binary names. */
 public final class SchemaDeclarations {
     private static final ClassName COMPARABLE = ClassName.get(Comparable.class);
-    private static final ClassName KOTLIN = ClassName.get("kotlin", "Metadata");
 
     private final Compilation compilation;
     private final MemberPlaces members;
@@ -46,11 +45,11 @@ public final class SchemaDeclarations {
         return members.type(type).stream()
                 .anyMatch(declared -> ElementFilter.fieldsIn(declared.getEnclosedElements()).stream()
                         .filter(field -> StableNames.of(field).equals(component))
-                        .anyMatch(field -> !isNullable(field) && mayCheck(declared, field)));
+                        .anyMatch(field -> !Annotations.isNullable(field) && mayCheck(declared, field)));
     }
 
     private boolean mayCheck(TypeElement type, Element field) {
-        if (Annotations.has(type, KOTLIN)) {
+        if (KotlinClass.isKotlin(type)) {
             return !field.asType().getKind().isPrimitive(); // Kotlin inserts null checks
         }
         return type.getKind() != ElementKind.RECORD
@@ -58,17 +57,11 @@ public final class SchemaDeclarations {
                         .noneMatch(each -> compilation.elements().getOrigin(each) == Origin.MANDATED);
     }
 
-    private static boolean isNullable(Element field) {
-        return Stream.concat(field.getAnnotationMirrors().stream(), field.asType().getAnnotationMirrors().stream())
-                .anyMatch(each ->
-                        each.getAnnotationType().asElement().getSimpleName().contentEquals("Nullable"));
-    }
-
     /**
      * Returns the binary names of the actors with a stable name.
      *
-     * @param related types whose top-level classes are searched in addition to this compilation's sources. Listing whole
-     *     packages instead would make javac compile unrelated files on the source path
+     * @param related types whose top-level classes are searched in addition to this compilation's sources. Listing
+     *     whole packages instead would make javac compile unrelated files on the source path
      */
     public List<String> actorsNamed(String stableName, Collection<String> related) {
         var elements = compilation.elements();

@@ -12,8 +12,8 @@ import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 
 /**
- * What a sealed type stands for: the classes at the end of its {@code permits}, and those on the way that are not
- * abstract. A type that is not sealed stands for itself.
+ * Expands a sealed type into its non-sealed descendants, plus any sealed classes on the way that are not abstract. A
+ * type that is not sealed expands to itself.
  */
 final class Sealed {
     private final Set<TypeElement> seen = new LinkedHashSet<>();
@@ -42,7 +42,7 @@ final class Sealed {
         permitted(type).forEach(this::visit);
     }
 
-    /** In the order of the source; ECJ has them in any order where there is no {@code permits}. */
+    /** Sorts into source order, because ECJ uses an arbitrary order if there is no {@code permits} clause. */
     private List<TypeElement> permitted(TypeElement type) {
         var permitted = new ArrayList<TypeElement>();
         for (var each : permits(type)) {
@@ -56,7 +56,7 @@ final class Sealed {
         return permitted;
     }
 
-    /** What a sealed type permits, in any order. */
+    /** Returns the directly permitted subtypes, in no particular order. */
     static List<? extends TypeMirror> permits(TypeElement type) {
         return type.getModifiers().contains(Modifier.SEALED)
                 ? type.getPermittedSubclasses()
@@ -66,7 +66,7 @@ final class Sealed {
                         .toList();
     }
 
-    /** The place of a class among others: the name of the outermost, then the numbers of those around it and its own. */
+    /** Returns a sort key: the top-level class's name, followed by the member index at each level of nesting. */
     private static String position(TypeElement type) {
         return type.getEnclosingElement() instanceof TypeElement around
                 ? position(around)
@@ -78,12 +78,12 @@ final class Sealed {
         return type.getKind().isInterface() || type.getModifiers().contains(Modifier.ABSTRACT);
     }
 
-    /** The classes, by file, in the order of the source. */
+    /** Returns the classes, ordered by file and then by source position. */
     List<TypeElement> leaves() {
         return List.copyOf(leaves);
     }
 
-    /** Whether the compiler knows all that is permitted. */
+    /** Returns whether the compiler resolved all permitted subtypes. */
     boolean isResolved() {
         return resolved;
     }

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads durations as annotations write them: {@code "500ms"}, {@code "60s"}, {@code "1m30s"}, {@code "2h"}. */
+/** Parses the duration strings in annotations, such as {@code "500ms"}, {@code "1m30s"} and {@code "2h"}. */
 final class Spans {
     private static final Pattern FORM = Pattern.compile(
             "(?:(?<hours>\\d+)h)?(?:(?<minutes>\\d+)m(?!s))?(?:(?<seconds>\\d+)s)?(?:(?<millis>\\d+)ms)?");
@@ -31,7 +31,7 @@ final class Spans {
                 .plusMinutes(number(parts, "minutes"))
                 .plusSeconds(number(parts, "seconds"))
                 .plusMillis(number(parts, "millis"));
-        // The runtime counts in nanoseconds; what overflows those is no duration to wait for.
+        // The runtime counts in nanoseconds, so reject a duration that overflows them.
         return Duration.ofNanos(duration.toNanos());
     }
 

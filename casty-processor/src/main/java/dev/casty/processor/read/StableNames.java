@@ -7,12 +7,12 @@ import java.util.function.Function;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.TypeElement;
 
-/** What things are called where they are written: by {@code @StableName}, else by their simple names. */
+/** Determines the name under which an element is serialized: its {@code @StableName}, or else a default. */
 final class StableNames {
-    /** What {@code @SuppressWarnings} says at a class whose names are another's, too. */
+    /** Suppressing this code allows another class to have the same stable names. */
     private static final String SHARED = "CASTY-0209";
 
-    /** What a class may be called besides others, the shortest first. */
+    /** The candidate default names of a permitted subtype, shortest first. */
     private static final List<Function<ClassName, String>> NAMES =
             List.of(ClassName::simpleName, Labels::of, ClassName::canonicalName);
 
@@ -34,8 +34,8 @@ final class StableNames {
     }
 
     /**
-     * What a permitted type is called among all that the sealed one permits. Those of one simple name are told apart by the
-     * classes around them, or by their packages: never by their order, which may be another in the next version.
+     * Returns the name of a permitted subtype. Subtypes with the same simple name are distinguished by their enclosing
+     * classes or packages, never by their order, which may change between versions.
      */
     static String among(List<TypeElement> permitted, TypeElement type) {
         return NAMES.stream()

@@ -5,7 +5,7 @@ import dev.casty.processor.model.Method;
 import dev.casty.processor.model.Parameter.Role;
 import java.util.List;
 
-/** Reads the methods by which an actor says itself what its state is: {@code @SaveState} and {@code @LoadState}. */
+/** Reads an actor's {@code @SaveState} and {@code @LoadState} methods. */
 final class StateMethods {
     private final MethodReader methods;
     private final TypeTableReader table;
@@ -15,7 +15,6 @@ final class StateMethods {
         this.table = table;
     }
 
-    /** The methods of the two kinds. */
     record Found(List<Method> saves, List<Method> loads) {}
 
     Found read(List<Members.Member> members) {

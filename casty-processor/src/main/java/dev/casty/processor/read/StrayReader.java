@@ -28,8 +28,8 @@ import javax.lang.model.util.ElementFilter;
 import javax.lang.model.util.Elements;
 
 /**
- * Finds what stands where no other reader looks: handlers and hooks, annotations and behaviours outside of actors. A class
- * that may be extended is given the benefit of the doubt, for an actor elsewhere may inherit from it.
+ * Finds annotations and behaviors in places where no other reader looks, such as handlers outside an actor. Methods of
+ * a non-final class are not reported, because an actor elsewhere may inherit them.
  */
 public final class StrayReader {
     private static final List<ClassName> HOOKS = Arrays.stream(Hook.Kind.values())
@@ -38,7 +38,7 @@ public final class StrayReader {
 
     private static final List<ClassName> STATE_METHODS = List.of(Names.SAVE_STATE, Names.LOAD_STATE);
 
-    /** What has an effect only in an actor, and not in its behaviours. */
+    /** The annotations that take effect only in an actor, not in its behaviors. */
     private static final List<ClassName> OF_ACTORS =
             Stream.of(HOOKS, STATE_METHODS).flatMap(List::stream).toList();
 
@@ -46,7 +46,7 @@ public final class StrayReader {
 
     private StrayReader() {}
 
-    /** The strays in these classes and all that are nested in them, in the order of the source. */
+    /** Searches these elements and their nested classes, in source order. */
     public static List<Stray> read(Collection<? extends Element> roots) {
         var all = List.copyOf(roots);
         return Stream.concat(
@@ -55,7 +55,7 @@ public final class StrayReader {
                 .toList();
     }
 
-    /** Those among the parameters with {@code @Provided}. */
+    /** Returns the misplaced annotations among the parameters with {@code @Provided}. */
     public static List<Stray> readProvided(Collection<? extends Element> parameters) {
         return parameters.stream().flatMap(StrayReader::provided).toList();
     }
@@ -73,12 +73,10 @@ public final class StrayReader {
         }
         return Annotations.find(method, Names.RETRY).stream()
                 .map(each -> new MisplacedRetry(
-                        method.getSimpleName().toString(),
-                        Declarations.read(holder, Origin.of(holder)),
-                        Origin.of(method, each)));
+                        method.getSimpleName().toString(), Declarations.read(holder), Origin.of(method, each)));
     }
 
-    /** An unresolved annotation may be a misspelled {@code @On}, and an unresolved supertype may declare the handler. */
+    /** An unresolved annotation may be a misspelled {@code @On}, and an unresolved supertype may have a handler. */
     private static boolean mayBeHandler(Elements elements, TypeElement holder, Element method) {
         if (Annotations.has(method, Names.ON) || Annotations.anyUnknown(method)) {
             return true;
@@ -97,7 +95,7 @@ public final class StrayReader {
         }
         boolean isActor = Annotations.has(holder, Names.ACTOR);
         boolean isConstructor = method.getKind() == ElementKind.CONSTRUCTOR;
-        // A handler or a hook is told of each parameter that it can't have.
+        // Other rules report the unsupported parameters of handlers and hooks.
         boolean isCalled = annotated(method, Stream.concat(Stream.of(Names.ON), OF_ACTORS.stream()))
                 .findAny()
                 .isPresent();
@@ -106,7 +104,7 @@ public final class StrayReader {
                 : Stream.of(new LostProvision(
                         parameter.getSimpleName().toString(),
                         isConstructor ? "" : method.getSimpleName().toString(),
-                        Declarations.read(holder, Origin.of(holder)),
+                        Declarations.read(holder),
                         isActor,
                         NestedBehaviors.isBehavior(holder),
                         Origin.of(parameter)));
@@ -126,7 +124,7 @@ public final class StrayReader {
                         .flatMap(each -> each);
     }
 
-    /** Only the actor's own methods: those that it inherits may be there for another one, which is durable. */
+    /** Checks only declared methods, because inherited ones may be meant for another, durable subclass. */
     private static Stream<Stray> unsaved(TypeElement actor) {
         return Annotations.has(actor, Names.DURABLE)
                 ? Stream.empty()
@@ -135,11 +133,11 @@ public final class StrayReader {
                                 .map(name -> new UnsavedState(
                                         name.simpleName(),
                                         method.getSimpleName().toString(),
-                                        Declarations.read(actor, Origin.of(actor)),
+                                        Declarations.read(actor),
                                         Origin.of(method))));
     }
 
-    /** Those at the class itself, and at its own fields. Fields of a class that is not final may be inherited by an actor. */
+    /** Checks the class and its declared fields. An actor may inherit the fields of a non-final class. */
     private static Stream<Stray> queries(TypeElement type, Stream<TypeElement> itself) {
         boolean isActor = Annotations.has(type, Names.ACTOR);
         if (isActor
@@ -151,12 +149,12 @@ public final class StrayReader {
                 .flatMap(each -> Annotations.find(each, Names.QUERYABLE).stream()
                         .map(annotation -> new LostQuery(
                                 each.getSimpleName().toString(),
-                                Declarations.read(type, Origin.of(type)),
+                                Declarations.read(type),
                                 isActor,
                                 Origin.of(each, annotation))));
     }
 
-    /** What may say {@code @EncodedBy}: a class, and its fields or components. */
+    /** Returns the elements that may have {@code @EncodedBy}: the class, and its fields or components. */
     private static Stream<Element> users(TypeElement type) {
         return Stream.concat(
                 Stream.of(type),
@@ -177,8 +175,8 @@ public final class StrayReader {
     private static Stream<Stray> annotations(TypeElement type) {
         return ADDITIONS.stream()
                 .flatMap(name -> Annotations.find(type, name).stream()
-                        .map(each -> new LostAnnotation(
-                                name.simpleName(), Declarations.read(type, Origin.of(type)), Origin.of(type, each))));
+                        .map(each ->
+                                new LostAnnotation(name.simpleName(), Declarations.read(type), Origin.of(type, each))));
     }
 
     private static Stream<Stray> methods(TypeElement type) {
@@ -195,7 +193,7 @@ public final class StrayReader {
                 .map(name -> new HookOfBehavior(
                         name.simpleName(),
                         method.getSimpleName().toString(),
-                        Declarations.read(type, Origin.of(type)),
+                        Declarations.read(type),
                         Origin.of(method)));
     }
 
@@ -204,7 +202,7 @@ public final class StrayReader {
                 .map(name -> new LostMethod(
                         name.simpleName(),
                         method.getSimpleName().toString(),
-                        Declarations.read(type, Origin.of(type)),
+                        Declarations.read(type),
                         isInActor(type),
                         Origin.of(method)));
     }
@@ -215,7 +213,7 @@ public final class StrayReader {
 
     private static Stream<Stray> behavior(TypeElement type) {
         return NestedBehaviors.isBehavior(type) && !isInActor(type)
-                ? Stream.of(new LostBehavior(Declarations.read(type, Origin.of(type)), Origin.of(type)))
+                ? Stream.of(new LostBehavior(Declarations.read(type), Origin.of(type)))
                 : Stream.empty();
     }
 

@@ -14,9 +14,9 @@ import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
 
-/** Reads {@code @Supervised}. */
+/** Reads an actor's {@code @Supervised} annotation. */
 final class SupervisionReader {
-    /** The members of {@code @Backoff} without a default: left out, they are the compiler's error. */
+    /** The elements of {@code @Backoff} without a default. The compiler reports them if they are missing. */
     private static final Set<String> REQUIRED = Set.of("initial", "max");
 
     private final TypeReader types;
@@ -71,7 +71,7 @@ final class SupervisionReader {
                 .orElseGet(() -> new Value<>(otherwise, Origin.of(actor, annotation, backoff.get())));
     }
 
-    /** A value of another type is a mistake that the compiler reports. */
+    /** The compiler itself reports a value of the wrong type. */
     private <T> Value<T> read(AnnotationValue value, T otherwise, Function<Object, Optional<T>> reading) {
         var read = reading.apply(value.getValue());
         if (read.isEmpty()) {

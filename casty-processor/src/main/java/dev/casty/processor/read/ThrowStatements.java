@@ -12,8 +12,8 @@ import javax.lang.model.util.ElementFilter;
 import javax.lang.model.util.Elements;
 
 /**
- * Which exceptions a file makes in order to throw them, or to give them to an asker. The annotation processing API hides the bodies of
- * methods, so the text of the file is read, as {@link ImportScope} reads its head.
+ * Finds the exception classes that a source file instantiates in order to throw them or to fail an ask. It scans the
+ * file's text, because the annotation processing API doesn't expose method bodies.
  */
 final class ThrowStatements {
     private static final String SKIPPED = "\"\"\"(?:\\\\.|[^\\\\])*?\"\"\""
@@ -34,7 +34,7 @@ final class ThrowStatements {
         this.files = files;
     }
 
-    /** The classes of the exceptions that are made in the file of {@code type}, as far as they are found. */
+    /** Returns the exception classes in the file of {@code type}, skipping names that can't be resolved. */
     List<TypeElement> in(TypeElement type) {
         var imports = files.importsOf(type);
         return namesIn(files.textOf(type)).stream()
@@ -42,7 +42,7 @@ final class ThrowStatements {
                 .toList();
     }
 
-    /** The names behind {@code throw new} and the like. */
+    /** Returns the class names after {@code throw new}, {@code fail(new} and similar calls. */
     static Set<String> namesIn(CharSequence source) {
         var found = new LinkedHashSet<String>();
         var made = MADE.matcher(source);
@@ -54,7 +54,7 @@ final class ThrowStatements {
         return found;
     }
 
-    /** By the order of Java's scopes: classes around, imports, the package, imports on demand. */
+    /** Follows Java's scoping rules: enclosing classes, single imports, the package, then on-demand imports. */
     private Optional<TypeElement> classOf(String name, TypeElement user, List<String> imports) {
         int end = name.indexOf('.');
         var first = end < 0 ? name : name.substring(0, end);

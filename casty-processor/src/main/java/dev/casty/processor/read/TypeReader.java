@@ -31,8 +31,8 @@ import javax.lang.model.type.TypeVariable;
 import javax.lang.model.type.WildcardType;
 
 /**
- * Reads the types in the signatures of one actor or union, and remembers what it met on the way: names that nobody knows,
- * names that could be several classes, declarations whose use makes the compiler warn.
+ * Converts the compiler's types in one actor or union to JavaPoet type names. It records any unresolved names,
+ * ambiguous names and deprecated declarations that it encounters.
  */
 final class TypeReader {
     private final Compilation compilation;
@@ -46,17 +46,17 @@ final class TypeReader {
         this.owner = owner;
     }
 
-    /** The type with its own variables replaced by what they stand for: for use outside of the declaration. */
+    /** Reads a type for use outside its declaration, replacing type variables with their bounds or wildcards. */
     TypeUse read(TypeMirror type, Element where) {
         return new Reading(where, false).read(type);
     }
 
-    /** The type with its variables, for use in a declaration that has them too. */
+    /** Reads a type with its type variables, for use in a declaration that also declares them. */
     TypeUse readOpen(TypeMirror type, Element where) {
         return new Reading(where, true).read(type);
     }
 
-    /** A variable of a declaration with its bounds. */
+    /** Reads a type variable with its bounds. */
     TypeVariableName readVariable(TypeVariable variable, Element where) {
         var bounds = bounds(variable).stream()
                 .map(each -> readOpen(each, where).name())
@@ -70,12 +70,12 @@ final class TypeReader {
                 : List.of(variable.getUpperBound());
     }
 
-    /** Notes that something stands in the code that the compiler is going to complain about. */
+    /** Records that the code has an error that the compiler will report. */
     void unresolved() {
         resolved = false;
     }
 
-    /** Notes that generated code uses a declaration. */
+    /** Records that generated code uses a declaration, which may be deprecated. */
     void uses(Element element) {
         if (compilation.elements().isDeprecated(element)) {
             warnings.add(isForRemoval(element) ? "removal" : "deprecation");
@@ -87,11 +87,6 @@ final class TypeReader {
                 .flatMap(each -> Annotations.value(each, "forRemoval"))
                 .filter(each -> Boolean.TRUE.equals(each.getValue()))
                 .isPresent();
-    }
-
-    /** Notes a warning that generated code can't help. */
-    void warns(String warning) {
-        warnings.add(warning);
     }
 
     boolean isResolved() {
@@ -106,7 +101,7 @@ final class TypeReader {
         return warnings;
     }
 
-    /** One walk through one type. */
+    /** One traversal of one type. */
     private final class Reading {
         private final Element where;
         private final boolean open;
@@ -161,7 +156,7 @@ final class TypeReader {
             return ParameterizedTypeName.get(raw, arguments(type).toArray(TypeName[]::new));
         }
 
-        /** The class around a nested one: with its arguments where the nested one is inner to them. */
+        /** Returns the enclosing type of an inner class, with its type arguments, or else {@code Object}. */
         private TypeName around(DeclaredType type, TypeElement element) {
             if (!(element.getEnclosingElement() instanceof TypeElement enclosing)) {
                 return ClassName.OBJECT;
@@ -173,7 +168,7 @@ final class TypeReader {
                     : name(type.getEnclosingType());
         }
 
-        /** The arguments, wildcards for those of a raw type: generated code must not warn of it. */
+        /** Uses wildcards for a raw type, so that generated code doesn't cause a warning. */
         private List<TypeName> arguments(DeclaredType type) {
             var parameters = ((TypeElement) type.asElement()).getTypeParameters();
             var arguments = new ArrayList<TypeName>();
@@ -208,7 +203,9 @@ final class TypeReader {
                     type.getExtendsBound() == null ? ClassName.OBJECT : name(type.getExtendsBound()));
         }
 
-        /** A name that the compiler doesn't know; or a class with such an argument, which ECJ calls an error as a whole. */
+        /**
+         * Reads an unresolved name, or a class with an unresolved argument, which ECJ marks as erroneous as a whole.
+         */
         private TypeName error(DeclaredType type) {
             var element = (TypeElement) type.asElement();
             var qualifiedName = Compilation.qualifiedName(element);
@@ -243,7 +240,7 @@ final class TypeReader {
         return compilation.elements().getPackageOf(element).getQualifiedName().toString();
     }
 
-    /** Where a diagnostic about {@code element} points: at the actor, if the element comes from a class file. */
+    /** Returns the position for a diagnostic about an element, which is the actor if it comes from a class file. */
     Origin origin(Element element) {
         return Origin.of(compilation.isSource(element) ? element : owner);
     }

@@ -41,12 +41,15 @@ import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.type.WildcardType;
 
-/** Finds out what types are made of, and the types that those are made of. */
+/** Builds an actor's {@link TypeTable} by reading the structure of the added types and of all types they contain. */
 final class TypeTableReader {
-    /** Where a record contains itself with ever more arguments, {@code Tree<List<T>>} in {@code Tree<T>}, to stop. */
+    /**
+     * Stops the expansion of a type whose arguments grow without bound, as with {@code Tree<List<T>>} in
+     * {@code Tree<T>}.
+     */
     private static final int MAX_NAMES = 40;
 
-    /** How the one thing is called for which an asker waits. */
+    /** The stable name of the only message that a {@code ReplyTo} accepts. */
     private static final String REPLY = "reply";
 
     private final Compilation compilation;
@@ -59,10 +62,9 @@ final class TypeTableReader {
     private final SortedSet<String> sensitive = new TreeSet<>();
     private final Deque<Pending> pending = new ArrayDeque<>();
 
-    /** A type that is yet to be looked at. */
     private record Pending(TypeMirror type, TypeUse use, Element where) {}
 
-    /** For what code in the package of {@code owner} is to write. */
+    /** Accessibility is checked from the package of {@code owner}. */
     TypeTableReader(Compilation compilation, TypeReader types, TypeElement owner) {
         this.compilation = compilation;
         this.types = types;
@@ -70,7 +72,7 @@ final class TypeTableReader {
         this.codecs = new CodecReader(compilation, types, owner);
     }
 
-    /** Adds a type, to be looked at with all that it is made of. */
+    /** Queues a type for reading, and returns its name. */
     TypeName add(TypeMirror type, Element where) {
         var use = types.read(type, around(where));
         pending.add(new Pending(type, use, where));
@@ -84,12 +86,12 @@ final class TypeTableReader {
                 : where;
     }
 
-    /** Whether the user names a codec for a class that is used there. */
+    /** Returns whether a custom codec applies to a class at this place. */
     boolean hasCodec(TypeElement type, Element where) {
         return codecs.of(ClassName.get(type), Optional.of(type), where).isPresent();
     }
 
-    /** The table of the types added so far. */
+    /** Reads the queued types and returns the table. */
     TypeTable read() {
         while (!pending.isEmpty()) {
             var next = pending.remove();
@@ -108,7 +110,7 @@ final class TypeTableReader {
         return new TypeTable(shapes, sensitive, kotlinTypes);
     }
 
-    /** Values are found by the names under which they are written: what is in a record by its own. */
+    /** Values are redacted by stable name. The components of a sensitive record are added under their own names. */
     private void noteSensitive(Pending next) {
         var where = next.where();
         if (where.getKind() != ElementKind.FIELD && where.getKind() != ElementKind.RECORD_COMPONENT) {
@@ -128,7 +130,7 @@ final class TypeTableReader {
         return Annotations.find(element, Names.SENSITIVE).isPresent();
     }
 
-    /** How many types are named in one. */
+    /** Counts the type names in a type, including its arguments. */
     private static int names(TypeName type) {
         return switch (type) {
             case ParameterizedTypeName generic ->
@@ -142,7 +144,7 @@ final class TypeTableReader {
         };
     }
 
-    /** A type is written in one way by one actor, wherever it stands; a codec that is named counts, also where none is. */
+    /** An actor serializes each type in only one way, so a codec applies to all uses of the type, and two conflict. */
     private static TypeShape agreed(TypeShape before, TypeShape custom) {
         return before instanceof Custom(var codec, var stableName, var flaw) && !before.equals(custom)
                 ? new Custom(
@@ -169,11 +171,11 @@ final class TypeTableReader {
         if (type.isPresent()) {
             return shape((DeclaredType) next.type(), type.get(), next.where());
         }
-        // A generated name is all that is known and yet has no class.
+        // A resolved type without a class can only be one that is yet to be generated.
         return next.type().getKind() == TypeKind.ERROR ? generated(next.use().name()) : new TypeShape.Opaque();
     }
 
-    /** A context belongs to one run of its actor: it is written no more than any other class. */
+    /** A context belongs to one activation, so it is treated like any other unserializable class. */
     private TypeShape generated(TypeName type) {
         return type instanceof ClassName name && !compilation.names().isRef(name)
                 ? new TypeShape.Plain(name, List.of(), false, false)
@@ -185,7 +187,7 @@ final class TypeTableReader {
         if (reference.isPresent()) {
             return reference.get();
         }
-        if (!compilation.isVisible(element, Declarations.reach(element), owner)) {
+        if (!compilation.isTypeVisible(element, owner)) {
             return new TypeShape.Hidden(Declarations.reach(element) == Visibility.PRIVATE);
         }
         if (KotlinClass.isKotlin(element)) {
@@ -240,7 +242,7 @@ final class TypeTableReader {
         return kotlinClasses;
     }
 
-    /** {@code EnumSet} and {@code ZoneId} are sealed too, but what they permit is nobody else's business. */
+    /** {@code EnumSet} and {@code ZoneId} are sealed too, but their subclasses are JDK internals. */
     private static boolean isSum(TypeElement element) {
         return Lineage.isSealed(element) && !JdkTypes.isEncoded(ClassName.get(element));
     }
@@ -262,7 +264,7 @@ final class TypeTableReader {
         return isGenerated ? Optional.of(new TypeShape.Reference()) : Optional.empty();
     }
 
-    /** What may be sent to a recipient of this: of a sealed type what it permits, however deep. */
+    /** Returns the messages that a recipient of this type accepts, expanding sealed types recursively. */
     private List<Alternative> addressed(TypeMirror argument, boolean isAsker, Element where) {
         var type = argument instanceof WildcardType wildcard && wildcard.getExtendsBound() != null
                 ? wildcard.getExtendsBound()
@@ -308,8 +310,8 @@ final class TypeTableReader {
     }
 
     /**
-     * Seen through the accessor, because a component itself is no member that a type could be asked about. That of a
-     * {@code Box<? extends Shape>} returns a shape.
+     * Uses the accessor, because {@code asMemberOf} doesn't accept a record component. For {@code Box<? extends Shape>}
+     * the result is {@code Shape}.
      */
     private TypeMirror componentType(DeclaredType type, RecordComponentElement component) {
         if (type.getTypeArguments().isEmpty() || type.getKind() == TypeKind.ERROR || component.getAccessor() == null) {

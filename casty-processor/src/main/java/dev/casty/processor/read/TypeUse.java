@@ -4,10 +4,10 @@ import com.palantir.javapoet.TypeName;
 import dev.casty.processor.model.Visibility;
 
 /**
- * A type as it stands in a signature.
+ * A type that was read from a signature.
  *
- * @param name the type, generated names resolved
- * @param resolved whether all of it is known
- * @param reach who can name all of it
+ * @param name the type, with generated names resolved
+ * @param resolved whether all of its parts are resolved
+ * @param reach the narrowest visibility of its parts
  */
 record TypeUse(TypeName name, boolean resolved, Visibility reach) {}

@@ -18,7 +18,7 @@ import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.TypeMirror;
 
-/** Reads one type with {@code @Union}, and with it the actors that it names, of this compilation or an earlier one. */
+/** Reads a {@code @Union} type and its member actors, which may come from an earlier compilation. */
 public final class UnionReader {
     private final Compilation compilation;
     private final TypeElement union;
@@ -34,7 +34,7 @@ public final class UnionReader {
         this.types = new TypeReader(compilation, union);
     }
 
-    /** All that the compiler knows of {@code union} at this time. */
+    /** Reads the union as the compiler sees it in the current round. */
     public static UnionModel read(Compilation compilation, TypeElement union) {
         return new UnionReader(compilation, union, Set.of()).read();
     }
@@ -59,7 +59,7 @@ public final class UnionReader {
                 Origin.of(union, annotation));
     }
 
-    /** The member; none where the code is broken. */
+    /** Returns the member, or nothing if the code is erroneous. */
     private List<Member> member(AnnotationMirror annotation, AnnotationValue value) {
         var origin = Origin.of(union, annotation, value);
         if (!(value.getValue() instanceof TypeMirror type)) {

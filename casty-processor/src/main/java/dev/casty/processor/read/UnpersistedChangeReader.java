@@ -5,8 +5,6 @@ import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Durability.Field;
 import dev.casty.processor.model.UnpersistedChange;
-import dev.casty.processor.read.FieldUses.Shape;
-import dev.casty.processor.read.SourceMember.Kind;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
@@ -71,7 +69,7 @@ public final class UnpersistedChangeReader {
             var uses = new FieldUses(field.name(), shape);
             var handlerCode = calledByHandlers(methods(members, uses));
             boolean isCopy = members.stream()
-                    .filter(each -> each.kind() == Kind.OTHER || isConstructor(each))
+                    .filter(each -> each.kind() == SourceMember.Kind.OTHER || isConstructor(each))
                     .anyMatch(each -> uses.isCreatedIn(each.tokens()));
             return handlerCode.stream()
                     .filter(each -> (isCopy || !isMeantToBeShared(actor, field)) && uses.isModifiedIn(each.tokens()))
@@ -94,23 +92,23 @@ public final class UnpersistedChangeReader {
     }
 
     private boolean isConstructor(SourceMember member) {
-        return member.kind() == Kind.METHOD
+        return member.kind() == SourceMember.Kind.METHOD
                 && classes().anyMatch(each -> each.getSimpleName().contentEquals(member.name()));
     }
 
     /** Any other interface is a service rather than state. */
-    private Optional<Shape> shape(TypeMirror held) {
+    private Optional<FieldUses.Shape> shape(TypeMirror held) {
         if (held.getKind() == TypeKind.ARRAY) {
-            return Optional.of(Shape.CONTAINER);
+            return Optional.of(FieldUses.Shape.CONTAINER);
         }
         return compilation.classOf(held).flatMap(each -> {
             if (CONTAINERS.stream().anyMatch(Lineage.of(each)::contains)
                     || Compilation.qualifiedName(each).startsWith("java.util.concurrent.atomic.")) {
-                return Optional.of(Shape.CONTAINER);
+                return Optional.of(FieldUses.Shape.CONTAINER);
             }
             return switch (each.getKind()) {
-                case RECORD -> Optional.of(Shape.RECORD);
-                case CLASS -> Optional.of(Shape.OBJECT);
+                case RECORD -> Optional.of(FieldUses.Shape.RECORD);
+                case CLASS -> Optional.of(FieldUses.Shape.OBJECT);
                 default -> Optional.empty();
             };
         });
@@ -127,9 +125,9 @@ public final class UnpersistedChangeReader {
     private static List<SourceMember> methods(List<SourceMember> members, FieldUses uses) {
         var methods = new ArrayList<SourceMember>();
         for (var each : members) {
-            if (each.kind() == Kind.METHOD) {
+            if (each.kind() == SourceMember.Kind.METHOD) {
                 methods.add(each);
-            } else if (each.kind() == Kind.TYPE && seesField(each, uses)) {
+            } else if (each.kind() == SourceMember.Kind.TYPE && seesField(each, uses)) {
                 methods.addAll(methods(each.members(), uses));
             }
         }
@@ -143,7 +141,7 @@ public final class UnpersistedChangeReader {
         return header.contains("class")
                 && !header.contains("static")
                 && nested.members().stream()
-                        .noneMatch(each -> each.kind() == Kind.OTHER && uses.isDeclaredIn(each.tokens()));
+                        .noneMatch(each -> each.kind() == SourceMember.Kind.OTHER && uses.isDeclaredIn(each.tokens()));
     }
 
     /** Constructors and start hooks run again on recovery, so their changes aren't lost. */

@@ -1,6 +1,6 @@
 /**
- * Reads annotated classes into the model. The only package that works on {@code javax.lang.model}; it judges nothing, and
- * takes broken code as it comes: what the compiler doesn't know is marked as unresolved.
+ * Reads annotated classes from {@code javax.lang.model} into the processor's model. Readers report no errors and
+ * tolerate erroneous code: they mark whatever the compiler couldn't resolve as unresolved.
  */
 @NullMarked
 package dev.casty.processor.read;

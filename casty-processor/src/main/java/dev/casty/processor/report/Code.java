@@ -1,9 +1,8 @@
 package dev.casty.processor.report;
 
 /**
- * The catalogue of diagnostics: one constant a rule, each with a page under {@code docs/errors}. 01xx are handlers, 02xx
- * state and wire, 03xx unions, 04xx the classes of actors and behaviours, 05xx the rest. A code is never used again for
- * something else.
+ * The catalog of diagnostic codes, each with a page under {@code docs/errors}. 01xx covers handlers, 02xx state and
+ * serialization, 03xx unions, 04xx actor and behavior classes, and 05xx everything else. Codes are never reused.
  */
 public enum Code {
     UNHANDLED_MESSAGE("0101", "A message has no handler"),
@@ -94,7 +93,7 @@ public enum Code {
         this.title = title;
     }
 
-    /** The rule that was broken, as the index of the pages calls it. */
+    /** Returns the title of the code's documentation page. */
     public String title() {
         return title;
     }
@@ -104,7 +103,7 @@ public enum Code {
         return "docs/errors/" + this + ".md";
     }
 
-    /** The code as users see it, such as {@code CASTY-0101}. */
+    /** Returns the code as users see it, such as {@code CASTY-0101}. */
     @Override
     public String toString() {
         return "CASTY-" + number;

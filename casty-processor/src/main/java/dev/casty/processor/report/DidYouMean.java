@@ -5,14 +5,14 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * The name that was probably meant by a name that is none: the nearest by the number of letters that are wrong, missing,
- * too many or swapped with their neighbour (optimal string alignment). A name of which more than a third would have to
- * change is not a typing error, and nothing is suggested.
+ * Suggests the name that a misspelled name was probably meant to be. It uses the optimal string alignment distance,
+ * which counts substituted, missing, extra and transposed letters. It suggests nothing if more than a third of the name
+ * would have to change.
  */
 public final class DidYouMean {
     private DidYouMean() {}
 
-    /** The one of {@code names} that {@code wrong} is nearly; the first by name where several are as near. */
+    /** Returns the name closest to {@code wrong}. Ties are broken alphabetically. */
     public static Optional<String> nearest(String wrong, Collection<String> names) {
         return names.stream()
                 .filter(name -> distance(wrong, name) <= Math.max(1, Math.max(name.length(), wrong.length()) / 3))

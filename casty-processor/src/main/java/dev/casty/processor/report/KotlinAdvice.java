@@ -23,7 +23,7 @@ final class KotlinAdvice {
             Map.entry("\\brecords\\b(?=,| of)", "data classes"),
             Map.entry("\\bfinal class\\b", "class"),
             Map.entry("\\bmake it final\\b(?! instead)", "make it a val"),
-            Map.entry("\\bleave out final\\b", "make it a var"));
+            Map.entry("\\bremove final\\b", "make it a var"));
 
     private KotlinAdvice() {}
 

@@ -2,13 +2,13 @@ package dev.casty.processor.report;
 
 import java.util.List;
 
-/** Pieces of sentences that several diagnostics have in common. */
+/** Formats lists of names for diagnostic messages. */
 public final class Phrase {
     private static final int NAMED = 5;
 
     private Phrase() {}
 
-    /** The items as an enumeration, such as {@code A, B and C}; from the sixth on they are only counted. */
+    /** Joins the items as in {@code A, B and C}. Items after the fifth are only counted. */
     public static String list(List<String> items) {
         if (items.size() <= 1) {
             return String.join("", items);

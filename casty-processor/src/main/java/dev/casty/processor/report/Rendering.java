@@ -5,20 +5,20 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The text of a diagnostic:
+ * Formats a violation as the text of a compiler diagnostic.
  *
  * <pre>
- * [CASTY-0101] Cart does not handle Checkout
- *   evidence
+ * [CASTY-0101] Cart has no handler for Checkout
+ *   details
  *   help: what to do
  *
- *     code to paste, indented as it belongs there
+ *     code to paste, with the indentation it needs
  *
  *   docs: the page
  * </pre>
  *
- * <p>The first line stands alone, for many tools show no other. The whole is ASCII, since compilers print in whatever
- * encoding the terminal has.
+ * <p>The first line must make sense on its own, because many tools show no other. The text is ASCII, because compilers
+ * print in the terminal's encoding.
  */
 final class Rendering {
     private static final String INDENT = "  ";
@@ -49,7 +49,7 @@ final class Rendering {
         }
     }
 
-    /** With all that is not ASCII as the Unicode escapes that Java source takes in its place. */
+    /** Replaces non-ASCII characters with Java Unicode escapes. */
     private static String ascii(String text) {
         return text.chars()
                 .mapToObj(each -> each < 128 ? String.valueOf((char) each) : String.format("\\u%04X", each))

@@ -8,19 +8,18 @@ import javax.annotation.processing.Messager;
 import javax.tools.Diagnostic.Kind;
 
 /**
- * The one place that prints violations. What is the same at the same place is printed once: actors that inherit one broken
- * handler each find it.
+ * Prints violations as compiler diagnostics. It drops duplicates, which occur when several actors inherit the same
+ * invalid handler.
  */
 public final class Reporter {
     private final Messager messager;
     private final Set<Printed> printed = new HashSet<>();
 
-    /** A reporter for one compilation, which prints to {@code messager}. */
     public Reporter(Messager messager) {
         this.messager = messager;
     }
 
-    /** Prints each of them as an error at its place. */
+    /** Prints each violation as an error. */
     public void print(Collection<Violation> violations) {
         print(Kind.ERROR, violations);
     }

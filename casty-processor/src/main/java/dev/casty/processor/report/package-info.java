@@ -1,6 +1,6 @@
 /**
- * What the compiler says to a user: the catalogue of all diagnostics, what one of them consists of, and the one place that
- * prints them. Nothing here knows a rule.
+ * Compiler diagnostics: the catalog of codes, the structure of a diagnostic, and its formatting and printing. This
+ * package contains no validation rules.
  */
 @NullMarked
 package dev.casty.processor.report;

@@ -11,7 +11,6 @@ import dev.casty.processor.model.Encodability;
 import dev.casty.processor.model.Labels;
 import dev.casty.processor.model.Message;
 import dev.casty.processor.model.Migration;
-import dev.casty.processor.model.Spelling;
 import dev.casty.processor.model.TypeShape.Addressee;
 import dev.casty.processor.model.TypeShape.AnyReference;
 import dev.casty.processor.model.TypeShape.Array;
@@ -28,7 +27,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Says in facts what of an actor journals and other nodes may hold. */
+/** Converts an actor into schema facts that describe the data that journals and other nodes may hold for it. */
 public final class ActorFacts {
     private final ActorModel actor;
     private final boolean isClustered;
@@ -41,17 +40,17 @@ public final class ActorFacts {
         this.actor = actor;
         this.isClustered = isClustered;
         subject = subject(actor);
-        encodability =
-                new Encodability(actor.types(), new Spelling(actor.declaration().name()));
+        encodability = actor.serializability();
     }
 
-    /** How an actor is called in a schema. */
+    /** Returns the actor's name in a schema. */
     public static String subject(ActorModel actor) {
         return Fact.escaped(actor.stableName());
     }
 
     /**
-     * The facts of an actor: nothing, if nothing of it leaves the process. The messages of a durable actor may lie in journals, as reminders and deliveries.
+     * Returns the facts of an actor, or none if its data never leaves the process. The messages of a durable actor are
+     * included because journals store them as reminders and deliveries.
      *
      * @param isClustered whether the program may run on several nodes
      */
@@ -115,7 +114,7 @@ public final class ActorFacts {
     // shop.Cart answers shop.Cart$GetTotal: double
     private void addMessages() {
         for (var each : actor.protocol().messages()) {
-            if (isEncodable(each.type())) {
+            if (encodability.isSerializable(each.type())) {
                 add(subject, Verb.TAKES, each.stableName(), text(each.type()));
                 if (isClustered) {
                     addReply(each);
@@ -124,11 +123,11 @@ public final class ActorFacts {
         }
     }
 
-    /** Also that there is none: a file that says nothing of it was written while the program was no cluster. */
+    /** Records void replies too, to distinguish them from a file that was written before the program was clustered. */
     private void addReply(Message message) {
         if (message.reply().equals(TypeName.VOID)) {
             add(subject, Verb.ANSWERS, message.stableName(), WrittenType.NO_VALUE);
-        } else if (isEncodable(message.reply())) {
+        } else if (encodability.isSerializable(message.reply())) {
             add(subject, Verb.ANSWERS, message.stableName(), text(message.reply()));
         }
     }
@@ -137,7 +136,7 @@ public final class ActorFacts {
     private void addConstructor(Constructor constructor) {
         var parameters = constructor.arguments();
         if (constructor.visibility() != Visibility.PRIVATE
-                && parameters.stream().allMatch(each -> isEncodable(each.type()))) {
+                && parameters.stream().allMatch(each -> encodability.isSerializable(each.type()))) {
             add(
                     subject,
                     Verb.NEEDS,
@@ -148,11 +147,7 @@ public final class ActorFacts {
         }
     }
 
-    private boolean isEncodable(TypeName type) {
-        return encodability.obstacles("", type).isEmpty();
-    }
-
-    /** How a type is called, after its parts were described. */
+    /** Returns the type's name in the schema, and adds the facts that describe its parts. */
     private String text(TypeName annotated) {
         var type = annotated.withoutAnnotations();
         if (type instanceof WildcardTypeName wildcard) {

@@ -10,30 +10,30 @@ import java.util.stream.Stream;
 /**
  * One line of a schema file, such as {@code shop.Cart$Line has quantity: int}.
  *
- * @param subject an actor by its stable name, or a type by its binary name with its arguments
- * @param verb what is said of it
- * @param name the name of its part as it is written; empty where a type alone follows
- * @param type the type of the part as {@link WrittenType} reads it; empty where a name says all
+ * @param subject an actor's stable name, or a type's binary name with its type arguments
+ * @param verb the relation between the subject and its part
+ * @param name the stable name of the part; empty if the verb takes only a type
+ * @param type the type of the part, in the syntax of {@link WrittenType}; empty if the verb takes only a name
  */
 public record Fact(String subject, Verb verb, String name, String type) implements Comparable<Fact> {
     private static final Pattern LINE = Pattern.compile("(\\S+) ([a-z]+) (\\S.*)");
     private static final Pattern ESCAPE = Pattern.compile("\\\\u([0-9A-F]{4})");
     private static final String NUMBER = "[1-9][0-9]{0,8}";
     private static final String OF_TYPE = ": ";
-    /** What a record without components has. */
+    /** The placeholder for a subject without parts, such as a record without components. */
     private static final String NOTHING = "nothing";
 
-    /** That a type has no parts of this kind. */
+    /** Returns the fact that a subject has no parts of this kind. */
     static Fact nothing(String subject, Verb verb) {
         return new Fact(subject, verb, NOTHING, "");
     }
 
-    /** Whether it says that there are no parts. */
+    /** Returns whether this fact states that there are no parts. */
     public boolean isNothing() {
         return name.equals(NOTHING) && type.isEmpty() && verb != Verb.IS;
     }
 
-    /** The fact of a line; none if the line says something else. */
+    /** Parses a line, or returns empty if it is malformed. */
     static Optional<Fact> parse(String line) {
         var matcher = LINE.matcher(line);
         return matcher.matches()
@@ -62,7 +62,7 @@ public record Fact(String subject, Verb verb, String name, String type) implemen
         return fact.type.isEmpty() == (verb == Verb.IS || fact.isNothing()) ? Optional.of(fact) : Optional.empty();
     }
 
-    /** A name that a user has chosen, without what ends one in a line. */
+    /** Escapes the characters of a user-defined name that could be mistaken for separators. */
     public static String escaped(String name) {
         return name.chars()
                 .mapToObj(each -> Character.isJavaIdentifierPart(each) || each == '.' || each == '-'

@@ -2,7 +2,7 @@ package dev.casty.processor.schema;
 
 import java.util.List;
 
-/** A schema file that can't be used. */
+/** Thrown if a schema file is missing or malformed, or can't be read or written. */
 public final class SchemaException extends Exception {
     private static final long serialVersionUID = 1;
 
@@ -15,12 +15,12 @@ public final class SchemaException extends Exception {
         this.help = List.of(help);
     }
 
-    /** What is wrong with it, in a line. */
+    /** Returns the problem, in one line. */
     public String fact() {
         return fact;
     }
 
-    /** What to do, in lines. */
+    /** Returns the lines of help text. */
     public List<String> help() {
         return help;
     }

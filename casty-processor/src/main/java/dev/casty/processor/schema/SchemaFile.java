@@ -9,35 +9,30 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.function.UnaryOperator;
 
-/**
- * A schema file, which the compilations of several modules may use at once.
- *
- * @param path where it is
- */
+/** Reads and updates a schema file, which the compilations of several modules may use concurrently. */
 public record SchemaFile(Path path) {
     private static final int MAX_TRIES = 500;
     private static final long PAUSE_MILLIS = 20;
 
-    /** How messages call it. */
+    /** Returns the file name, for use in messages. */
     public String name() {
         return String.valueOf(path.getFileName());
     }
 
-    /** Whether it is there. */
     public boolean exists() {
         return Files.exists(path);
     }
 
     /**
-     * What it says.
+     * Reads the file.
      *
-     * @param isMade whether it will be made if it is not there
+     * @param isMade whether a missing file counts as empty, because an update will create it
      */
     public Baseline read(boolean isMade) throws SchemaException {
         if (!isMade && !exists()) {
             throw new SchemaException(
-                    "there is no " + path.toAbsolutePath(),
-                    "compile once with -Acasty.schema.update=true to make it, and commit it;",
+                    "cannot find the schema file " + path.toAbsolutePath(),
+                    "compile once with -Acasty.schema.update=true to create it, and commit it;",
                     "or correct the path in -Acasty.schema=...");
         }
         try {
@@ -63,7 +58,7 @@ public record SchemaFile(Path path) {
         return SchemaText.parse(exists() ? Files.readString(path) : "", name());
     }
 
-    /** Others read it meanwhile: they see all of it, before or after. */
+    /** Replaces the file atomically, because other compilations read it without the lock. */
     private int write(UnaryOperator<Schema> change) throws IOException, SchemaException {
         var target = exists() ? path.toRealPath() : path.toAbsolutePath();
         var current = text();
@@ -78,23 +73,23 @@ public record SchemaFile(Path path) {
     }
 
     /**
-     * One for all schema files of a user, since it stays: whoever deleted it might take it from somebody who has just opened it. It is not beside the schema file,
-     * where somebody might commit it.
+     * All schema files of a user share one lock file. It is never deleted, because another process may just have opened
+     * it, and it is in the temporary directory so that it isn't committed by accident.
      */
     private static Path lockFile() {
         var user = System.getProperty("user.name", "").replaceAll("\\W", "_");
         return Path.of(System.getProperty("java.io.tmpdir"), "casty-schema-" + user + ".lock");
     }
 
-    /** A lock is the process's: a compilation beside this one in the same process is refused, and not queued. */
+    /** File locks are per process, so a second compilation in the same JVM gets an exception and has to retry. */
     private static void lock(FileChannel channel) throws IOException {
         for (int left = MAX_TRIES; ; left--) {
             try {
-                channel.lock(); // until it is closed
+                channel.lock(); // released when the channel is closed
                 return;
             } catch (OverlappingFileLockException e) {
                 if (left == 0) {
-                    throw new IOException("another compilation has been writing it for too long", e);
+                    throw new IOException("timed out waiting for another compilation to release the lock", e);
                 }
                 pause();
             }
@@ -113,6 +108,6 @@ public record SchemaFile(Path path) {
     private SchemaException unusable(String what, IOException why) {
         return new SchemaException(
                 "cannot " + what + " " + path.toAbsolutePath() + ": " + why,
-                "let -Acasty.schema=... name a text file in UTF-8, or a place where one can be made");
+                "set -Acasty.schema=... to a UTF-8 text file, or to a path where one can be created");
     }
 }

@@ -6,8 +6,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The text of a schema file: a line for each fact, sorted. A line that begins with {@code #} is a comment on the fact below it; those at the beginning of the
- * file stay there. Line ends and a byte order mark stay as they are.
+ * Parses and formats the text of a schema file, which has one sorted line per fact. A line that starts with {@code #}
+ * is a comment on the next fact, except at the top of the file. Line endings and a byte order mark are preserved.
  */
 final class SchemaText {
     private static final String MARK = "\uFEFF";
@@ -36,7 +36,7 @@ final class SchemaText {
         this.lineEnd = lineEnd;
     }
 
-    /** Reads the text of a file, which is called so. */
+    /** Parses a file's text. {@code file} is its name, for error messages. */
     static SchemaText parse(String text, String file) throws SchemaException {
         var parsed = new SchemaText(text.startsWith(MARK) ? MARK : "", text.contains("\r\n") ? "\r\n" : "\n");
         var comments = new ArrayList<String>();
@@ -57,7 +57,7 @@ final class SchemaText {
                 var fact = Fact.parse(line);
                 if (fact.isEmpty()) {
                     throw new SchemaException(
-                            "line " + number + " of " + file + " is no fact of a schema: " + line,
+                            "line " + number + " of " + file + " is malformed: " + line,
                             "restore the line from version control, or delete it and compile with"
                                     + " -Acasty.schema.update=true");
                 }

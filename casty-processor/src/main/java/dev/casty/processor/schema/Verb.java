@@ -4,9 +4,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What a line says of its subject: an actor, or a type of which values are written. */
+/** The keyword of a schema line, which relates an actor or type to one of its parts. Constant names are stored. */
 public enum Verb {
-    /** A durable actor keeps a field. */
+    /** A durable actor persists a field. */
     KEEPS,
     /** A durable actor's {@code @SaveState} method returns a type. */
     SAVES,
@@ -14,26 +14,26 @@ public enum Verb {
     VERSION,
     /** A fact was true of an earlier version of a durable actor's state. */
     HAD,
-    /** A durable actor has a behaviour. */
+    /** A durable actor has a behavior. */
     BECOMES,
-    /** An actor takes a message. */
+    /** An actor accepts a message. */
     TAKES,
-    /** An actor answers a message with a type. */
+    /** An actor replies to a message with a type. */
     ANSWERS,
     /** An actor has a constructor. */
     NEEDS,
-    /** A record has a component, or a behaviour a field. */
+    /** A record has a component, or a behavior has a field. */
     HAS,
     /** An enum has a constant. */
     IS,
-    /** A sealed type permits another one. */
+    /** A sealed type permits a subtype. */
     PERMITS;
 
     static Optional<Verb> of(String word) {
         return Stream.of(values()).filter(each -> each.toString().equals(word)).findFirst();
     }
 
-    /** Whether a type alone follows, and no name. */
+    /** Returns whether the verb is followed by a type without a name. */
     boolean isUnnamed() {
         return this == SAVES || this == NEEDS || this == VERSION;
     }

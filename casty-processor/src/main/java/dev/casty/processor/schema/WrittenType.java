@@ -5,25 +5,24 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A type in a schema file: {@code int}, {@code Map<String,shop.Cart$Line>}, {@code int[]}, {@code ref}. Types of the JDK have their simple names. Behind an
- * {@code @} stands the codec of the user's by which values are written.
+ * A parsed type from a schema file, such as {@code int[]}, {@code Map<String,shop.Cart$Line>} or {@code ref}. JDK types
+ * use their simple names. A custom codec follows an {@code @}.
  *
- * @param text all of it, without spaces
+ * @param text the whole type, without spaces
  * @param name the type without its arguments; {@code []} for an array
- * @param arguments what is in angle brackets, or of what the array is
+ * @param arguments the type arguments, or the element type of an array
  */
 public record WrittenType(String text, String name, List<WrittenType> arguments) {
-    /** The name of any array. */
     public static final String ARRAY = "[]";
 
-    /** What answers a message that is only acknowledged. */
+    /** The reply type of a message that is only acknowledged. */
     public static final String NO_VALUE = "void";
 
     public WrittenType {
         arguments = List.copyOf(arguments);
     }
 
-    /** Reads a type; what is none becomes a type that nothing else is. */
+    /** Parses a type. Malformed text becomes a type that is equal to no valid one. */
     public static WrittenType parse(String text) {
         if (text.endsWith(ARRAY)) {
             return new WrittenType(text, ARRAY, List.of(parse(text.substring(0, text.length() - ARRAY.length()))));
@@ -56,13 +55,13 @@ public record WrittenType(String text, String name, List<WrittenType> arguments)
         return Stream.concat(Stream.of(this), arguments.stream().flatMap(WrittenType::withArguments));
     }
 
-    /** By which codec of the user's it is written; empty if by none. */
+    /** Returns the stable name of the type's custom codec, or an empty string. */
     public String codec() {
         int mark = text.indexOf('@');
         return arguments.isEmpty() && mark >= 0 ? text.substring(mark + 1) : "";
     }
 
-    /** As people call it, without packages. */
+    /** Returns the type without packages, for use in messages. */
     public String label() {
         return text.replaceAll("[\\p{L}\\p{N}_.$]*[.$](?=[\\p{L}_])", "");
     }

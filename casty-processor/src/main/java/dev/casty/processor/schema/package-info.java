@@ -1,6 +1,7 @@
 /**
- * The schema file: what a program's journals and other nodes may hold, one fact a line. Facts are only added or archived. So two versions of the file are merged by
- * keeping the lines of both, and a compilation that sees a part of the program knows nothing of the other lines and leaves them alone.
+ * The format of {@code casty.schema}, which lists the types that journals and other nodes may hold, one fact per line.
+ * Facts are only added or archived, so two versions merge by keeping the lines of both, and a partial compilation
+ * leaves the other lines unchanged.
  */
 @NullMarked
 package dev.casty.processor.schema;

@@ -9,7 +9,10 @@ import dev.casty.processor.report.Violation;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** An actor is a class that generated code can see and make instances of: concrete, static, not private, not generic. */
+/**
+ * Checks that generated code can access and instantiate an actor class. It must be concrete, and must not be inner,
+ * private or generic.
+ */
 final class ActorClass implements Rule<ActorModel> {
     @Override
     public Stream<Violation> check(ActorModel actor) {
@@ -39,15 +42,15 @@ final class ActorClass implements Rule<ActorModel> {
                         Code.NOT_A_CLASS,
                         declared.origin(),
                         declared.label() + " is an actor and must be a class, not " + article(kind))
-                .help("make it a final class; state that its handlers change goes into its fields");
+                .help("make it a final class, and keep its mutable state in fields");
     }
 
     private static Violation inner(Declaration declared) {
         return Violation.of(
                         Code.INNER_ACTOR,
                         declared.origin(),
-                        declared.label() + " is an inner class, and an actor cannot share the instance around it")
-                .help("make it static, and give it what it needs through its constructor:")
+                        declared.label() + " is an inner class, but an actor must not depend on an enclosing instance")
+                .help("make it static, and pass what it needs to its constructor:")
                 .paste(indent(declared) + "static final class " + simpleName(declared));
     }
 
@@ -56,10 +59,9 @@ final class ActorClass implements Rule<ActorModel> {
         return Violation.of(
                         Code.GENERIC_ACTOR,
                         declared.origin(),
-                        declared.label() + parameters + " is generic, and an actor is known by its class alone")
+                        declared.label() + parameters + " is generic, but an actor class must not have type parameters")
                 .help(
-                        "leave out " + parameters
-                                + "; what several actors have in common can stand in a generic superclass,",
+                        "remove " + parameters + "; to share code between actors, use a generic superclass,",
                         "whose handlers they inherit");
     }
 
@@ -67,7 +69,7 @@ final class ActorClass implements Rule<ActorModel> {
         return Violation.of(
                         Code.ABSTRACT_ACTOR,
                         declared.origin(),
-                        declared.label() + " is abstract, and nobody could make an instance of it")
+                        declared.label() + " is abstract, so it cannot be instantiated")
                 .help(
                         "move @Actor to its concrete subclasses, which inherit its handlers and hooks;",
                         "or make it final instead of abstract");
@@ -79,8 +81,8 @@ final class ActorClass implements Rule<ActorModel> {
                         Code.PRIVATE_ACTOR,
                         declared.origin(),
                         declared.label() + (own ? " is private" : " is nested in a private class")
-                                + ", and generated code in its package cannot see it")
-                .help("leave out private" + (own ? "" : " at the class around it"));
+                                + ", so generated code cannot access it")
+                .help("remove private" + (own ? "" : " from the enclosing class"));
     }
 
     private static String article(String kind) {

@@ -10,7 +10,7 @@ import dev.casty.processor.report.Violation;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The names of the classes to generate are names, and free. */
+/** Checks that the names of the generated classes are valid identifiers and not already in use. */
 final class ActorNames implements Rule<ActorModel> {
     @Override
     public Stream<Violation> check(ActorModel actor) {
@@ -33,9 +33,9 @@ final class ActorNames implements Rule<ActorModel> {
         return Violation.of(
                         Code.UNFIT_PREFIX,
                         declared.origin(),
-                        "with the prefix of " + declared.label() + " a class would be called " + name
-                                + ", which is no Java name")
-                .help("let the prefix be like the name of a class, without a package: @Prefix(\"CartLine\")");
+                        "the prefix of " + declared.label() + " produces the class name " + name
+                                + ", which is not a valid identifier")
+                .help("use a simple class name as the prefix, without a package: @Prefix(\"CartLine\")");
     }
 
     private static Violation taken(Declaration declared, List<String> taken) {
@@ -43,10 +43,9 @@ final class ActorNames implements Rule<ActorModel> {
         return Violation.of(
                         Code.NAME_TAKEN,
                         declared.origin(),
-                        Phrase.list(taken) + (one ? " is" : " are") + " to be generated for " + declared.label()
-                                + ", but " + (one ? "that name is" : "those names are") + " taken")
-                .because("another class is called so, or the same name is to be generated for another class")
-                .help("rename either " + declared.label() + " or the class that is called " + taken.get(0)
-                        + ", or give another prefix");
+                        Phrase.list(taken) + " would be generated for " + declared.label() + ", but "
+                                + (one ? "that name is" : "those names are") + " taken")
+                .because("a class with the same name already exists, or is generated for another actor or union")
+                .help("rename " + declared.label() + " or the class " + taken.get(0) + ", or choose another @Prefix");
     }
 }

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * All rules for actors. A class that can't be an actor at all is told so and nothing else: what is wrong inside it may
- * well come from that.
+ * Runs all validation rules for an actor. If the class can't be an actor at all, the rules for its members are skipped,
+ * because they would report follow-up errors.
  */
 public final class ActorValidator {
     private static final List<Rule<ActorModel>> OF_CLASSES = List.of(new ActorClass(), new KotlinDeclarations());
@@ -45,7 +45,7 @@ public final class ActorValidator {
 
     private static final Rule<ActorModel> OF_NAMES = new ClearNames();
 
-    /** The violations of an actor; of one with types that the compiler doesn't know only those that explain why. */
+    /** Returns an actor's errors. If it has unresolved types, only the errors that explain them are returned. */
     public List<Violation> validate(ActorModel actor) {
         if (!actor.resolved()) {
             return OF_NAMES.check(actor).toList();

@@ -9,8 +9,8 @@ import dev.casty.processor.report.Violation;
 import java.util.stream.Stream;
 
 /**
- * A behaviour is a class that generated code can see, without type parameters, and handles something. What it lacks of a
- * closed protocol is left to {@link EveryMessageHandled}.
+ * Checks that each behavior class is accessible, is not generic and has handlers. {@link EveryMessageHandled} checks
+ * the handlers of a closed protocol.
  */
 final class Behaviors implements Rule<ActorModel> {
     @Override
@@ -37,10 +37,10 @@ final class Behaviors implements Rule<ActorModel> {
         return Violation.of(
                         Code.PRIVATE_BEHAVIOUR,
                         declared.origin(),
-                        declared.label() + " is a private behaviour, and generated code cannot see it")
-                .because(actor.context().name().simpleName() + " gets a become("
+                        declared.label() + " is a private behavior, so generated code cannot access it")
+                .because(actor.context().name().simpleName() + " declares become("
                         + declared.name().simpleName() + ")")
-                .help("leave out private");
+                .help("remove private");
     }
 
     private static Violation generic(Declaration declared) {
@@ -48,16 +48,16 @@ final class Behaviors implements Rule<ActorModel> {
         return Violation.of(
                         Code.GENERIC_BEHAVIOUR,
                         declared.origin(),
-                        declared.label() + parameters + " is generic, and a behaviour is known by its class alone")
-                .help("leave out " + parameters);
+                        declared.label() + parameters + " is generic, but a behavior must not have type parameters")
+                .help("remove " + parameters);
     }
 
     private static Violation empty(Declaration declared, ActorModel actor) {
         return Violation.of(
                         Code.EMPTY_BEHAVIOUR,
                         declared.origin(),
-                        declared.label() + " has no handlers: in it "
-                                + actor.declaration().label() + " would never take a message again")
+                        declared.label() + " has no handlers, so "
+                                + actor.declaration().label() + " could not handle any message in this behavior")
                 .help("annotate the methods that handle messages with @On");
     }
 }

@@ -7,7 +7,7 @@ import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import java.util.stream.Stream;
 
-/** The simple name of a generated class means one class. */
+/** Checks that each simple name of a generated class in an actor's signatures is unambiguous. */
 final class ClearNames implements Rule<ActorModel> {
     @Override
     public Stream<Violation> check(ActorModel actor) {
@@ -18,12 +18,12 @@ final class ClearNames implements Rule<ActorModel> {
         return Violation.of(
                         Code.AMBIGUOUS_NAME,
                         ambiguous.origin(),
-                        ambiguous.name() + " may be any of "
-                                + ambiguous.candidates().size() + " classes to be generated")
+                        ambiguous.name() + " is ambiguous: it matches "
+                                + ambiguous.candidates().size() + " generated classes")
                 .because(ambiguous.candidates().stream()
                         .map(ClassName::canonicalName)
                         .toList())
-                .help("write the qualified name, such as "
+                .help("use the qualified name, such as "
                         + ambiguous.candidates().get(0).canonicalName());
     }
 }

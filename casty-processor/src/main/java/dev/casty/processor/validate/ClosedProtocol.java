@@ -4,11 +4,11 @@ import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Labels;
 import java.util.stream.Collectors;
 
-/** How a user has closed an actor's protocol, for the evidence of what follows from it. */
+/** Formats the diagnostic line that quotes the {@code @Actor} annotation of a closed protocol. */
 final class ClosedProtocol {
     private ClosedProtocol() {}
 
-    /** Such as {@code @Actor(Cart.Message.class) closes the protocol of Cart}. */
+    /** Returns a line such as {@code @Actor(Cart.Message.class) closes the protocol of Cart}. */
     static String said(ActorModel actor) {
         var members = actor.protocol().members();
         var values =

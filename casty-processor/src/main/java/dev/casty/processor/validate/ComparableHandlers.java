@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Of the handlers that could take a message one is more specific than the others. Handlers of the same type are left to
- * {@link OneHandlerEach} and {@link OneTypePerClass}.
+ * Checks that each message has one most specific handler. {@link OneHandlerEach} and {@link OneTypePerClass} report
+ * handlers of the same type.
  */
 final class ComparableHandlers implements Rule<ActorModel> {
     @Override
@@ -26,7 +26,7 @@ final class ComparableHandlers implements Rule<ActorModel> {
         return actor.allBehaviors().flatMap(ComparableHandlers::check);
     }
 
-    /** Grouped by the handlers that compete, so that ten messages between two of them are one mistake. */
+    /** Groups messages by their competing handlers, so that each conflict is reported once. */
     private static Stream<Violation> check(BehaviorModel behavior) {
         var contested = new LinkedHashMap<List<Handler>, List<Message>>();
         for (var each : behavior.cases()) {
@@ -49,14 +49,14 @@ final class ComparableHandlers implements Rule<ActorModel> {
         return Violation.of(
                         Code.AMBIGUOUS_HANDLERS,
                         handlers.get(handlers.size() - 1).method().origin(),
-                        Phrase.list(names) + " could go to "
+                        Phrase.list(names) + " matches "
                                 + Phrase.list(
                                         handlers.stream().map(MethodLabel::of).toList())
-                                + ", and none of them is the more specific")
+                                + ", and none of them is the most specific")
                 .because(handlers.stream()
                         .map(each -> MethodLabel.of(each) + " takes " + spelling.label(Taken.by(each)))
                         .toList())
-                .help("say who handles " + names.get(0) + " in a handler of its own:")
+                .help("add a handler for " + names.get(0) + " itself:")
                 .paste(Stub.handler(holder, first));
     }
 }

@@ -5,20 +5,17 @@ import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Constructor;
 import dev.casty.processor.model.Labels;
 import dev.casty.processor.model.Parameter;
-import dev.casty.processor.model.Visibility;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import java.util.stream.Stream;
 
-/** A constructor can be called by generated code, with arguments that exist before the actor does. */
+/** Checks that an actor has a non-private constructor, and that no constructor takes the actor's context. */
 final class Constructors implements Rule<ActorModel> {
     private static final ClassName ANY_CONTEXT = ClassName.get("dev.casty", "ActorContext");
 
     @Override
     public Stream<Violation> check(ActorModel actor) {
-        var usable = actor.constructors().stream()
-                .filter(each -> each.visibility() != Visibility.PRIVATE)
-                .toList();
+        var usable = actor.usableConstructors();
         if (usable.isEmpty() && !actor.constructors().isEmpty()) {
             return Stream.of(allPrivate(actor));
         }
@@ -39,9 +36,9 @@ final class Constructors implements Rule<ActorModel> {
         return Violation.of(
                         Code.NO_CONSTRUCTOR,
                         first.origin(),
-                        actor.declaration().label() + " has only private constructors, and nobody could spawn it")
-                .help("leave out private at the constructor that "
-                        + actor.ref().name().simpleName() + ".spec(...) shall call: " + name + "(...)");
+                        actor.declaration().label() + " has only private constructors, so it cannot be spawned")
+                .help("remove private from the constructor that "
+                        + actor.ref().name().simpleName() + ".spec(...) should call: " + name + "(...)");
     }
 
     private static Violation context(Parameter parameter, ActorModel actor) {
@@ -50,8 +47,9 @@ final class Constructors implements Rule<ActorModel> {
                         Code.CONTEXT_IN_CONSTRUCTOR,
                         parameter.origin(),
                         "the constructor of " + actor.declaration().label()
-                                + " takes its context, which does not exist before the actor does")
-                .because("its parameters are those of " + actor.ref().name().simpleName() + ".spec(...)")
+                                + " takes its context, which does not exist until the actor is created")
+                .because("constructor parameters become the parameters of "
+                        + actor.ref().name().simpleName() + ".spec(...)")
                 .help("take " + context + " in the handlers that need it, or in a hook:")
                 .paste(Stub.of(actor.declaration(), "@OnStart", "void start(" + context + " ctx)"));
     }

@@ -4,12 +4,13 @@ import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Method;
 import dev.casty.processor.model.Parameter;
 import dev.casty.processor.model.Parameter.Role;
-import dev.casty.processor.model.Spelling;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import java.util.stream.Stream;
 
-/** A handler or hook takes the context of its own actor, and each of its helpers once. */
+/**
+ * Checks that a handler or hook takes only its own actor's context, and at most one context and one {@code ReplyTo}.
+ */
 final class Contexts {
     private Contexts() {}
 
@@ -27,13 +28,13 @@ final class Contexts {
                 Code.FOREIGN_CONTEXT,
                 parameter.origin(),
                 MethodLabel.of(method) + " takes " + label(actor, parameter) + ", the context of another actor");
-        return method.inherited() // and it may be right for the other actor
+        return method.inherited() // the context may be correct for another actor that inherits the method
                 ? violation
                         .because(actor.declaration().label() + ", whose context is " + own + ", inherits it")
-                        .help("take ActorContext<?> " + parameter.name() + ", which every actor has")
+                        .help("use ActorContext<?> " + parameter.name() + ", which works for every actor")
                 : violation.help(
                         "did you mean " + own + " " + parameter.name() + "?",
-                        "to speak to the other actor, use its ref");
+                        "to communicate with the other actor, use its ref");
     }
 
     private static Violation twice(Method method, ActorModel actor, Parameter parameter) {
@@ -41,10 +42,10 @@ final class Contexts {
                         Code.FOREIGN_CONTEXT,
                         parameter.origin(),
                         MethodLabel.of(method) + " takes " + label(actor, parameter) + " a second time")
-                .help("leave out " + parameter.name());
+                .help("remove " + parameter.name());
     }
 
     private static String label(ActorModel actor, Parameter parameter) {
-        return new Spelling(actor.declaration().name()).label(parameter.type());
+        return actor.formatter().label(parameter.type());
     }
 }

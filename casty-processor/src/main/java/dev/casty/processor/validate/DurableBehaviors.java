@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The behaviours of a durable actor can be made again in recovery: by a constructor without parameters, or from fields that
- * can be persisted and that a constructor takes. What no constructor takes would be lost, and is an error.
+ * Checks that recovery can recreate each behavior of a durable actor. A constructor must take all of the behavior's
+ * non-transient fields, and those fields must be serializable.
  */
 final class DurableBehaviors implements Rule<ActorModel> {
     @Override
@@ -34,7 +34,7 @@ final class DurableBehaviors implements Rule<ActorModel> {
                 : Stream.of(unrestorable(behavior, behavior.callable()));
     }
 
-    /** What a record keeps in its private fields, its accessors show. */
+    /** The private fields of a record are readable through its accessors. */
     private static Stream<Violation> fields(BehaviorState behavior, ActorModel actor) {
         var rules = new FieldRules(actor);
         return behavior.restored().stream()
@@ -47,13 +47,13 @@ final class DurableBehaviors implements Rule<ActorModel> {
         return Violation.of(
                         Code.LOST_BEHAVIOUR_STATE,
                         field.origin(),
-                        field.name() + " would be lost: recovery makes " + holder
-                                + " again by a constructor that does not take it")
+                        field.name() + " would be lost: recovery recreates " + holder
+                                + " with a constructor that does not take it")
                 .help(
-                        "let the constructor take " + new Spelling(name).label(field.type()) + " " + field.name()
-                                + ", and keep it in this field;",
-                        "or make it a field of " + name.simpleName() + ", whose fields are all kept;",
-                        "if it is no state, mark it transient");
+                        "add the constructor parameter " + new Spelling(name).label(field.type()) + " " + field.name()
+                                + ", and store it in this field;",
+                        "or move the field to " + name.simpleName() + ", whose fields are persisted;",
+                        "if it is not state, mark it transient");
     }
 
     private static Violation unrestorable(BehaviorState behavior, List<Constructor> usable) {
@@ -67,13 +67,14 @@ final class DurableBehaviors implements Rule<ActorModel> {
                         Code.UNRESTORABLE_BEHAVIOUR,
                         wrong.map(Parameter::origin)
                                 .orElse(behavior.declaration().origin()),
-                        wrong.map(each -> "recovery cannot make " + holder + " again: it has no field " + each.name()
-                                        + " of the type of this parameter")
-                                .orElse("recovery cannot make " + holder + " again: all its constructors are private"))
+                        wrong.map(each -> "recovery cannot recreate " + holder + ": it has no field " + each.name()
+                                        + " with the type of this parameter")
+                                .orElse("recovery cannot recreate " + holder + ": all its constructors are private"))
                 .because(names.isEmpty() ? holder + " has no fields" : "its fields are " + Phrase.list(names))
                 .help(wrong.flatMap(each -> DidYouMean.nearest(each.name(), names))
-                        .map(near -> "did you mean " + near + "? the names and types of both must be the same")
-                        .orElse("keep the parameter in a field of its name and type, or add a constructor"
+                        .map(near -> "did you mean " + near
+                                + "? the parameter and the field must have the same name and type")
+                        .orElse("store the parameter in a field of the same name and type, or add a constructor"
                                 + " without parameters"));
     }
 }

@@ -4,15 +4,14 @@ import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Durability.Field;
 import dev.casty.processor.model.JdkTypes;
-import dev.casty.processor.model.Spelling;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The state of a durable actor can be written by generated code and read back. A field of which {@link FieldRules} says
- * something is not told about being final as well.
+ * Checks that generated code can persist and restore each field of a durable actor. It reports at most one error per
+ * field.
  */
 final class DurableFields implements Rule<ActorModel> {
     @Override
@@ -38,22 +37,21 @@ final class DurableFields implements Rule<ActorModel> {
         return Violation.of(
                         Code.PRIVATE_STATE,
                         field.origin(),
-                        field.name() + " is hidden by a field of the same name in a subclass, and generated code cannot"
+                        field.name() + " is hidden by a field of the same name in a subclass, so generated code cannot"
                                 + " persist it")
-                .help("give one of the two another name;", "if this one is no state, mark it transient");
+                .help("rename one of the two fields;", "if it is not state, mark it transient");
     }
 
     private static Violation isFinal(Field field, ActorModel actor) {
         return Violation.of(
                         Code.FINAL_STATE,
                         field.origin(),
-                        field.name() + " is final, and recovery cannot give it the value that it had")
-                .because("collections may be final, and fields with the name and type of a constructor's parameter")
+                        field.name() + " is final, so recovery cannot restore its value")
+                .because("only collections and fields with the name and type of a constructor parameter may be final")
                 .help(
-                        "leave out final; or let the constructor of "
+                        "remove final; or let the constructor of "
                                 + actor.declaration().name().simpleName() + " take "
-                                + new Spelling(actor.declaration().name()).label(field.type()) + " " + field.name()
-                                + ";",
-                        "if it is no state, mark it transient");
+                                + actor.formatter().label(field.type()) + " " + field.name() + ";",
+                        "if it is not state, mark it transient");
     }
 }

@@ -16,9 +16,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Where the protocol is closed, each behaviour handles all of it. As many messages as there are handlers that take nothing
- * useful are let off: each of those is a mistake that another rule speaks of, and was probably meant for one of them. So is
- * what {@link ProtocolMembers} says is no message.
+ * Checks that every behavior handles every message of a closed protocol. To avoid follow-up errors, it tolerates one
+ * missing message per invalid handler, and ignores the types that {@link ProtocolMembers} rejects.
  */
 final class EveryMessageHandled implements Rule<ActorModel> {
     @Override
@@ -40,7 +39,7 @@ final class EveryMessageHandled implements Rule<ActorModel> {
         return missing.size() <= broken ? Stream.empty() : Stream.of(unhandled(behavior, actor, missing));
     }
 
-    /** Whether it is only there because the annotation names what can't be a message. */
+    /** Returns whether the message exists only because {@code @Actor} lists an invalid type. */
     private static boolean isRefused(Member member, Message message) {
         return !ProtocolMembers.isMessage(member)
                 && Labels.erased(member.type()).equals(message.name());
@@ -59,8 +58,8 @@ final class EveryMessageHandled implements Rule<ActorModel> {
                         Code.UNHANDLED_MESSAGE,
                         holder.origin(),
                         holder.name().simpleName() + " has no handler for " + Phrase.list(names))
-                .because(ClosedProtocol.said(actor) + ", and all of it needs a handler"
-                        + (base ? "" : " in each behaviour"))
+                .because(ClosedProtocol.said(actor) + ", so every message needs a handler"
+                        + (base ? "" : " in each behavior"))
                 .help("add to " + holder.name().simpleName() + ":")
                 .paste(missing.stream()
                         .flatMap(each -> Stream.concat(Stream.of(""), Stub.handler(holder, each).stream()))

@@ -11,7 +11,7 @@ import dev.casty.processor.report.Violation;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What {@code @Durable} excludes are fields of the actor. */
+/** Checks that each name in {@code @Durable(exclude = ...)} is a field of the actor. */
 final class Excludes implements Rule<ActorModel> {
     @Override
     public Stream<Violation> check(ActorModel actor) {
@@ -29,12 +29,12 @@ final class Excludes implements Rule<ActorModel> {
         var violation = Violation.of(
                 Code.UNKNOWN_EXCLUDE,
                 exclude.origin(),
-                "exclude = \"" + exclude.name() + "\" names no field of " + actorName);
+                "exclude = \"" + exclude.name() + "\" is not a field of " + actorName);
         var evidence = names.isEmpty() ? actorName + " has no fields" : "its fields are " + Phrase.list(names);
         return violation
                 .because(evidence)
                 .help(DidYouMean.nearest(exclude.name(), names)
                         .map(near -> "did you mean \"" + near + "\"?")
-                        .orElse("leave it out, or write the name of the field that is not to be persisted"));
+                        .orElse("remove it, or use the name of the field that should not be persisted"));
     }
 }

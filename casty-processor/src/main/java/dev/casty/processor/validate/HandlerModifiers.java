@@ -8,14 +8,11 @@ import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import java.util.stream.Stream;
 
-/** A handler is a method that generated code can call on an actor: visible in its package, not static, not generic. */
+/** Checks that each handler is accessible from the actor's package, and is neither static nor generic. */
 final class HandlerModifiers implements Rule<ActorModel> {
     @Override
     public Stream<Violation> check(ActorModel actor) {
-        return actor.allBehaviors()
-                .flatMap(behavior -> behavior.handlers().stream())
-                .map(Handler::method)
-                .flatMap(method -> check(method, actor));
+        return actor.allHandlers().map(Handler::method).flatMap(method -> check(method, actor));
     }
 
     private static Stream<Violation> check(Method method, ActorModel actor) {
@@ -38,16 +35,16 @@ final class HandlerModifiers implements Rule<ActorModel> {
             return Violation.of(
                             Code.PRIVATE_HANDLER,
                             method.origin(),
-                            label + " is private, and generated code cannot call it")
-                    .help("leave out private; others see only "
-                            + actor.ref().name().simpleName() + ", and still cannot call it");
+                            label + " is private, so generated code cannot call it")
+                    .help("remove private; callers only have a "
+                            + actor.ref().name().simpleName() + ", so they still cannot call it");
         }
         return Violation.of(
                         Code.PRIVATE_HANDLER,
                         method.origin(),
                         label + " cannot be called from the package "
                                 + actor.declaration().name().packageName())
-                .because("generated code stands there, for that is the package of "
+                .because("the calling code is generated in the package of "
                         + actor.declaration().label())
                 .help("make the handler public");
     }
@@ -56,8 +53,8 @@ final class HandlerModifiers implements Rule<ActorModel> {
         return Violation.of(
                         Code.STATIC_HANDLER,
                         method.origin(),
-                        MethodLabel.of(method) + " is static, and belongs to no actor")
-                .help("leave out static");
+                        MethodLabel.of(method) + " is static, but a handler must be an instance method")
+                .help("remove static");
     }
 
     private static Violation generic(Method method) {
@@ -65,7 +62,7 @@ final class HandlerModifiers implements Rule<ActorModel> {
         return Violation.of(
                         Code.GENERIC_HANDLER,
                         method.origin(),
-                        MethodLabel.of(method) + " is generic, and a message is known by its class alone")
-                .help("leave out " + parameters + " and name the types that it takes");
+                        MethodLabel.of(method) + " is generic, but a handler must not have type parameters")
+                .help("remove " + parameters + " and use concrete types");
     }
 }

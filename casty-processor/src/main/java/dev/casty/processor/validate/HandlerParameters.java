@@ -11,15 +11,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A handler takes one message, and beside it nothing but the actor's context and a {@code ReplyTo}, each at most once. The
- * message's type parameters are left to {@link HandlerModifiers}.
+ * Checks that each handler takes exactly one message, and optionally the actor's context and a {@code ReplyTo}.
+ * {@link HandlerModifiers} reports a message whose type is a type parameter.
  */
 final class HandlerParameters implements Rule<ActorModel> {
     @Override
     public Stream<Violation> check(ActorModel actor) {
-        return actor.allBehaviors()
-                .flatMap(behavior -> behavior.handlers().stream())
-                .flatMap(handler -> check(handler, actor));
+        return actor.allHandlers().flatMap(handler -> check(handler, actor));
     }
 
     private static Stream<Violation> check(Handler handler, ActorModel actor) {
@@ -41,41 +39,41 @@ final class HandlerParameters implements Rule<ActorModel> {
         boolean none = !message.form().isMessage()
                 && (message.form() != MessageForm.OTHER
                         || handler.method().typeParameters().isEmpty());
-        var label = new Spelling(actor.declaration().name()).label(message.type());
+        var label = actor.formatter().label(message.type());
         return open || none ? List.of(NoMessage.of(message.form(), label, message.origin())) : List.of();
     }
 
     private static Violation none(Handler handler, ActorModel actor) {
-        var violation =
-                Violation.of(Code.NO_MESSAGE, handler.method().origin(), MethodLabel.of(handler) + " takes no message");
+        var violation = Violation.of(
+                Code.NO_MESSAGE, handler.method().origin(), MethodLabel.of(handler) + " has no message parameter");
         var first = actor.protocol().messages().stream().findFirst();
         var example = first.map(each -> new Spelling(handler.method().declaredIn()).code(each.type()))
                 .orElse("SomeMessage");
         return violation
-                .because("the type of a handler's parameter says which message it handles")
+                .because("the type of a handler's parameter determines which message it handles")
                 .help("add the message as a parameter, such as "
                         + handler.method().name() + "(" + example + " msg)");
     }
 
-    /** The parameter that is no message of a closed protocol; else the second, for messages come first by habit. */
+    /** Returns the parameter that is not in the closed protocol, or else the second: the message is usually first. */
     private static Parameter extra(List<Parameter> messages, ActorModel actor) {
-        var protocol = new MessageTypes(actor.protocol());
+        var protocol = actor.protocol();
         return messages.stream()
-                .filter(each -> actor.protocol().closed() && !protocol.contains(each.type()))
+                .filter(each -> protocol.closed() && !protocol.contains(each.type()))
                 .findFirst()
                 .orElse(messages.get(1));
     }
 
     private static Violation several(Handler handler, ActorModel actor, Parameter extra) {
-        var spelling = new Spelling(actor.declaration().name());
+        var spelling = actor.formatter();
         var context = actor.context().name().simpleName();
         return Violation.of(
                         Code.SEVERAL_MESSAGES,
                         extra.origin(),
                         MethodLabel.of(handler) + " takes " + spelling.label(extra.type()) + " " + extra.name()
-                                + " beside its message, and Casty has none to give")
-                .because("a handler takes one message and, if it likes, " + context + " and a ReplyTo<R>")
-                .help("let " + extra.name() + " be a part of the message, or a field of "
+                                + " in addition to its message, but Casty has no value to pass for it")
+                .because("a handler takes one message, and optionally " + context + " and a ReplyTo<R>")
+                .help("make " + extra.name() + " part of the message, or a field of "
                         + actor.declaration().label() + " that its constructor sets");
     }
 }

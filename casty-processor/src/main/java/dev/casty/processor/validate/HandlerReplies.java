@@ -16,16 +16,14 @@ import dev.casty.processor.report.Violation;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A handler answers in one way, and says with what. */
+/** Checks that each handler replies in only one way and declares its reply type. */
 final class HandlerReplies implements Rule<ActorModel> {
     @Override
     public Stream<Violation> check(ActorModel actor) {
-        return actor.allBehaviors()
-                .flatMap(behavior -> behavior.handlers().stream())
-                .flatMap(handler -> check(handler, actor));
+        return actor.allHandlers().flatMap(handler -> check(handler, actor));
     }
 
-    /** Whether the handler says how it answers, so that its reply may be compared with others. */
+    /** Returns whether the handler passes this rule, so that its reply type can be compared with others. */
     static boolean isClear(Handler handler) {
         return !answersTwice(handler) && carriers(handler).noneMatch(each -> each.isUntyped(handler.reply()));
     }
@@ -34,7 +32,7 @@ final class HandlerReplies implements Rule<ActorModel> {
         if (answersTwice(handler)) {
             return Stream.of(twice(handler));
         }
-        var spelling = new Spelling(actor.declaration().name());
+        var spelling = actor.formatter();
         return carriers(handler)
                 .filter(each -> each.isUntyped(handler.reply()))
                 .map(each -> untyped(handler, each, spelling));
@@ -49,9 +47,9 @@ final class HandlerReplies implements Rule<ActorModel> {
         return Violation.of(
                         Code.REPLY_AND_REPLY_TO,
                         handler.method().origin(),
-                        MethodLabel.of(handler) + " returns a reply and takes a ReplyTo as well")
-                .because("an ask gets one reply: either what the method returns, or what is sent to " + asker.name())
-                .help("let it return void, or leave out " + asker.name());
+                        MethodLabel.of(handler) + " returns a reply and also takes a ReplyTo")
+                .because("an ask has only one reply: either the return value, or the value sent to " + asker.name())
+                .help("return void, or remove " + asker.name());
     }
 
     private static Violation untyped(Handler handler, Carrier carrier, Spelling spelling) {
@@ -59,9 +57,9 @@ final class HandlerReplies implements Rule<ActorModel> {
         return Violation.of(
                         Code.UNTYPED_REPLY,
                         carrier.origin(),
-                        MethodLabel.of(handler) + " does not say what it replies: " + spelling.label(carrier.type()))
-                .help("name the type of the reply: " + spelling.label(raw) + "<String>, for example; "
-                        + spelling.label(raw) + "<Void> if it only acknowledges");
+                        MethodLabel.of(handler) + " does not specify its reply type: " + spelling.label(carrier.type()))
+                .help("add a type argument, such as " + spelling.label(raw) + "<String>, or " + spelling.label(raw)
+                        + "<Void> for an acknowledgement");
     }
 
     private static Stream<Carrier> carriers(Handler handler) {
@@ -77,14 +75,9 @@ final class HandlerReplies implements Rule<ActorModel> {
         return handler.method().parameters(Role.REPLY_TO);
     }
 
-    /**
-     * What a reply is brought by when the handler doesn't return it: a {@code CompletionStage} or a {@code ReplyTo}.
-     *
-     * @param type its type, whose argument is the reply's
-     * @param origin where that stands
-     */
+    /** A {@code CompletionStage} or {@code ReplyTo} in a signature, whose type argument is the reply type. */
     private record Carrier(TypeName type, Origin origin) {
-        /** Whether it is raw, or {@code ?} or {@code ? super T}; a class of the user's own may have no argument. */
+        /** Returns whether it is raw or has no upper bound. A user-defined subtype need not be generic. */
         boolean isUntyped(Reply reply) {
             return type instanceof ParameterizedTypeName generic
                     ? generic.typeArguments().stream().anyMatch(Carrier::saysNothing)

@@ -14,8 +14,8 @@ import dev.casty.processor.report.Violation;
 import java.util.stream.Stream;
 
 /**
- * Where the protocol is closed, a handler takes something that is in it. What can't be a message anywhere is left to
- * {@link HandlerParameters}.
+ * Checks that each handler's message belongs to the actor's closed protocol. {@link HandlerParameters} reports types
+ * that can't be messages at all.
  */
 final class HandlersInProtocol implements Rule<ActorModel> {
     @Override
@@ -23,13 +23,10 @@ final class HandlersInProtocol implements Rule<ActorModel> {
         if (!actor.protocol().closed()) {
             return Stream.empty();
         }
-        return actor.allBehaviors()
-                .flatMap(behavior -> behavior.handlers().stream())
-                .filter(HandlersInProtocol::isStranger)
-                .map(handler -> stranger(handler, actor));
+        return actor.allHandlers().filter(HandlersInProtocol::isStranger).map(handler -> stranger(handler, actor));
     }
 
-    /** Whether it takes a message, but none of the actor's. */
+    /** Returns whether the handler takes a valid message type that is outside the protocol. */
     static boolean isStranger(Handler handler) {
         return handler.takes().isEmpty()
                 && handler.messages().size() == 1
@@ -37,7 +34,7 @@ final class HandlersInProtocol implements Rule<ActorModel> {
     }
 
     private static Violation stranger(Handler handler, ActorModel actor) {
-        var spelling = new Spelling(actor.declaration().name());
+        var spelling = actor.formatter();
         var parameter = handler.messages().get(0);
         var type = spelling.label(parameter.type());
         var messages = actor.protocol().messages().stream()
@@ -46,7 +43,7 @@ final class HandlersInProtocol implements Rule<ActorModel> {
         return Violation.of(
                         Code.NOT_IN_PROTOCOL,
                         parameter.origin(),
-                        MethodLabel.of(handler) + " takes " + type + ", which is no message of "
+                        MethodLabel.of(handler) + " takes " + type + ", which is not a message of "
                                 + actor.declaration().label())
                 .because(ClosedProtocol.said(actor) + ": " + Phrase.list(messages))
                 .help(cure(actor, parameter, spelling));

@@ -9,7 +9,7 @@ import dev.casty.processor.report.Violation;
 import java.util.Arrays;
 import java.util.stream.Stream;
 
-/** There is at most one hook of a kind, and generated code can call it on an actor. */
+/** Checks that an actor has at most one hook of each kind, and that generated code can call it. */
 final class HookMethods implements Rule<ActorModel> {
     @Override
     public Stream<Violation> check(ActorModel actor) {
@@ -29,9 +29,9 @@ final class HookMethods implements Rule<ActorModel> {
         return Violation.of(
                         Code.TWO_HOOKS,
                         rivals.second().origin(),
-                        MethodLabel.of(rivals.second()) + " is a second @" + kind.annotation() + " hook beside "
-                                + MethodLabel.of(rivals.first()))
-                .help("keep one of them, and let it call the other");
+                        MethodLabel.of(rivals.second()) + " is a second @" + kind.annotation()
+                                + " hook, in addition to " + MethodLabel.of(rivals.first()))
+                .help("keep the annotation on one of them, and call the other from there");
     }
 
     private static Stream<Violation> check(Hook hook, ActorModel actor) {
@@ -41,22 +41,23 @@ final class HookMethods implements Rule<ActorModel> {
             violations.add(hidden(method, actor));
         }
         if (method.isStatic()) {
-            violations.add(uncallable(method, "is static, and belongs to no actor", "leave out static"));
+            violations.add(uncallable(method, "is static, but a hook must be an instance method", "remove static"));
         }
         if (!method.typeParameters().isEmpty()) {
-            violations.add(uncallable(method, "is generic, and nobody says for what", "leave out its type parameters"));
+            violations.add(uncallable(
+                    method, "is generic, but a hook must not have type parameters", "remove its type parameters"));
         }
         return violations.build();
     }
 
     private static Violation hidden(Method method, ActorModel actor) {
         return method.visibility() == Visibility.PRIVATE
-                ? uncallable(method, "is private, and generated code cannot call it", "leave out private")
+                ? uncallable(method, "is private, so generated code cannot call it", "remove private")
                 : uncallable(
                         method,
                         "cannot be called from the package "
                                 + actor.declaration().name().packageName(),
-                        "make it public, for generated code stands in the actor's package");
+                        "make it public, because the calling code is generated in the actor's package");
     }
 
     private static Violation uncallable(Method method, String reason, String cure) {

@@ -4,14 +4,13 @@ import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Hook;
 import dev.casty.processor.model.Parameter;
 import dev.casty.processor.model.Parameter.Role;
-import dev.casty.processor.model.Spelling;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Phrase;
 import dev.casty.processor.report.Violation;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A hook takes what there is to give at that point of an actor's life, each thing at most once. */
+/** Checks that each hook takes only the parameters that its lifecycle event supplies, each at most once. */
 final class HookParameters implements Rule<ActorModel> {
     @Override
     public Stream<Violation> check(ActorModel actor) {
@@ -28,14 +27,15 @@ final class HookParameters implements Rule<ActorModel> {
     }
 
     private static Violation strange(Hook hook, Parameter parameter, ActorModel actor) {
-        var label = new Spelling(actor.declaration().name()).label(parameter.type());
+        var label = actor.formatter().label(parameter.type());
         return Violation.of(
                         Code.HOOK_PARAMETER,
                         parameter.origin(),
-                        MethodLabel.of(hook.method()) + " takes " + label + " " + parameter.name() + ", which a @"
-                                + hook.kind().annotation() + " hook is not given")
-                .because("it may take, each once and in any order: " + Phrase.list(given(hook.kind(), actor)))
-                .help("leave out " + parameter.name() + "; what the actor was made with is in its fields");
+                        MethodLabel.of(hook.method()) + " takes " + label + " " + parameter.name()
+                                + ", which is not available to @" + hook.kind().annotation() + " hooks")
+                .because("the supported parameters, each at most once and in any order, are "
+                        + Phrase.list(given(hook.kind(), actor)))
+                .help("remove " + parameter.name() + "; to use a constructor argument, store it in a field");
     }
 
     private static List<String> given(Hook.Kind kind, ActorModel actor) {

@@ -4,12 +4,11 @@ import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeName;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Hook;
-import dev.casty.processor.model.Spelling;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import java.util.stream.Stream;
 
-/** Hooks return nothing, but that for a child's failure returns what to do about it. */
+/** Checks that an {@code @OnChildFailure} hook returns a {@code Directive} and that all other hooks are void. */
 final class HookReturns implements Rule<ActorModel> {
     private static final ClassName DIRECTIVE = ClassName.get("dev.casty", "Directive");
 
@@ -25,16 +24,16 @@ final class HookReturns implements Rule<ActorModel> {
     }
 
     private static Violation wrong(Hook hook, ActorModel actor) {
-        var spelling = new Spelling(actor.declaration().name());
+        var spelling = actor.formatter();
         var returned = spelling.label(hook.method().returnType());
         var expected = spelling.label(expected(hook));
         var violation = Violation.of(
                 Code.HOOK_RETURN,
                 hook.method().origin(),
-                MethodLabel.of(hook.method()) + " returns " + returned + ", and a @"
-                        + hook.kind().annotation() + " hook returns " + expected);
+                MethodLabel.of(hook.method()) + " returns " + returned + ", but @"
+                        + hook.kind().annotation() + " hooks must return " + expected);
         return hook.kind() == Hook.Kind.ON_CHILD_FAILURE
                 ? violation.help("return dev.casty.Directive: RESTART, STOP or ESCALATE")
-                : violation.help("let it return void; nobody looks at the result");
+                : violation.help("return void; the result is never used");
     }
 }

@@ -9,7 +9,6 @@ import dev.casty.processor.model.KotlinProblem;
 import dev.casty.processor.model.KotlinType.Derived;
 import dev.casty.processor.model.Labels;
 import dev.casty.processor.model.Method;
-import dev.casty.processor.model.Spelling;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import java.util.List;
@@ -22,8 +21,7 @@ public final class KotlinWarnings {
 
     private KotlinWarnings(ActorModel actor) {
         this.actor = actor;
-        this.encodability =
-                new Encodability(actor.types(), new Spelling(actor.declaration().name()));
+        this.encodability = actor.serializability();
     }
 
     /** Returns the warnings for an actor without errors. */

@@ -3,7 +3,7 @@ package dev.casty.processor.validate;
 import dev.casty.processor.model.Handler;
 import dev.casty.processor.model.Method;
 
-/** What a method is called in a sentence: its name after that of the class that declares it. */
+/** Formats a method's name for diagnostics, as in {@code Cart.add}. */
 final class MethodLabel {
     private MethodLabel() {}
 

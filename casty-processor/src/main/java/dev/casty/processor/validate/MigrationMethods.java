@@ -4,11 +4,9 @@ import com.palantir.javapoet.TypeName;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Declaration;
 import dev.casty.processor.model.Durability.Durable;
-import dev.casty.processor.model.Encodability;
 import dev.casty.processor.model.KotlinType.Argument;
 import dev.casty.processor.model.Migration;
 import dev.casty.processor.model.MisplacedMigration;
-import dev.casty.processor.model.Spelling;
 import dev.casty.processor.model.TypeShape.Product;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
@@ -85,8 +83,8 @@ public final class MigrationMethods implements Rule<ActorModel> {
     }
 
     private static Optional<Violation> type(ActorModel actor, Migration migration, TypeName type) {
-        var spelling = new Spelling(actor.declaration().name());
-        var obstacles = new Encodability(actor.types(), spelling).obstacles(spelling.label(type), type);
+        var spelling = actor.formatter();
+        var obstacles = actor.serializability().obstacles(spelling.label(type), type);
         if (!obstacles.isEmpty()) {
             var first = obstacles.get(0);
             return Optional.of(violation(migration, "uses a type that is not serializable: " + first.reason())

@@ -27,7 +27,7 @@ final class MigrationResults {
     MigrationResults(ActorModel actor, Durable durable) {
         this.actor = actor;
         this.durable = durable;
-        spelling = new Spelling(actor.declaration().name());
+        spelling = actor.formatter();
     }
 
     Stream<Violation> check() {

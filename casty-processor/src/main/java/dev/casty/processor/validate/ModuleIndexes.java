@@ -10,19 +10,16 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A named module provides the indexes of its actors: {@code ServiceLoader} looks for nothing else in it. It is an error and no warning,
- * because what comes of it is seen on another node, as an actor class that is said not to be there.
+ * Checks that a named module provides the generated service classes of its actors, without which {@code ServiceLoader}
+ * can't find them. This is an error rather than a warning because the failure would only appear on another node, as an
+ * unknown actor class.
  */
 public final class ModuleIndexes {
     private static final String INDENT = "    ";
 
     private ModuleIndexes() {}
 
-    /**
-     * What a module has to say that it doesn't.
-     *
-     * @param written the indexes that were written for it
-     */
+    /** Returns an error if the module doesn't provide all of the classes in {@code written}. */
     public static Optional<Violation> check(ProvidedTypes module, Set<String> written) {
         var missing = new TreeSet<>(written);
         missing.removeAll(module.indexes());
@@ -35,12 +32,12 @@ public final class ModuleIndexes {
                         Code.INDEX_NOT_PROVIDED,
                         module.origin(),
                         "the module " + module.module() + " does not provide " + String.join(", ", missing))
-                .because("other nodes, and journals, name actors; of a named module ServiceLoader finds only what it"
-                        + " provides")
+                .because("nodes and journals look up actors by name, and in a named module ServiceLoader finds only"
+                        + " provided classes")
                 .help(
                         module.indexes().isEmpty()
-                                ? "write in module-info.java"
-                                : "write in module-info.java, in place of the provides that is there")
+                                ? "add to module-info.java:"
+                                : "replace the existing provides directive in module-info.java with:")
                 .paste(line(List.copyOf(all))));
     }
 

@@ -6,7 +6,6 @@ import dev.casty.processor.model.BehaviorModel.Handled;
 import dev.casty.processor.model.Handler;
 import dev.casty.processor.model.Message;
 import dev.casty.processor.model.Origin;
-import dev.casty.processor.model.Spelling;
 import dev.casty.processor.model.Visibility;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Phrase;
@@ -18,16 +17,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The types that the generated ref speaks of can be named outside of the actor: messages, replies, arguments. */
+/** Checks that the message, reply and constructor argument types in a generated ref are not private. */
 final class NameableTypes implements Rule<ActorModel> {
     @Override
     public Stream<Violation> check(ActorModel actor) {
         return Stream.of(messages(actor), replies(actor), arguments(actor)).flatMap(each -> each);
     }
 
-    /** Grouped by where they come from: a private sealed type is one mistake, whatever it permits. */
+    /** Groups messages by origin, so that a private sealed type is reported once rather than for each subtype. */
     private static Stream<Violation> messages(ActorModel actor) {
-        var spelling = new Spelling(actor.declaration().name());
+        var spelling = actor.formatter();
         var hidden = new LinkedHashMap<Origin, List<String>>();
         actor.protocol().messages().stream()
                 .filter(each -> each.reach() == Visibility.PRIVATE)
@@ -41,7 +40,7 @@ final class NameableTypes implements Rule<ActorModel> {
         return (names.size() == 1 ? "the message " : "each of the messages ") + Phrase.list(names);
     }
 
-    /** A type with which several messages are answered is told once. */
+    /** Reports each reply type once, even if several messages use it. */
     private static Stream<Violation> replies(ActorModel actor) {
         var told = new HashSet<TypeName>();
         return actor.protocol().messages().stream()
@@ -51,7 +50,7 @@ final class NameableTypes implements Rule<ActorModel> {
     }
 
     private static Optional<Violation> reply(Message message, ActorModel actor) {
-        var spelling = new Spelling(actor.declaration().name());
+        var spelling = actor.formatter();
         var what = "the reply " + spelling.label(message.reply()) + " to " + spelling.label(message.name());
         return handler(message, actor).map(each -> hidden(each.method().origin(), what, "ask", actor));
     }
@@ -63,8 +62,7 @@ final class NameableTypes implements Rule<ActorModel> {
     }
 
     private static Optional<Handler> handler(Message message, ActorModel actor) {
-        return actor.allBehaviors()
-                .flatMap(behavior -> behavior.cases().stream())
+        return actor.allCases()
                 .filter(each -> each.message().equals(message))
                 .map(each -> each.choice())
                 .filter(Handled.class::isInstance)
@@ -73,8 +71,8 @@ final class NameableTypes implements Rule<ActorModel> {
     }
 
     private static Violation hidden(Origin origin, String what, String methods, ActorModel actor) {
-        return Violation.of(Code.PRIVATE_TYPE, origin, what + " is private, and generated code cannot name it")
-                .because(actor.ref().name().simpleName() + " would name it in " + methods)
-                .help("leave out private, at it and at the classes around it");
+        return Violation.of(Code.PRIVATE_TYPE, origin, what + " is private, so generated code cannot refer to it")
+                .because(actor.ref().name().simpleName() + " uses it in " + methods)
+                .help("remove private from the type and its enclosing classes");
     }
 }

@@ -10,11 +10,11 @@ import dev.casty.processor.report.Violation;
 import java.util.HashMap;
 import java.util.stream.Stream;
 
-/** A behaviour has one handler for a type of messages. */
+/** Checks that a behavior has at most one handler per message type. */
 final class OneHandlerEach implements Rule<ActorModel> {
     @Override
     public Stream<Violation> check(ActorModel actor) {
-        var spelling = new Spelling(actor.declaration().name());
+        var spelling = actor.formatter();
         return actor.allBehaviors().flatMap(behavior -> check(behavior, spelling));
     }
 
@@ -35,8 +35,8 @@ final class OneHandlerEach implements Rule<ActorModel> {
                         Code.TWO_HANDLERS,
                         rivals.second().origin(),
                         MethodLabel.of(rivals.second()) + " takes " + message + ", which "
-                                + MethodLabel.of(rivals.first()) + " handles already")
-                .help("keep one of " + rivals.first().name() + " and "
-                        + rivals.second().name() + "; if both are to happen, let one call the other, without its @On");
+                                + MethodLabel.of(rivals.first()) + " already handles")
+                .help("keep only one of " + rivals.first().name() + " and "
+                        + rivals.second().name() + "; to run both, remove @On from one and call it from the other");
     }
 }

@@ -14,13 +14,13 @@ import java.util.HashMap;
 import java.util.stream.Stream;
 
 /**
- * Handlers of one generic class agree on its type arguments, which are gone when a message arrives. One behaviour may leave
- * open with a wildcard what another says.
+ * Checks that all handlers of a generic message class agree on its type arguments, which are erased at run time. A
+ * wildcard in one behavior is compatible with any argument in another.
  */
 final class OneTypePerClass implements Rule<ActorModel> {
     @Override
     public Stream<Violation> check(ActorModel actor) {
-        var spelling = new Spelling(actor.declaration().name());
+        var spelling = actor.formatter();
         var first = new HashMap<TypeName, Take>();
         var violations = Stream.<Violation>builder();
         takes(actor).forEach(each -> {
@@ -39,7 +39,7 @@ final class OneTypePerClass implements Rule<ActorModel> {
                         .map(handler -> new Take(behavior, handler)));
     }
 
-    /** A handler and where it stands. */
+    /** A handler and the behavior that it belongs to. */
     private record Take(BehaviorModel behavior, Handler handler) {
         TypeName type() {
             return Taken.by(handler);
@@ -69,7 +69,7 @@ final class OneTypePerClass implements Rule<ActorModel> {
                 .because(
                         MethodLabel.of(one.handler()) + " takes " + type,
                         MethodLabel.of(other.handler()) + " takes " + otherType)
-                .help("give each a record of its own, or take all in one handler: "
+                .help("wrap each in a record, or use a single handler: "
                         + rivals.first().name() + "(" + message + "<?> msg)");
     }
 }

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The names of all actors and messages that one compilation has seen. Nodes tell actors apart by these names, and messages by numbers
- * that are made of them; what was compiled elsewhere is seen to when a node starts.
+ * Detects collisions between the stable names of actors, and between the wire ids of messages, across one compilation.
+ * Collisions between separately compiled classes are detected when a node starts.
  */
 public final class ProgramNames {
     private final Map<String, Named> actors = new HashMap<>();
@@ -23,7 +23,7 @@ public final class ProgramNames {
 
     private record Named(ClassName type, String stableName) {}
 
-    /** What of an actor can't be told from what was seen before. The same actor may come again. */
+    /** Registers an actor and returns its collisions with earlier ones. Adding the same actor again is harmless. */
     public List<Violation> add(ActorModel actor) {
         if (!actor.resolved() || actor.mayShareNames()) {
             return List.of();
@@ -48,14 +48,14 @@ public final class ProgramNames {
                 .stream();
     }
 
-    /** Two messages of one name in one actor are an error of that actor. */
+    /** Another rule reports two messages with the same name in one actor. */
     private static boolean isSeenToBySibling(ActorModel actor, Named own, Named other) {
         return own.stableName().equals(other.stableName())
                 && actor.protocol().messages().stream()
                         .anyMatch(each -> each.name().equals(other.type()));
     }
 
-    /** Whose the key is already, if it is another's. */
+    /** Registers a key, and returns the other class that already has it, if any. */
     private static <K> Optional<Named> add(Map<K, Named> seen, K key, Named named) {
         var other = seen.putIfAbsent(key, named);
         return Optional.ofNullable(other).filter(each -> !each.type().equals(named.type()));
@@ -63,20 +63,20 @@ public final class ProgramNames {
 
     private static Violation violation(Named other, Named own, String what, Origin origin) {
         return Violation.of(Code.NOT_TOLD_APART, origin, fact(other, own))
-                .because("a node that gets " + what + " of one would take it for the other's")
+                .because("a node that receives " + what + " could not tell which class is meant")
                 .help(
-                        "give one of them another name with @StableName; the one that was written first keeps its name",
-                        "or, if they are versions of one class and no cluster has both, write @SuppressWarnings(\""
+                        "use @StableName to rename one of them; a class that is already in use must keep its name",
+                        "or, if they are versions of one class and no cluster runs both, add @SuppressWarnings(\""
                                 + Code.NOT_TOLD_APART + "\")",
-                        "at one of the actors");
+                        "to one of the actors");
     }
 
     private static String fact(Named other, Named own) {
         var name = other.type().canonicalName();
         var ownName = own.type().canonicalName();
         return other.stableName().equals(own.stableName())
-                ? name + " and " + ownName + " are both called \"" + own.stableName() + "\" where they are written"
-                : name + ", called \"" + other.stableName() + "\", and " + ownName + ", called \"" + own.stableName()
-                        + "\", have one number where they are sent";
+                ? name + " and " + ownName + " have the same stable name \"" + own.stableName() + "\""
+                : name + " (\"" + other.stableName() + "\") and " + ownName + " (\"" + own.stableName()
+                        + "\") have stable names that hash to the same wire id";
     }
 }

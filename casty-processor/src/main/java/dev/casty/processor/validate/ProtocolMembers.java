@@ -7,11 +7,11 @@ import dev.casty.processor.model.Spelling;
 import dev.casty.processor.report.Violation;
 import java.util.stream.Stream;
 
-/** What {@code @Actor} names can be sent: classes, records and sealed types. */
+/** Checks that each type listed in {@code @Actor} is a class, a record or a sealed type. */
 final class ProtocolMembers implements Rule<ActorModel> {
     @Override
     public Stream<Violation> check(ActorModel actor) {
-        var spelling = new Spelling(actor.declaration().name());
+        var spelling = actor.formatter();
         return actor.protocol().members().stream()
                 .filter(member -> !isMessage(member))
                 .map(member -> violation(member, spelling));

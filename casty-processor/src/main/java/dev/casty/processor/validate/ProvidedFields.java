@@ -12,20 +12,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the process gives is no state: a field that keeps it would have the one of before after a restart, and on another node the other one's. A field that
- * is called as the parameter keeps it, and so, as a rule, does one of its type, unless that is one of the JDK's values.
+ * Detects persisted fields that hold an injected dependency, which would be stale after a restart and wrong on another
+ * node. A field counts if it has the type of a {@code @Provided} parameter and, for JDK value and container types, also
+ * its name.
  */
 final class ProvidedFields {
     private final List<Provision> provisions;
 
-    /** Of one actor. */
     ProvidedFields(ActorModel actor) {
         provisions = actor.constructors().stream()
                 .flatMap(each -> each.provisions().stream())
                 .toList();
     }
 
-    /** What is wrong with a field that is persisted. */
+    /** Returns the error for a persisted field, if any. */
     Optional<Violation> check(Field field) {
         return field.isClaimed()
                 ? Optional.empty()
@@ -51,13 +51,12 @@ final class ProvidedFields {
         return Violation.of(
                         Code.PROVIDED_STATE,
                         field.origin(),
-                        field.name() + " would be persisted, but the process provides it")
-                .because("the constructor's parameter " + parameter + " is @Provided")
+                        field.name() + " would be persisted, but it holds an injected dependency")
+                .because("the constructor parameter " + parameter + " is @Provided")
                 .help(
                         field.name().equals(parameter)
-                                ? "make it final, so that it belongs to the constructor;"
-                                : "make it final, and call it " + parameter
-                                        + ", so that it belongs to the constructor;",
-                        "if it changes and is state of the actor, write @SuppressWarnings(\"CASTY-0211\") at it");
+                                ? "make it final, so that it is set by the constructor and not persisted;"
+                                : "make it final and rename it to " + parameter + ", so that it is not persisted;",
+                        "if it is mutable state of the actor, annotate it with @SuppressWarnings(\"CASTY-0211\")");
     }
 }

@@ -7,7 +7,7 @@ import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import java.util.stream.Stream;
 
-/** Fields that databases are to be asked for are state, and nobody's secret. */
+/** Checks that each {@code @Queryable} field is persisted and is not {@code @Sensitive}. */
 final class QueryableState implements Rule<ActorModel> {
     @Override
     public Stream<Violation> check(ActorModel actor) {
@@ -20,19 +20,19 @@ final class QueryableState implements Rule<ActorModel> {
         if (durable.isCustom()) {
             return Stream.of(violation(
                     field,
-                    "is not part of the state, which is what the @SaveState method returns",
-                    "annotate " + actor.declaration().label() + " with @Queryable for all that the method returns"));
+                    "is not part of the state, which is the result of the @SaveState method",
+                    "annotate " + actor.declaration().label() + " with @Queryable to expose the whole result"));
         } else if (!field.isPersisted()) {
             return Stream.of(violation(
                     field,
                     field.fromConstructor()
-                            ? "belongs to the constructor, and is not persisted"
+                            ? "is set by the constructor and is not persisted"
                             : "is excluded from the state",
-                    "leave out @Queryable, or keep the value in a field that is persisted"));
+                    "remove @Queryable, or store the value in a persisted field"));
         }
         return actor.types().sensitive().contains(field.stableName())
                 ? Stream.of(violation(
-                        field, "is @Sensitive, which keeps it out of what people see", "leave out one of the two"))
+                        field, "is also @Sensitive, so its value is redacted", "remove one of the two annotations"))
                 : Stream.empty();
     }
 

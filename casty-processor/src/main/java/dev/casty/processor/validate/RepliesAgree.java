@@ -19,15 +19,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * All handlers of a message reply with its type: that of its {@code Request<R>}, else that of its first handler. Handlers
- * that don't say how they reply are left to {@link HandlerReplies}.
+ * Checks that all handlers of a message have the same reply type: that of its {@code Request<R>}, or else that of its
+ * first handler. {@link HandlerReplies} reports handlers without a valid reply type.
  */
 final class RepliesAgree implements Rule<ActorModel> {
     @Override
     public Stream<Violation> check(ActorModel actor) {
         var wrong = new LinkedHashMap<Handler, List<Message>>();
-        actor.allBehaviors()
-                .flatMap(behavior -> behavior.cases().stream())
+        actor.allCases()
                 .filter(each -> isClear(each, actor))
                 .forEach(each -> handled(each)
                         .filter(handled -> handled.fit() == Fit.DIFFERS)
@@ -46,10 +45,9 @@ final class RepliesAgree implements Rule<ActorModel> {
         return each.choice() instanceof Handled handled ? Optional.of(handled) : Optional.empty();
     }
 
-    /** The handler whose reply is the message's. */
+    /** Returns the handler that determines the message's reply type. */
     private static Optional<Handler> decider(Message message, ActorModel actor) {
-        return actor.allBehaviors()
-                .flatMap(behavior -> behavior.cases().stream())
+        return actor.allCases()
                 .filter(each -> each.message().equals(message))
                 .flatMap(each -> handled(each).stream())
                 .filter(handled -> handled.fit() == Fit.AGREES)
@@ -64,7 +62,7 @@ final class RepliesAgree implements Rule<ActorModel> {
     }
 
     private static Violation request(Handler handler, Message message, ActorModel actor) {
-        var spelling = new Spelling(actor.declaration().name());
+        var spelling = actor.formatter();
         var name = spelling.label(message.name());
         var reply = spelling.label(message.reply().box());
         return Violation.of(
@@ -76,7 +74,7 @@ final class RepliesAgree implements Rule<ActorModel> {
                         + spelling.label(handler.reply().type().box()) + ">");
     }
 
-    /** How a handler says its reply, if it goes on saying it in the same way. */
+    /** Suggests the corrected signature, keeping the handler's way of replying. */
     private static String said(Reply way, TypeName reply, String label) {
         return switch (way) {
             case Reply.Later later -> "take a ReplyTo<" + label + ">";
@@ -87,21 +85,20 @@ final class RepliesAgree implements Rule<ActorModel> {
     }
 
     private static Violation behaviours(Handler handler, Message message, ActorModel actor) {
-        var spelling = new Spelling(actor.declaration().name());
+        var spelling = actor.formatter();
         var name = spelling.label(message.name());
         var expected = said(message.reply(), spelling);
         var violation = Violation.of(
                 Code.BEHAVIOURS_DISAGREE,
                 handler.method().origin(),
-                MethodLabel.of(handler) + " replies " + said(handler, spelling) + " to " + name + ", elsewhere "
+                MethodLabel.of(handler) + " replies " + said(handler, spelling) + " to " + name + ", but elsewhere "
                         + actor.declaration().label() + " replies " + expected);
         return decider(message, actor)
                 .map(first -> violation.because(MethodLabel.of(first) + " replies " + said(first, spelling)))
                 .orElse(violation)
                 .help(
-                        "reply " + expected
-                                + " here too, for whoever asks does not know in which behaviour the actor is;",
-                        "to answer with one of several things, let them be a sealed type");
+                        "reply " + expected + " here too, because callers do not know the actor's current behavior;",
+                        "to reply with one of several types, use a sealed type");
     }
 
     private static String said(Handler handler, Spelling spelling) {

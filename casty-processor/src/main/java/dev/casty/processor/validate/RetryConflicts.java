@@ -2,7 +2,6 @@ package dev.casty.processor.validate;
 
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.RetriedMessage;
-import dev.casty.processor.model.Spelling;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import java.util.HashMap;
@@ -28,8 +27,7 @@ final class RetryConflicts implements Rule<ActorModel> {
     }
 
     private static Violation conflict(RetriedMessage first, RetriedMessage second, ActorModel actor) {
-        var message =
-                new Spelling(actor.declaration().name()).label(first.message().name());
+        var message = actor.formatter().label(first.message().name());
         return Violation.of(
                         Code.RETRY_CONFLICT,
                         second.retry().origin(),

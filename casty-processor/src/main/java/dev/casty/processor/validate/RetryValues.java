@@ -19,8 +19,7 @@ import java.util.stream.Stream;
 final class RetryValues implements Rule<ActorModel> {
     @Override
     public Stream<Violation> check(ActorModel actor) {
-        return actor.allBehaviors()
-                .flatMap(behavior -> behavior.handlers().stream())
+        return actor.allHandlers()
                 .flatMap(handler -> Stream.ofNullable(handler.retry()))
                 .flatMap(retry -> retry.settings().stream().flatMap(each -> check(each, retry).stream()))
                 // Several behaviors may inherit the same handler.

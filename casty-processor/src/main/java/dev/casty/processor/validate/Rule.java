@@ -4,11 +4,11 @@ import dev.casty.processor.report.Violation;
 import java.util.stream.Stream;
 
 /**
- * One thing that must hold of an actor or a union. Stateless.
+ * A stateless validation rule.
  *
- * @param <T> what it is about
+ * @param <T> the model that it checks
  */
 interface Rule<T> {
-    /** All places where {@code subject} breaks it, in the order of the source. */
+    /** Returns all violations in {@code subject}, in source order. */
     Stream<Violation> check(T subject);
 }

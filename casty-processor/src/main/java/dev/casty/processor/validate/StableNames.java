@@ -10,7 +10,7 @@ import dev.casty.processor.report.Violation;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What is written of an actor can be told by its names: its messages, and, if it is durable, its fields and behaviours. */
+/** Checks that the stable names of an actor's messages, persisted fields and durable behaviors are valid and unique. */
 final class StableNames implements Rule<ActorModel> {
     @Override
     public Stream<Violation> check(ActorModel actor) {
@@ -27,7 +27,7 @@ final class StableNames implements Rule<ActorModel> {
     }
 
     private static Stream<Violation> fields(Durable durable) {
-        var hidden = durable.hidden(); // they are told another thing
+        var hidden = durable.hidden(); // hidden fields get a different error
         return check(named(durable.persisted().stream()
                 .filter(each -> !hidden.contains(each))
                 .toList()));
@@ -48,14 +48,12 @@ final class StableNames implements Rule<ActorModel> {
                 .toList();
     }
 
-    /** Something that has a name, and where it is in the source. */
     private record Named(Called called, Origin origin) {}
 
     private static Stream<Violation> check(List<Named> all) {
         return Called.flaw(all.stream().map(Named::called).toList()).stream()
                 .map(flaw -> Violation.of(
                                 Code.UNCLEAR_STABLE_NAME, all.get(flaw.index()).origin(), flaw.reason())
-                        .help("give each a name of its own with @StableName; the one that was written first keeps its"
-                                + " name"));
+                        .help("give each a unique @StableName; one that is already stored must keep its name"));
     }
 }

@@ -3,10 +3,8 @@ package dev.casty.processor.validate;
 import com.palantir.javapoet.TypeName;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Durability.Durable;
-import dev.casty.processor.model.Encodability;
 import dev.casty.processor.model.Method;
 import dev.casty.processor.model.Obstacle;
-import dev.casty.processor.model.Spelling;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import java.util.List;
@@ -14,8 +12,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * An actor that says itself what its state is does so by one method that gives a state that can be written, and one that takes
- * the same back.
+ * Checks that an actor with custom state has exactly one {@code @SaveState} method that returns a serializable type,
+ * and one {@code @LoadState} method that takes the same type.
  */
 final class StateMethods implements Rule<ActorModel> {
     @Override
@@ -25,7 +23,7 @@ final class StateMethods implements Rule<ActorModel> {
                 : Stream.empty();
     }
 
-    /** What is there of the two in one actor. */
+    /** The save and load methods of one actor. */
     private record Pair(ActorModel actor, Durable durable) {
         Stream<Violation> check() {
             var uncallable = Stream.concat(
@@ -45,9 +43,9 @@ final class StateMethods implements Rule<ActorModel> {
             return Stream.of(
                             method.accessible()
                                     ? ""
-                                    : "cannot be called by generated code: leave out private, or make it public",
-                            method.isStatic() ? "is static, and belongs to no actor: leave out static" : "",
-                            method.typeParameters().isEmpty() ? "" : "is generic, and nobody says for what")
+                                    : "cannot be called by generated code: remove private, or make it public",
+                            method.isStatic() ? "must be an instance method: remove static" : "",
+                            method.typeParameters().isEmpty() ? "" : "must not have type parameters")
                     .filter(each -> !each.isEmpty())
                     .map(each -> violation(method, label + each));
         }
@@ -58,31 +56,29 @@ final class StateMethods implements Rule<ActorModel> {
                     .orElseThrow();
             return violation(
                     first,
-                    "a state needs one @SaveState method and one @LoadState method; "
+                    "custom state needs one @SaveState method and one @LoadState method, but "
                             + actor.declaration().label() + " has "
-                            + durable.saves().size() + " and "
-                            + durable.loads().size());
+                            + durable.saves().size() + " and " + durable.loads().size());
         }
 
         private Optional<Violation> match(Method save, Method load) {
             var type = save.returnType();
             if (type.equals(TypeName.VOID) || !save.parameters().isEmpty()) {
-                return Optional.of(
-                        violation(save, MethodLabel.of(save) + " must take nothing and return the state to write"));
+                return Optional.of(violation(
+                        save, MethodLabel.of(save) + " must have no parameters and return the state to persist"));
             }
             if (load.parameters().size() != 1
                     || !load.parameters().get(0).type().equals(type)) {
                 return Optional.of(violation(
                         load,
-                        MethodLabel.of(load) + " must take " + spelling().label(type) + ", which "
-                                + MethodLabel.of(save) + " returns, and nothing else"));
+                        MethodLabel.of(load) + " must take only "
+                                + actor.formatter().label(type) + ", which " + MethodLabel.of(save) + " returns"));
             }
             return unencodable(save);
         }
 
         private Optional<Violation> unencodable(Method save) {
-            var obstacles =
-                    new Encodability(actor.types(), spelling()).obstacles(save.name() + "()", save.returnType());
+            var obstacles = actor.serializability().obstacles(save.name() + "()", save.returnType());
             return obstacles.isEmpty() ? Optional.empty() : Optional.of(unencodable(save, obstacles));
         }
 
@@ -91,19 +87,15 @@ final class StateMethods implements Rule<ActorModel> {
             return Violation.of(
                             Code.UNENCODABLE_STATE,
                             save.origin(),
-                            "what " + MethodLabel.of(save) + " returns cannot be persisted: " + first.reason())
+                            "the result of " + MethodLabel.of(save) + " cannot be persisted: " + first.reason())
                     .because(obstacles.stream().map(Obstacle::path).toList())
                     .help(first.remedy().toArray(String[]::new));
-        }
-
-        private Spelling spelling() {
-            return new Spelling(actor.declaration().name());
         }
     }
 
     private static Violation violation(Method method, String fact) {
         return Violation.of(Code.STATE_METHODS, method.origin(), fact)
-                .help("write both, for a type R that can be written, a record as a rule:")
+                .help("declare both methods for a serializable type R, usually a record:")
                 .paste("@SaveState", "R save() { ... }", "", "@LoadState", "void load(R saved) { ... }");
     }
 }

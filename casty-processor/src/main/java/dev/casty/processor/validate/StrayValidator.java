@@ -18,11 +18,10 @@ import java.util.HashSet;
 import java.util.List;
 
 /**
- * What stands where it has no effect is a mistake. Of a class with several such methods only the first is told: what is
- * missing is one annotation, at the class.
+ * Reports annotations and behaviors that have no effect where they are. Of several misplaced methods in a class only
+ * the first is reported, because one missing annotation on the class explains them all.
  */
 public final class StrayValidator {
-    /** The violations of all strays of a compilation. */
     public List<Violation> validate(Collection<Stray> strays) {
         var told = new HashSet<ClassName>();
         return strays.stream()
@@ -55,12 +54,12 @@ public final class StrayValidator {
                         Code.MISPLACED_ANNOTATION,
                         lost.origin(),
                         holder + "." + lost.method() + " has @" + lost.annotation() + ", but " + holder
-                                + " is neither an actor nor a behaviour")
-                .because("nobody calls it: the class is final, so that no actor can inherit the method")
+                                + " is neither an actor nor a behavior")
+                .because("it is never called: the class is final, so no actor can inherit the method")
                 .help(
                         lost.inActor()
                                 ? "let " + holder + " implement dev.casty.Behavior, or move the method to the actor"
-                                : "annotate " + holder + " with @Actor, or leave out @" + lost.annotation());
+                                : "annotate " + holder + " with @Actor, or remove @" + lost.annotation());
     }
 
     private static Violation hook(HookOfBehavior hook) {
@@ -68,9 +67,9 @@ public final class StrayValidator {
         return Violation.of(
                         Code.MISPLACED_ANNOTATION,
                         hook.origin(),
-                        holder + "." + hook.method() + " is a @" + hook.annotation()
-                                + " hook in a behaviour, where nobody calls it")
-                .help("move it to the actor: hooks are the same in all behaviours");
+                        holder + "." + hook.method() + " has @" + hook.annotation()
+                                + ", but hooks in a behavior are never called")
+                .help("move it to the actor; its hooks apply in all behaviors");
     }
 
     private static Violation state(UnsavedState unsaved) {
@@ -80,8 +79,8 @@ public final class StrayValidator {
                         unsaved.origin(),
                         holder + "." + unsaved.method() + " has @" + unsaved.annotation() + ", but " + holder
                                 + " is not durable")
-                .because("nobody calls it: the state lives as long as the instance")
-                .help("annotate " + holder + " with @Durable, or leave out @" + unsaved.annotation());
+                .because("it is never called, because the state is not persisted")
+                .help("annotate " + holder + " with @Durable, or remove @" + unsaved.annotation());
     }
 
     private static Violation query(LostQuery lost) {
@@ -90,11 +89,11 @@ public final class StrayValidator {
                         Code.MISPLACED_ANNOTATION,
                         lost.origin(),
                         lost.name() + " is @Queryable, but " + holder
-                                + (lost.isActor() ? " is not durable" : " is no actor"))
-                .because("only the state of a durable actor is in a database that can be asked for it")
+                                + (lost.isActor() ? " is not durable" : " is not an actor"))
+                .because("only the state of a durable actor can be queried")
                 .help(
                         lost.isActor()
-                                ? "annotate " + holder + " with @Durable too, or leave out @Queryable"
+                                ? "annotate " + holder + " with @Durable too, or remove @Queryable"
                                 : "annotate the field of the actor that holds a " + holder);
     }
 
@@ -103,8 +102,8 @@ public final class StrayValidator {
         return Violation.of(
                         Code.MISPLACED_ANNOTATION,
                         lost.origin(),
-                        "@" + lost.annotation() + " has no effect on " + holder + ", which is no actor")
-                .because("it is read on the actor's own class, and not inherited")
+                        "@" + lost.annotation() + " has no effect on " + holder + ", which is not an actor")
+                .because("it applies only to the actor class itself, and is not inherited")
                 .help("annotate " + holder + " with @Actor too, or move @" + lost.annotation() + " to the actor");
     }
 
@@ -123,13 +122,13 @@ public final class StrayValidator {
         return Violation.of(
                         Code.LOST_BEHAVIOUR,
                         lost.origin(),
-                        holder + " is a behaviour and not nested in an actor, so that no actor can become it")
-                .help("move it into the class of its actor; what several have in common can be an abstract class");
+                        holder + " is a behavior but is not nested in an actor, so no actor can become it")
+                .help("move it into its actor's class; to share code between behaviors, use an abstract class");
     }
 
     private static Violation codec(NoCodec none) {
-        return Violation.of(Code.NO_CODEC, none.origin(), none.type() + " is no codec")
-                .help("let it implement dev.casty.codec.Codec of the type that it is for");
+        return Violation.of(Code.NO_CODEC, none.origin(), none.type() + " is not a codec")
+                .help("implement dev.casty.codec.Codec for the type that it serializes");
     }
 
     private static Violation provision(LostProvision lost) {
@@ -138,18 +137,17 @@ public final class StrayValidator {
         return Violation.of(
                         Code.MISPLACED_ANNOTATION,
                         lost.origin(),
-                        lost.parameter() + " is @Provided in " + place + ", which is no constructor of an actor")
-                .because("only actors are made by Casty, and given what they need then")
+                        lost.parameter() + " is @Provided in " + place + ", which is not an actor's constructor")
+                .because("Casty injects dependencies only when it creates an actor")
                 .help(provisionHelp(lost, holder));
     }
 
     private static String provisionHelp(LostProvision lost, String holder) {
         if (lost.isActor()) {
-            return "take " + lost.parameter() + " in the constructor of " + holder + ", and keep it in a final field";
+            return "take " + lost.parameter() + " in the constructor of " + holder + ", and store it in a final field";
         }
         return lost.isBehavior()
                 ? "take " + lost.parameter() + " in the constructor of the actor, and pass it to " + holder
-                : "let the constructor of the actor take " + lost.parameter()
-                        + ", and pass it on; or leave out @Provided";
+                : "take " + lost.parameter() + " in the constructor of the actor and pass it on, or remove @Provided";
     }
 }

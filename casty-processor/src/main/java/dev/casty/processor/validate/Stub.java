@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Locale;
 import javax.lang.model.SourceVersion;
 
-/** A method as it would stand in a class, but for what it does: what a user is offered to paste. */
+/** Formats the method stubs that diagnostics offer for pasting into a class. */
 final class Stub {
     private static final String STEP = "    ";
 
     private Stub() {}
 
-    /** A handler of this message, replying what the message is answered with. */
+    /** Returns a handler for a message, with the message's reply type. */
     static List<String> handler(Declaration holder, Message message) {
         var spelling = new Spelling(holder.name());
         var head = spelling.code(message.reply()) + " " + name(message.name().simpleName()) + "("
@@ -22,13 +22,13 @@ final class Stub {
         return message.reply().equals(TypeName.VOID) ? of(holder, "@On", head) : returning(holder, "@On", head);
     }
 
-    /** A {@code void} method of this head. */
+    /** Returns an empty {@code void} method with this signature. */
     static List<String> of(Declaration holder, String annotation, String head) {
         var indent = indent(holder);
         return List.of(indent + annotation, indent + head + " {}");
     }
 
-    /** The message's own name, as a method's is written. */
+    /** Derives a method name from the message's name. */
     private static String name(String message) {
         var name = message.substring(0, 1).toLowerCase(Locale.ROOT) + message.substring(1);
         return SourceVersion.isKeyword(name) ? "on" + message : name;
@@ -39,7 +39,7 @@ final class Stub {
         return List.of(
                 indent + annotation,
                 indent + head + " {",
-                indent + STEP + "throw new UnsupportedOperationException(\"not written yet\");",
+                indent + STEP + "throw new UnsupportedOperationException(\"not implemented\");",
                 indent + "}");
     }
 

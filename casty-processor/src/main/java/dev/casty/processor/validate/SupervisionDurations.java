@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The durations of {@code @Supervised} can be read. */
+/** Checks that the durations in {@code @Supervised} are well formed. */
 final class SupervisionDurations implements Rule<ActorModel> {
-    /** A number and the name of a unit, in whatever way people write them. */
+    /** Matches a number and a unit in any common spelling, in order to suggest a correction. */
     private static final Pattern NEARLY = Pattern.compile("(\\d+)[ _]*(\\p{Alpha}*)");
 
     @Override
@@ -32,11 +32,11 @@ final class SupervisionDurations implements Rule<ActorModel> {
     static Optional<Violation> malformed(Value<Span> value, String name) {
         return value.value() instanceof Malformed(var text)
                 ? Optional.of(Violation.of(
-                                Code.BAD_DURATION, value.origin(), name + " = \"" + text + "\" is no duration")
-                        .because("a duration is a number and a unit, ms, s, m or h, such as \"500ms\" or \"1m30s\"")
+                                Code.BAD_DURATION, value.origin(), name + " = \"" + text + "\" is not a valid duration")
+                        .because("a duration is a number and a unit (ms, s, m or h), such as \"500ms\" or \"1m30s\"")
                         .help(meant(text)
                                 .map(near -> "did you mean \"" + near + "\"?")
-                                .orElse("write " + name + " = \"60s\", for example")))
+                                .orElse("use a value such as " + name + " = \"60s\"")))
                 : Optional.empty();
     }
 

@@ -10,8 +10,8 @@ import dev.casty.processor.report.Violation;
 import java.util.stream.Stream;
 
 /**
- * The numbers of {@code @Supervised} are in their ranges, those of {@code dev.casty.Supervision}. What is no duration is
- * left to {@link SupervisionDurations}.
+ * Checks that the values in {@code @Supervised} are within the ranges that {@code dev.casty.Supervision} accepts.
+ * {@link SupervisionDurations} reports malformed durations.
  */
 final class SupervisionRanges implements Rule<ActorModel> {
     @Override
@@ -25,8 +25,8 @@ final class SupervisionRanges implements Rule<ActorModel> {
             violations.add(restarts(said.maxRestarts()));
         }
         if (said.within().value() instanceof Parsed(var text, var duration) && duration.isZero()) {
-            violations.add(out(said.within(), "within = \"" + text + "\" is no time at all")
-                    .help("name a window in which restarts are counted, such as \"60s\""));
+            violations.add(out(said.within(), "within must be positive, but is \"" + text + "\"")
+                    .help("set the window in which restarts are counted, such as \"60s\""));
         }
         if (said.initial().value() instanceof Parsed initial
                 && said.max().value() instanceof Parsed max
@@ -34,28 +34,32 @@ final class SupervisionRanges implements Rule<ActorModel> {
             violations.add(max(said.max(), initial, max));
         }
         if (!(said.multiplier().value() >= 1) || said.multiplier().value().isInfinite()) {
-            violations.add(
-                    out(said.multiplier(), "multiplier = " + said.multiplier().value() + " is not at least 1")
-                            .help("write how much longer each wait is than the one before, such as 2.0; 1 for always"
-                                    + " as long"));
+            violations.add(out(
+                            said.multiplier(),
+                            "multiplier must be finite and at least 1, but is "
+                                    + said.multiplier().value())
+                    .help("use 2.0 to double the delay after each restart, or 1 for a constant delay"));
         }
         if (!(said.jitter().value() >= 0 && said.jitter().value() <= 1)) {
-            violations.add(out(said.jitter(), "jitter = " + said.jitter().value() + " is not from 0 to 1")
-                    .help("write the share of each wait that is random, such as 0.2; 0 for none"));
+            violations.add(out(
+                            said.jitter(),
+                            "jitter must be between 0 and 1, but is "
+                                    + said.jitter().value())
+                    .help("set the fraction of each delay that is random, such as 0.2, or 0 for none"));
         }
         return violations.build();
     }
 
     private static Violation restarts(Value<Integer> value) {
-        return out(value, "maxRestarts = " + value.value() + " is less than 0")
+        return out(value, "maxRestarts must not be negative, but is " + value.value())
                 .help(
-                        "write how many restarts are allowed within the window;",
-                        "for none at all: strategy = SupervisionStrategy.STOP");
+                        "set the number of restarts that are allowed within the window;",
+                        "to never restart, use strategy = SupervisionStrategy.STOP");
     }
 
     private static Violation max(Value<Span> value, Parsed initial, Parsed max) {
-        return out(value, "max = \"" + max.text() + "\" is shorter than initial = \"" + initial.text() + "\"")
-                .help("write the longest wait as max, at least " + initial.text());
+        return out(value, "max must be at least initial (\"" + initial.text() + "\"), but is \"" + max.text() + "\"")
+                .help("raise max to at least " + initial.text());
     }
 
     private static Violation out(Value<?> value, String fact) {

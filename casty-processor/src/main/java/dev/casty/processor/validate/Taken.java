@@ -3,17 +3,17 @@ package dev.casty.processor.validate;
 import com.palantir.javapoet.TypeName;
 import dev.casty.processor.model.Handler;
 
-/** The type of the message that a handler takes. */
+/** Extracts the message type from a handler's signature. */
 final class Taken {
     private Taken() {}
 
-    /** Whether it is said: by one parameter, of a type that can be a message. */
+    /** Returns whether the handler has exactly one message parameter, of a valid type. */
     static boolean isClear(Handler handler) {
         return handler.messages().size() == 1
                 && handler.messages().get(0).form().isMessage();
     }
 
-    /** The type, of a handler where it is clear. */
+    /** Returns the message type of a handler for which {@link #isClear} is true. */
     static TypeName by(Handler handler) {
         return handler.messages().get(0).type().withoutAnnotations();
     }

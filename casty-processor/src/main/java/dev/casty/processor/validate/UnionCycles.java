@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** No union contains itself. A cycle is one mistake: it is told to the first of its unions by name. */
+/** Checks that no union contains itself. Each cycle is reported once, on the union whose name sorts first. */
 final class UnionCycles implements Rule<UnionModel> {
     @Override
     public Stream<Violation> check(UnionModel union) {
@@ -29,7 +29,7 @@ final class UnionCycles implements Rule<UnionModel> {
                         .map(cycle -> circular(member, union, cycle)));
     }
 
-    /** The ways from a member back to the root. */
+    /** Returns the paths from a member back to the root. */
     private static Stream<List<ClassName>> cycles(Member member, ClassName root, List<ClassName> path) {
         return switch (member) {
             case ActorMember actor -> Stream.empty();
@@ -58,6 +58,6 @@ final class UnionCycles implements Rule<UnionModel> {
                         member.origin(),
                         "the union " + union.declaration().label() + " contains itself")
                 .because(way)
-                .help("take one of them out of the circle");
+                .help("remove one of these members to break the cycle");
     }
 }

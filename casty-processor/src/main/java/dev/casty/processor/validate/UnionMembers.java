@@ -7,7 +7,7 @@ import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import java.util.stream.Stream;
 
-/** A union has members, and they are actors or unions. */
+/** Checks that a union has members, and that each of them is an actor or a union. */
 final class UnionMembers implements Rule<UnionModel> {
     @Override
     public Stream<Violation> check(UnionModel union) {
@@ -21,8 +21,8 @@ final class UnionMembers implements Rule<UnionModel> {
 
     private static Violation empty(UnionModel union) {
         var label = union.declaration().label();
-        return Violation.of(Code.EMPTY_UNION, union.origin(), label + " is a union of nothing")
-                .help("name its members: @Union({SomeActor.class, OtherActor.class})");
+        return Violation.of(Code.EMPTY_UNION, union.origin(), label + " is a union without members")
+                .help("list its members: @Union({SomeActor.class, OtherActor.class})");
     }
 
     private static Violation stranger(NoActor member, UnionModel union) {
@@ -31,8 +31,8 @@ final class UnionMembers implements Rule<UnionModel> {
                         Code.UNION_MEMBER,
                         member.origin(),
                         label + " is a member of the union "
-                                + union.declaration().label() + " and no actor")
+                                + union.declaration().label() + " but is not an actor")
                 .because("the members of a union are classes with @Actor and interfaces with @Union")
-                .help("leave out " + label + ".class, or annotate the class with @Actor if it is to be one");
+                .help("remove " + label + ".class, or annotate the class with @Actor");
     }
 }

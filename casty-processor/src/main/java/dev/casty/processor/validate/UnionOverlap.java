@@ -18,14 +18,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A message is taken by one member of a union. */
+/** Checks that no two members of a union accept the same message. */
 final class UnionOverlap implements Rule<UnionModel> {
     @Override
     public Stream<Violation> check(UnionModel union) {
         return IntStream.range(1, union.members().size()).boxed().flatMap(later -> check(union, later).stream());
     }
 
-    /** The first of the members before it that takes some of the same messages: one mistake, one violation. */
+    /** Reports only the first earlier member that shares messages with this one. */
     private static Optional<Violation> check(UnionModel union, int index) {
         var later = union.members().get(index);
         return union.members().subList(0, index).stream()
@@ -56,22 +56,23 @@ final class UnionOverlap implements Rule<UnionModel> {
                         .flatMap(actor -> handlers(actor, contested, spelling))
                         .toList())
                 .help(
-                        "leave out one of the two members, or give them messages of their own;",
-                        "at run time ref.or(other) sends to the first that takes a message");
+                        "remove one of the two members, or give them distinct messages;",
+                        "or combine refs at run time with ref.or(other), which sends to the first that accepts a"
+                                + " message");
     }
 
     private static String fact(Member earlier, Member later, List<ClassName> both, Spelling spelling, String union) {
         var first = name(earlier, spelling);
         var second = name(later, spelling);
         if (first.equals(second)) {
-            return second + " is named twice in the union " + union;
+            return second + " is listed twice in the union " + union;
         }
-        return first + " and " + second + " both take "
+        return first + " and " + second + " both accept "
                 + Phrase.list(both.stream().map(spelling::label).toList()) + ", so the union " + union
-                + " cannot tell whom to send it to";
+                + " cannot choose a receiver";
     }
 
-    /** The handlers of an actor's base behaviour that take what is contested. */
+    /** Describes the handlers in an actor's base behavior that accept the shared messages. */
     private static Stream<String> handlers(ActorModel actor, Set<ClassName> contested, Spelling spelling) {
         return actor.base().handlers().stream()
                 .filter(handler -> handler.takes().stream().anyMatch(contested::contains))

@@ -7,7 +7,7 @@ import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import java.util.stream.Stream;
 
-/** A union is an interface that generated code can see, without type parameters. */
+/** Checks that a union is an interface that is neither private nor generic. */
 final class UnionType implements Rule<UnionModel> {
     @Override
     public Stream<Violation> check(UnionModel union) {
@@ -19,7 +19,7 @@ final class UnionType implements Rule<UnionModel> {
         }
         if (!declared.typeParameters().isEmpty()) {
             var parameters = "<" + String.join(", ", declared.typeParameters()) + ">";
-            violations.add(wrong(union, "is a union and cannot be generic", "leave out " + parameters));
+            violations.add(wrong(union, "is a union and cannot be generic", "remove " + parameters));
         }
         if (declared.reach() == Visibility.PRIVATE) {
             violations.add(ActorClass.hidden(declared));

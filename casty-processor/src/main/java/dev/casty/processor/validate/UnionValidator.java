@@ -4,12 +4,16 @@ import dev.casty.processor.model.UnionModel;
 import dev.casty.processor.report.Violation;
 import java.util.List;
 
-/** All rules for unions. */
+/** Runs all validation rules for a union. */
 public final class UnionValidator {
-    private static final List<Rule<UnionModel>> RULES =
-            List.of(new UnionType(), new UnionName(), new UnionMembers(), new UnionCycles(), new UnionOverlap());
+    private static final List<Rule<UnionModel>> RULES = List.of(
+            new UnionType(),
+            union -> ActorNames.check(union.declaration(), List.of(union.ref())),
+            new UnionMembers(),
+            new UnionCycles(),
+            new UnionOverlap());
 
-    /** The violations of a union; none if the compiler doesn't know its members, for it says so itself. */
+    /** Returns a union's errors, or none if it has unresolved members, which the compiler reports. */
     public List<Violation> validate(UnionModel union) {
         if (!union.resolved()) {
             return List.of();

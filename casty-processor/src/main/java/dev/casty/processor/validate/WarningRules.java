@@ -6,8 +6,9 @@ import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 
 /**
- * Describes probable mistakes. They are not errors, because such code can be correct: AspectJ weaving makes Spring's
- * annotations work on any object, and a field may be a cache that is meant to be lost.
+ * Creates the warnings for ignored container annotations and for changes to unpersisted fields. They are not errors,
+ * because such code can be correct: AspectJ weaving makes Spring's annotations work on any object, and a field may be a
+ * cache that is meant to be lost.
  */
 public final class WarningRules {
     private WarningRules() {}

@@ -1,9 +1,7 @@
 /**
- * The rules that actors and unions must keep: a rule is a class, reads the model and returns violations. Nothing here
- * prints, and nothing changes.
+ * Validates actors and unions. Each rule is a class that reads the model and returns violations, without side effects.
  *
- * <p>One mistake is one violation. A rule therefore leaves alone what another one already speaks of: each says in its
- * comment which.
+ * <p>One mistake should produce one error, so a rule skips the cases that another rule reports.
  */
 @NullMarked
 package dev.casty.processor.validate;

@@ -17,14 +17,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Each file under {@code bad/} says in its first lines which errors it gives, and gives no others:
- * {@code // expect: code | part of the line it points at | word of the message | another word}. The code {@code javac} means
- * the compiler's own; {@code // expect: nothing} where none is to be given. Behind {@code // casty.schema:} is a line of the schema file.
+ * Each file under {@code bad/} lists its expected errors in its first lines, and must produce no others: {@code //
+ * expect: code | part of the source line | part of the message | another part}. The code {@code javac} stands for the
+ * compiler's own errors, and {@code // expect: nothing} for no error. A {@code // casty.schema:} comment adds a line to
+ * the schema file.
  */
 class BadSourcesTest {
     private static final String EXPECT = "// expect: ";
     private static final String COMPILERS_OWN = "javac";
-    /** Lines that are in the schema file when a source is compiled. */
     private static final String SCHEMA = "// casty.schema: ";
 
     @TempDir
@@ -50,7 +50,7 @@ class BadSourcesTest {
         return schema.isEmpty() ? code : code.withSchema(schema);
     }
 
-    /** All in one compilation, and without lines: Eclipse's compiler gives values in annotations no position. */
+    /** Uses one compilation and ignores positions, because ECJ has none for annotation values. */
     @Test
     @Slow
     void eclipsesCompilerReportsTheSameCodes() throws IOException {

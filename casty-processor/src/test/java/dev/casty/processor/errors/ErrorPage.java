@@ -12,12 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * A page of {@code docs/errors}: what a code means, code that fails and what is printed for it, and the same code fixed.
- *
- * @param file where it is
- * @param text what it says
- */
+/** A page of {@code docs/errors}, with its failing example, the resulting message and the fixed example. */
 record ErrorPage(Path file, String text) {
     private static final Path FOLDER = Path.of("..", "docs", "errors");
     private static final Pattern SECTION =
@@ -30,7 +25,7 @@ record ErrorPage(Path file, String text) {
         return read(FOLDER.resolve(code + ".md"));
     }
 
-    /** The names of all pages, such as {@code CASTY-0101}, but for those of the warnings of casty-lint. */
+    /** Returns the names of all pages, such as {@code CASTY-0101}, except those of casty-lint. */
     static List<String> names() {
         try (Stream<Path> files = Files.list(FOLDER)) {
             return files.map(each -> each.getFileName().toString())
@@ -79,7 +74,7 @@ record ErrorPage(Path file, String text) {
         return schema.map(code::withSchema).orElse(code);
     }
 
-    /** What the page says is printed. */
+    /** Returns the message that the page shows. */
     String message() {
         return MESSAGE.matcher(section("Message"))
                 .results()
@@ -88,7 +83,7 @@ record ErrorPage(Path file, String text) {
                 .orElse("");
     }
 
-    /** Writes into the page what is printed. */
+    /** Replaces the message that the page shows. */
     void rewrite(String message) {
         var block = "## Message\n\n```text\n" + message + "\n```\n\n";
         var section = "## Message\n" + section("Message");

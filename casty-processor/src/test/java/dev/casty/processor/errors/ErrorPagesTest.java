@@ -17,7 +17,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The pages of {@code docs/errors} tell the truth. With {@code -Dcasty.rewrite=true} what they print is brought up to date. */
+/**
+ * Checks the pages of {@code docs/errors} against the compiler. {@code -Dcasty.rewrite=true} updates their messages.
+ */
 class ErrorPagesTest {
     private static final boolean REWRITE = Boolean.getBoolean("casty.rewrite");
 
@@ -46,11 +48,11 @@ class ErrorPagesTest {
 
     @ParameterizedTest
     @EnumSource
-    void aPageIsCalledAsItsCode(Code code) {
+    void aPageHasTheTitleOfItsCode(Code code) {
         assertThat(ErrorPage.of(code).title()).isEqualTo("# " + code + ": " + code.title());
     }
 
-    /** To compile all takes some time: a quick build takes some of them. */
+    /** A quick build compiles only a sample, to save time. */
     private static Stream<Code> compiled() {
         return Arrays.stream(Code.values())
                 .filter(each -> !KOTLIN.contains(each))
@@ -59,7 +61,7 @@ class ErrorPagesTest {
 
     @ParameterizedTest
     @MethodSource("compiled")
-    void failingCodeGivesThatErrorAndNoOtherAsThePageShowsIt(Code code) {
+    void theFailingExampleProducesExactlyTheMessageOnThePage(Code code) {
         var page = ErrorPage.of(code);
         var complaints = code == Code.AMBIGUOUS_NAME
                 ? page.failing().withoutSources(folder)

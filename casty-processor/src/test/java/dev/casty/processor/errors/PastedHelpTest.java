@@ -10,13 +10,13 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What an error offers to paste is right. */
+/** Checks that the code that an error suggests can be pasted as is. */
 class PastedHelpTest {
     @TempDir
     Path folder;
 
     @Test
-    void theMissingHandlersCompileAsTheyAreOffered() throws IOException {
+    void theSuggestedHandlersCompile() throws IOException {
         var source = Files.readString(Path.of("src/test/resources/bad/ForgetsMany.java"));
         var error = UserCode.errors(new UserCode(List.of(source)).javac(folder.resolve("before")))
                 .get(0);

@@ -28,14 +28,14 @@ import javax.tools.ToolProvider;
 import org.eclipse.jdt.internal.compiler.tool.EclipseCompiler;
 
 /**
- * Sources as a user would write them, and what a compiler says of them when Casty's processor runs.
+ * Compiles sample user code with the processor and collects the diagnostics.
  *
- * @param files one text a file, with its package and imports
+ * @param files the text of each file, with its package and imports
  * @param schema the text of {@code casty.schema}, if there is one
  */
 record UserCode(List<String> files, Optional<String> schema) {
     private static final JavaCompiler JAVAC = ToolProvider.getSystemJavaCompiler();
-    /** For all that is no module: to open the JDK and the libraries takes longer than to compile a class. */
+    /** Shared by non-module compilations, because opening the JDK takes longer than compiling a class. */
     private static final StandardJavaFileManager FILES =
             JAVAC.getStandardFileManager(null, Locale.ROOT, StandardCharsets.UTF_8);
 
@@ -45,27 +45,25 @@ record UserCode(List<String> files, Optional<String> schema) {
             "^(?:(?:public|final|abstract|sealed) )*(?:class|interface|record|enum) ([\\p{L}\\d_]+)",
             Pattern.MULTILINE);
 
-    /** Without a schema file. */
     UserCode(List<String> files) {
         this(files, Optional.empty());
     }
 
-    /** The same code with a schema file. */
     UserCode withSchema(String text) {
         return new UserCode(files, Optional.of(text));
     }
 
-    /** What javac says; {@code -Xlint:all} or the like may be among the options. */
+    /** Compiles with javac and additional options such as {@code -Xlint:all}. */
     List<Complaint> javac(Path folder, String... options) {
         return compile(JAVAC, each -> each, folder, options);
     }
 
-    /** What Eclipse's compiler says. */
+    /** Compiles with ECJ. */
     List<Complaint> ecj(Path folder) {
         return compile(new EclipseCompiler(), each -> each, folder, "--release", "21");
     }
 
-    /** What javac says where it doesn't show the processors its source files, as other compilers may do. */
+    /** Compiles with javac, but hides the source files from the processors, as other compilers may. */
     List<Complaint> withoutSources(Path folder) {
         return compile(JAVAC, WrappedProcessor::withoutSources, folder);
     }
@@ -74,7 +72,7 @@ record UserCode(List<String> files, Optional<String> schema) {
     record Complaint(boolean isError, String message, String line) {
         private static final Pattern CODE = Pattern.compile("^\\[(CASTY-\\d{4})] ");
 
-        /** The code with which it begins; empty if it is the compiler's own. */
+        /** Returns the Casty code at the start of the message; empty for the compiler's own diagnostics. */
         String code() {
             var matcher = CODE.matcher(message);
             return matcher.find() ? matcher.group(1) : "";
@@ -125,7 +123,7 @@ record UserCode(List<String> files, Optional<String> schema) {
         return files.stream().anyMatch(text -> MODULE.matcher(text).find());
     }
 
-    /** Casty, and what it needs. */
+    /** Returns Casty and its dependencies. */
     private static String modulePath() {
         return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .filter(entry -> Stream.of("casty-annotations", "casty-runtime", "jspecify", "netty-", "slf4j-api")
@@ -176,12 +174,11 @@ record UserCode(List<String> files, Optional<String> schema) {
         }
     }
 
-    /** The errors among the complaints. */
     static List<Complaint> errors(List<Complaint> complaints) {
         return complaints.stream().filter(Complaint::isError).toList();
     }
 
-    /** Complaints as a failed test shows them. */
+    /** Formats diagnostics for an assertion message. */
     static String shown(List<Complaint> complaints) {
         return complaints.stream().map(Complaint::toString).collect(joining("\n\n"));
     }

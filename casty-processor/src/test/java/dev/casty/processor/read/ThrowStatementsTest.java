@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class ThrowStatementsTest {
     @Test
-    void whatIsMadeToBeThrownIsFound() {
+    void findsExceptionsThatAreThrownOrPassedToFail() {
         assertThat(ThrowStatements.namesIn("""
             if (left < 0) throw new OutOfStock(left);
             throw new shop.Closed();
@@ -16,7 +16,7 @@ class ThrowStatementsTest {
     }
 
     @Test
-    void whatIsNotIsNot() {
+    void ignoresCommentsLiteralsAndOtherInstantiations() {
         assertThat(ThrowStatements.namesIn("""
             // throw new A();
             /* throw new B();

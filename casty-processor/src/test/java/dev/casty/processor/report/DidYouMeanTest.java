@@ -7,12 +7,12 @@ import org.junit.jupiter.api.Test;
 
 class DidYouMeanTest {
     @Test
-    void swappedLettersAreOneMistake() {
+    void aTranspositionIsOneEdit() {
         assertThat(DidYouMean.distance("cahce", "cache")).isEqualTo(1);
     }
 
     @Test
-    void wrongMissingAndSuperfluousLettersAreOneMistakeEach() {
+    void substitutionsDeletionsAndInsertionsAreOneEditEach() {
         assertThat(DidYouMean.distance("kitten", "sitting")).isEqualTo(3);
         assertThat(DidYouMean.distance("", "abc")).isEqualTo(3);
         assertThat(DidYouMean.distance("same", "same")).isZero();
@@ -25,12 +25,12 @@ class DidYouMeanTest {
     }
 
     @Test
-    void ofTwoAsNearTheFirstByNameIs() {
+    void tiesAreBrokenAlphabetically() {
         assertThat(DidYouMean.nearest("bat", List.of("rat", "cat"))).contains("cat");
     }
 
     @Test
-    void anotherWordIsNotSuggested() {
+    void aDistantNameIsNotSuggested() {
         assertThat(DidYouMean.nearest("xyz", List.of("count", "total"))).isEmpty();
         assertThat(DidYouMean.nearest("sink", List.of())).isEmpty();
     }

@@ -14,7 +14,7 @@ class PhraseTest {
     }
 
     @Test
-    void fromTheSixthOnItemsAreOnlyCounted() {
+    void itemsAfterTheFifthAreOnlyCounted() {
         assertThat(Phrase.list(List.of("A", "B", "C", "D", "E", "F", "G"))).isEqualTo("A, B, C, D, E and 2 more");
     }
 }

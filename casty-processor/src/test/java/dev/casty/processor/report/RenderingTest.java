@@ -12,7 +12,7 @@ class RenderingTest {
             RenderingTest.class.getClassLoader(), new Class<?>[] {Element.class}, (proxy, method, arguments) -> null));
 
     @Test
-    void theFactStandsAloneAndTheCodeKeepsItsIndentation() {
+    void theSummaryIsTheFirstLineAndTheSnippetKeepsItsIndentation() {
         var violation = Violation.of(Code.UNHANDLED_MESSAGE, ANYWHERE, "Cart has no handler for Checkout")
                 .because("evidence")
                 .help("add:", "or not")
@@ -32,7 +32,7 @@ class RenderingTest {
     }
 
     @Test
-    void whatIsNotAsciiIsEscapedAsJavaSourceTakesIt() {
+    void nonAsciiCharactersAreEscaped() {
         var violation = Violation.of(Code.PRIVATE_HANDLER, ANYWHERE, "f\u00fcge \ud83d\ude00 is private");
 
         assertThat(Rendering.of(violation)).startsWith("[CASTY-0102] f\\u00FCge \\uD83D\\uDE00 is private\n");

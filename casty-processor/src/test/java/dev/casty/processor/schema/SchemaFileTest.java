@@ -18,7 +18,7 @@ class SchemaFileTest {
     Path temp;
 
     @Test
-    void modulesThatAreCompiledAtOnceShareAFile() throws Exception {
+    void concurrentCompilationsCanShareAFile() throws Exception {
         var path = temp.resolve("casty.schema");
         try (var builds = Executors.newFixedThreadPool(4)) {
             var all = builds.invokeAll(IntStream.range(0, 4)
@@ -37,9 +37,9 @@ class SchemaFileTest {
         assertThat(temp).isDirectoryContaining(each -> each.equals(path));
     }
 
-    /** Where temporary files are, there is no more than one for any number of them. */
+    /** All schema files share one lock file in the temporary directory. */
     @Test
-    void locksDoNotGather() throws Exception {
+    void lockFilesDoNotAccumulate() throws Exception {
         var before = System.setProperty("java.io.tmpdir", temp.toString());
         try {
             for (var each : List.of("one", "two", "three")) {
@@ -66,7 +66,7 @@ class SchemaFileTest {
     }
 
     @Test
-    void namesMayHaveAnythingInThem() {
+    void namesMayContainAnyCharacter() {
         var fact = new Fact(Fact.escaped("my cart: 1"), Verb.KEEPS, Fact.escaped("a\nb"), "int");
         assertThat(fact).hasToString("my\\u0020cart\\u003A\\u00201 keeps a\\u000Ab: int");
         assertThat(Fact.parse(fact.toString())).contains(fact);

@@ -39,10 +39,8 @@ public record ClassMetadata(
      */
     public record Type(String className, boolean acceptsNull) {}
 
-    /** A constructor. */
     public record Constructor(boolean isPrivate, List<Parameter> parameters) {}
 
-    /** A parameter of a constructor. */
     public record Parameter(String name, Type type, boolean hasDefault) {}
 
     /**
@@ -89,6 +87,5 @@ public record ClassMetadata(
     public record Function(
             String name, String jvmName, Type result, Set<String> annotations, boolean hasUnknownAnnotations) {}
 
-    /** A constant of an enum class. */
     public record EnumEntry(String name, Set<String> annotations) {}
 }
