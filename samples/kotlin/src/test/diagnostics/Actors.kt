@@ -63,7 +63,7 @@ class PrivateFields {
     // shows in Kotlin: property count of class diagnostics.PrivateFields
     var count = 0
 
-    // error [CASTY-0204] limit is final, and recovery cannot give it the value that it had
+    // error [CASTY-0204] limit is final, so recovery cannot restore its value
     // shows help: make it a var
     @JvmField val limit = Find("limit")
 
@@ -111,7 +111,7 @@ class Incomplete {
 }
 
 class Outer {
-    // error [CASTY-0401] Outer.Inner is an inner class, and an actor cannot share the instance around it
+    // error [CASTY-0401] Outer.Inner is an inner class, but an actor must not depend on an enclosing instance
     // shows help: remove inner
     @Actor
     inner class Inner {
@@ -124,7 +124,7 @@ class Static {
     @On fun ping(ping: Ping) {}
 
     companion object {
-        // error [CASTY-0406] Companion.find has @On, but Companion is neither an actor nor a behaviour
+        // error [CASTY-0406] Companion.find has @On, but Companion is neither an actor nor a behavior
         // shows help: move it from the companion object
         @On fun find(query: Find) {}
     }

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SchemaGateTest {
     private static final StateType<Showcase> TYPE = ShowcaseDispatch.TYPE.state();
     private static final String PACKAGE = "dev.casty.tests.evolution.";
-    private static final Pattern ERROR = Pattern.compile("\\[CASTY-\\d+] (\\w+) of From_(\\w+) was written as");
+    private static final Pattern ERROR = Pattern.compile("\\[CASTY-\\d+] (\\w+) of From_(\\w+) changed from");
     /** Interfaces whose collections may have been written as edits, which this test does not do: {@link ValueEvolutionTest} does. */
     private static final List<Class<?>> RECORDED = List.of(Map.class, List.class, Set.class, Deque.class);
 
