@@ -27,7 +27,8 @@ module dev.casty {
             dev.casty.testkit;
     exports dev.casty.runtime.journal to
             dev.casty.cluster,
-            dev.casty.journal.tool;
+            dev.casty.journal.tool,
+            dev.casty.testkit;
     exports dev.casty.runtime.recording to
             dev.casty.journal.tool;
     exports dev.casty.runtime.signature to

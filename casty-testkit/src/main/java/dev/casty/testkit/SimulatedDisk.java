@@ -1,4 +1,5 @@
 package dev.casty.testkit;
+import dev.casty.runtime.journal.ForwardingJournal;
 
 import dev.casty.journal.Draft;
 import dev.casty.journal.Due;
@@ -90,7 +91,7 @@ final class SimulatedDisk implements Journal {
         return opening;
     }
 
-    private final class Opened implements OpenJournal {
+    private final class Opened extends ForwardingJournal {
         private final OpenJournal journal;
         /** When the last entry is written: they are in the order in which they came. */
         private long idleAt;
@@ -98,6 +99,7 @@ final class SimulatedDisk implements Journal {
         private boolean crashed;
 
         Opened(OpenJournal journal) {
+        super(journal);
             this.journal = journal;
         }
 
@@ -169,58 +171,8 @@ final class SimulatedDisk implements Journal {
         }
 
         @Override
-        public int maxPayloadBytes(String key) {
-            return journal.maxPayloadBytes(key);
-        }
-
-        @Override
-        public @Nullable JournalException lost(String key) {
-            return journal.lost(key);
-        }
-
-        @Override
-        public long fencingToken(String key) {
-            return journal.fencingToken(key);
-        }
-
-        @Override
-        public boolean wakesActors() {
-            return journal.wakesActors();
-        }
-
-        @Override
         public CompletableFuture<Due> due(long nowMillis, long againMillis, int max) {
             return afterAppends(() -> journal.due(nowMillis, againMillis, max));
-        }
-
-        @Override
-        public Optional<Obstacle> obstacle() {
-            return journal.obstacle();
-        }
-
-        @Override
-        public void onWrite(Consumer<JournalWrite> listener) {
-            journal.onWrite(listener);
-        }
-
-        @Override
-        public List<Figure> figures() {
-            return journal.figures();
-        }
-
-        @Override
-        public Set<String> keys() {
-            return journal.keys();
-        }
-
-        @Override
-        public CompletableFuture<Long> countStates() {
-            return journal.countStates();
-        }
-
-        @Override
-        public void close() {
-            journal.close();
         }
     }
 }

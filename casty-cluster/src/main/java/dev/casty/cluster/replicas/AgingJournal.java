@@ -1,4 +1,5 @@
 package dev.casty.cluster.replicas;
+import dev.casty.runtime.journal.ForwardingJournal;
 
 import dev.casty.cluster.ownership.StoreAge;
 import dev.casty.cluster.transport.Loop;
@@ -19,7 +20,7 @@ import java.util.function.LongConsumer;
  * cluster has seen a higher generation, the journal was restored from a backup and lacks changes and promises that
  * other nodes rely on. Confined to the event loop.
  */
-final class AgingJournal implements OpenJournal, StoreAge {
+final class AgingJournal extends ForwardingJournal implements StoreAge {
     private static final String KEY = "store:/age";
 
     private final OpenJournal journal;
@@ -31,6 +32,7 @@ final class AgingJournal implements OpenJournal, StoreAge {
 
     /** Blocks while it reads the stored generation. */
     AgingJournal(OpenJournal journal, Loop loop) {
+        super(journal);
         this.journal = journal;
         this.loop = loop;
         var stored = journal.read(KEY);
@@ -81,38 +83,8 @@ final class AgingJournal implements OpenJournal, StoreAge {
     }
 
     @Override
-    public CompletableFuture<Stored> readAsync(String key) {
-        return journal.readAsync(key);
-    }
-
-    @Override
     public void append(String key, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
         written = true;
         journal.append(key, sequence, kind, payload, receipt);
-    }
-
-    @Override
-    public boolean wakesActors() {
-        return journal.wakesActors();
-    }
-
-    @Override
-    public CompletableFuture<Due> due(long nowMillis, long againMillis, int max) {
-        return journal.due(nowMillis, againMillis, max);
-    }
-
-    @Override
-    public Set<String> keys() {
-        return journal.keys();
-    }
-
-    @Override
-    public CompletableFuture<Long> countStates() {
-        return journal.countStates();
-    }
-
-    @Override
-    public void close() {
-        journal.close();
     }
 }

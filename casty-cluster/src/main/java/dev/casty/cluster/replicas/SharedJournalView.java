@@ -1,4 +1,5 @@
 package dev.casty.cluster.replicas;
+import dev.casty.runtime.journal.ForwardingJournal;
 
 import dev.casty.journal.Due;
 import dev.casty.journal.Entry;
@@ -22,11 +23,12 @@ import java.util.function.Supplier;
  * for due actors, which this view limits to the shards that the node owns. Actor states are written through
  * {@link SharedStateJournal} instead, with fencing tokens.
  */
-public final class SharedJournalView implements OpenJournal {
+public final class SharedJournalView extends ForwardingJournal {
     private final OpenSharedJournal journal;
     private volatile Supplier<Set<Integer>> owned = Set::of;
 
     public SharedJournalView(OpenSharedJournal journal) {
+        super(journal);
         this.journal = journal;
     }
 
@@ -45,65 +47,5 @@ public final class SharedJournalView implements OpenJournal {
         return ranges.isEmpty()
                 ? CompletableFuture.completedFuture(Due.NOTHING)
                 : journal.due(ranges, nowMillis, againMillis, max);
-    }
-
-    @Override
-    public CompletableFuture<Stored> readAsync(String key) {
-        return journal.readAsync(key);
-    }
-
-    @Override
-    public void append(String key, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
-        journal.append(key, sequence, kind, payload, receipt);
-    }
-
-    @Override
-    public int maxPayloadBytes(String key) {
-        return journal.maxPayloadBytes(key);
-    }
-
-    @Override
-    public int snapshotThresholdBytes() {
-        return journal.snapshotThresholdBytes();
-    }
-
-    @Override
-    public Optional<Obstacle> obstacle() {
-        return journal.obstacle();
-    }
-
-    @Override
-    public boolean help(BooleanSupplier done) {
-        return journal.help(done);
-    }
-
-    @Override
-    public void onWrite(Consumer<JournalWrite> listener) {
-        journal.onWrite(listener);
-    }
-
-    @Override
-    public List<Figure> figures() {
-        return journal.figures();
-    }
-
-    @Override
-    public Set<String> keys() {
-        return journal.keys();
-    }
-
-    @Override
-    public CompletableFuture<Long> countStates() {
-        return journal.countStates();
-    }
-
-    @Override
-    public boolean wakesActors() {
-        return journal.wakesActors();
-    }
-
-    @Override
-    public void close() {
-        journal.close();
     }
 }

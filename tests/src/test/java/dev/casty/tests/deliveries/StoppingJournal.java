@@ -1,4 +1,5 @@
 package dev.casty.tests.deliveries;
+import dev.casty.runtime.journal.ForwardingJournal;
 
 import dev.casty.journal.Due;
 import dev.casty.journal.Entry;
@@ -73,7 +74,7 @@ final class StoppingJournal implements Journal {
     public OpenJournal open() {
         var open = memory.open();
         opened = open;
-        return new OpenJournal() {
+        return new ForwardingJournal(open) {
             @Override
             public void append(String key, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
                 if (left == 0) {
@@ -100,23 +101,8 @@ final class StoppingJournal implements Journal {
             }
 
             @Override
-            public Set<String> keys() {
-                return open.keys();
-            }
-
-            @Override
             public boolean wakesActors() {
                 return true;
-            }
-
-            @Override
-            public CompletableFuture<Due> due(long nowMillis, long againMillis, int max) {
-                return open.due(nowMillis, againMillis, max);
-            }
-
-            @Override
-            public void close() {
-                open.close();
             }
         };
     }
