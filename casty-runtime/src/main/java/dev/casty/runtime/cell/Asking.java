@@ -1,12 +1,17 @@
 package dev.casty.runtime.cell;
 
 import dev.casty.AskException;
+import dev.casty.MailboxFullException;
+import dev.casty.runtime.ask.Ask;
 import dev.casty.runtime.ask.BlockingAsk;
 import dev.casty.runtime.ask.FutureAsk;
 import dev.casty.runtime.dispatch.Runner;
 import dev.casty.runtime.durable.EffectHolder;
 import dev.casty.runtime.host.Effect;
 import dev.casty.runtime.host.Participant;
+import dev.casty.runtime.host.Wording;
+import dev.casty.runtime.send.ReceivingCell;
+import dev.casty.runtime.send.SenderSystem;
 import dev.casty.runtime.telemetry.Attention;
 import dev.casty.runtime.telemetry.ObservedMessage;
 import dev.casty.telemetry.MessageInfo;
@@ -14,31 +19,31 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** How anybody tells and asks anybody: the sender's side, the same for actors of this system and for those elsewhere. */
+/** Implements the sender's side of {@code send} and {@code ask}, for both local and remote receivers. */
 public final class Asking {
     private Asking() {}
 
-    /** Sends a message; of a durable actor, once what it has changed is safe. */
-    public static void tell(Environment environment, Participant asked, Object message) {
-        send(asked, observe(environment, asked, message));
+    /** Sends a message. If the sender is a durable actor, the message is held back until its changes are committed. */
+    public static void tell(SenderSystem system, Participant asked, Object message) {
+        send(asked, observe(system, asked, message));
     }
 
-    /** Tells that a message is sent. What is to travel in its place; the message itself if nobody listens. */
-    static Object observe(Environment environment, Participant receiver, Object message) {
-        var observed = observe(environment, MessageInfo.Kind.MESSAGE, receiver, message);
+    /** Reports a send to the listeners. Returns the element to enqueue: the message itself if it is not observed. */
+    public static Object observe(SenderSystem system, Participant receiver, Object message) {
+        var observed = observe(system, MessageInfo.Kind.MESSAGE, receiver, message);
         return observed == null ? message : observed;
     }
 
     private static @Nullable ObservedMessage observe(
-            Environment environment, MessageInfo.Kind kind, Participant receiver, Object message) {
-        int attention = Attention.now();
-        if (attention == Attention.NONE || receiver instanceof ReceivingCell local && local.isOverlooked(attention)) {
+            SenderSystem system, MessageInfo.Kind kind, Participant receiver, Object message) {
+        int epoch = Attention.now();
+        if (epoch == Attention.NONE || receiver instanceof ReceivingCell local && local.isUnobserved(epoch)) {
             return null;
         }
-        var watch = environment.listeners().messages();
+        var watch = system.listeners().messages();
         var observed = watch == null ? null : watch.sent(kind, receiver, message);
-        if (observed == null && receiver instanceof ReceivingCell local && Attention.mayBeNoted(attention)) {
-            local.overlook(attention);
+        if (observed == null && receiver instanceof ReceivingCell local && Attention.mayBeNoted(epoch)) {
+            local.markUnobserved(epoch);
         }
         return observed;
     }
@@ -51,11 +56,11 @@ public final class Asking {
             if (element instanceof FutureAsk ask) {
                 ask.hold(true);
             }
-            holder.hold(new Delivery(asked, element));
+            holder.hold(new HeldSend(asked, element));
         }
     }
 
-    /** Lets something happen; of a durable actor's handler, once what it has changed is safe. */
+    /** Releases an effect immediately or, within a durable actor's handler, once that actor's changes are committed. */
     public static void whenSafe(Effect effect) {
         var holder = EffectHolder.current();
         if (holder == null) {
@@ -65,16 +70,16 @@ public final class Asking {
         }
     }
 
-    /** Asks and waits; a time-out of null is the system's. */
+    /** Sends an ask and blocks until the reply arrives. A null timeout selects the system's default. */
     public static @Nullable Object ask(
-            Environment environment, Participant asked, Object message, @Nullable Duration timeout) {
-        var limit = limit(environment, timeout);
-        var observed = observe(environment, MessageInfo.Kind.ASK, asked, message);
+            SenderSystem system, Participant asked, Object message, @Nullable Duration timeout) {
+        var limit = resolveTimeout(system, timeout);
+        var observed = observe(system, MessageInfo.Kind.ASK, asked, message);
         if (observed == null) {
-            return await(new BlockingAsk(message, asked, environment, limit), asked);
+            return await(new BlockingAsk(message, asked, system, limit), asked);
         }
         try {
-            var reply = await(new BlockingAsk(observed, asked, environment, limit), asked);
+            var reply = await(new BlockingAsk(observed, asked, system, limit), asked);
             observed.answered(reply, null);
             return reply;
         } catch (AskException e) {
@@ -84,21 +89,21 @@ public final class Asking {
     }
 
     private static @Nullable Object await(BlockingAsk ask, Participant asked) {
-        if (Runner.currentTask() instanceof ScheduledCell asker) {
-            return asker.waitIn(ask, asked);
+        if (Runner.currentTask() instanceof ReceivingCell asker) {
+            return asker.awaitReply(ask, asked);
         }
         asked.deliver(ask);
         return ask.await();
     }
 
-    /** Asks and doesn't wait; a time-out of null is the system's. */
-    @SuppressWarnings("unchecked") // the reply is what the handler declares
+    /** Sends an ask without blocking. A null timeout selects the system's default. */
+    @SuppressWarnings("unchecked") // the reply has the type that the handler declares
     public static <T extends @Nullable Object> CompletableFuture<T> askAsync(
-            Environment environment, Participant asked, Object message, @Nullable Duration timeout) {
-        var limit = limit(environment, timeout);
-        var observed = observe(environment, MessageInfo.Kind.ASK, asked, message);
-        var ask = new FutureAsk(observed == null ? message : observed, asked, environment);
-        ask.timeOutAfter(limit, environment.scheduler());
+            SenderSystem system, Participant asked, Object message, @Nullable Duration timeout) {
+        var limit = resolveTimeout(system, timeout);
+        var observed = observe(system, MessageInfo.Kind.ASK, asked, message);
+        var ask = new FutureAsk(observed == null ? message : observed, asked, system);
+        ask.timeOutAfter(limit, system.scheduler());
         try {
             send(asked, ask);
         } catch (AskException refused) {
@@ -107,13 +112,51 @@ public final class Asking {
         return (CompletableFuture<T>) ask.future();
     }
 
-    private static Duration limit(Environment environment, @Nullable Duration timeout) {
+    private static Duration resolveTimeout(SenderSystem system, @Nullable Duration timeout) {
         if (timeout == null) {
-            return environment.askTimeout();
+            return system.askTimeout();
         }
         if (!timeout.isPositive()) {
-            throw new IllegalArgumentException("an ask's time-out is longer than zero, not " + timeout);
+            throw new IllegalArgumentException("the ask timeout must be positive, but was " + timeout);
         }
         return timeout;
+    }
+
+    /** A message or an ask from a durable actor, which is sent once that actor's changes are committed. */
+    private record HeldSend(Participant receiver, Object element) implements Effect {
+        @Override
+        public void release() {
+            if (element instanceof FutureAsk ask) {
+                ask.hold(false);
+            }
+            var observed = element instanceof Ask ask ? ask.observed() : element;
+            if (observed instanceof ObservedMessage message) {
+                message.arrives();
+            }
+            try {
+                receiver.deliver(element);
+            } catch (MailboxFullException full) {
+                // The sending handler has already returned, so the exception can't be thrown there.
+                if (element instanceof Ask ask) {
+                    ask.fail(() -> full);
+                } else {
+                    refuse("the mailbox was full when the sender's changes were committed", full);
+                }
+            }
+        }
+
+        @Override
+        public void refuse(String reason, Throwable cause) {
+            if (element instanceof Ask ask) {
+                ask.refuse(reason, cause);
+            } else {
+                receiver.deadLetter(element, reason + ": " + Wording.describe(cause));
+            }
+        }
+
+        @Override
+        public boolean mayGoAhead() {
+            return true;
+        }
     }
 }

@@ -2,28 +2,60 @@ package dev.casty.runtime.cell;
 
 import dev.casty.ActorRef;
 import dev.casty.ActorSpec;
-import dev.casty.ActorSystem;
+import dev.casty.Behavior;
+import dev.casty.inspect.Phase;
+import dev.casty.journal.JournalException;
+import dev.casty.journal.OpenJournal;
+import dev.casty.runtime.ask.Ask;
+import dev.casty.runtime.ask.DeliveredMessage;
+import dev.casty.runtime.behavior.BehaviorStack;
+import dev.casty.runtime.behavior.Stash;
+import dev.casty.runtime.dispatch.Runner;
+import dev.casty.runtime.durable.PersistentActor;
 import dev.casty.runtime.effects.ActorEffects;
+import dev.casty.runtime.effects.EffectMessage;
 import dev.casty.runtime.host.Barrier;
 import dev.casty.runtime.host.ForwardingAddress;
 import dev.casty.runtime.host.HostedActor;
 import dev.casty.runtime.host.Reconciliation;
+import dev.casty.runtime.host.Watchable;
+import dev.casty.runtime.host.Watcher;
 import dev.casty.runtime.mailbox.Envelope;
+import dev.casty.runtime.mailbox.LinkedQueue;
+import dev.casty.runtime.mailbox.QueueNode;
+import dev.casty.runtime.send.ReceivingCell;
+import dev.casty.runtime.telemetry.ObservedMessage;
+import dev.casty.runtime.timer.Timers;
 import dev.casty.spi.ActorType;
-import dev.casty.spi.GeneratedRef;
-import dev.casty.spi.Target;
+import dev.casty.spi.GeneratedContext;
+import dev.casty.spi.Handlers;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One actor of this system. The top layer: what the actor's host and its system want of it. */
-public final class Cell extends ParentCell implements HostedActor {
+/**
+ * The runtime's object for one local actor. It holds the mailbox, the lifecycle state and the current instance of the
+ * user's class, and passes each message and system message to the collaborator that handles it.
+ *
+ * <p><b>Layout.</b> An idle actor must be small, and senders must not share a cache line with the actor's thread. The
+ * JVM lays out superclass fields first, so the superclasses separate the queue's tail from its head without padding:
+ * {@link LinkedQueue} has the tail, {@link ReceivingCell} the fields that senders read, {@link NamedCell} the rarely
+ * written fields, and {@link ScheduledCell} and this class the fields of a turn, ending with the head.
+ *
+ * <p><b>Collaborators.</b> Every actor needs {@link Lifecycle}, {@link HandlerInvoker} and {@link Replier}, so they are
+ * stateless and add nothing to its size. {@link Children}, {@link Supervisor}, {@link DeathWatch}, {@link Passivation},
+ * {@link Timers}, {@link Stash} and {@link CellEffects} have their own state, are created on first use, and are reached
+ * through {@link ColdFields}. {@link CellContext} maps the methods of the actor's context to them.
+ *
+ * <p><b>Threads.</b> "The actor's thread" is the thread that runs the current turn. The methods of {@link HostedActor}
+ * are thread-safe, and most of them send a {@link SystemMessage}. Unless noted otherwise, everything else, including
+ * the collaborators, runs on the actor's thread and needs no locks.
+ */
+public final class Cell extends ScheduledCell implements CellContext, HostedActor, PersistentActor, Watcher {
     private static final VarHandle STOP_REQUESTED;
 
     static {
@@ -34,195 +66,281 @@ public final class Cell extends ParentCell implements HostedActor {
         }
     }
 
+    private final GeneratedContext<?> context;
+    private @Nullable Object instance;
+    /** The handlers of the actor class itself. Loaded on first use. */
+    private @Nullable Handlers<Object> handlers;
+    /** A single field, so that a behavior change costs only one fenced store into the old generation. */
+    private @Nullable BehaviorStack behaviorStack;
+    /** Must be the last reference field. An initializer would overwrite the value set by the queue's constructor. */
+    private @Nullable QueueNode head;
+    /** The {@link Marks} of the current message. Not written for messages that have none. */
+    private byte marks;
+
     private volatile boolean stopRequested;
 
-    /** A cell that does nothing before {@link #start}. */
     Cell(Environment environment, @Nullable Cell parent, @Nullable String name, ActorSpec<?> spec) {
         super(environment, parent, name, spec);
+        context = type().context(this);
+        Lifecycle.attachPersistence(this, name);
     }
 
     /**
-     * A new actor without a parent. Nothing happens before {@link #start} or {@link #startAfter}.
+     * Creates a top-level cell, which does nothing until {@link #start} or {@link #startAfter} is called.
      *
-     * @param name null to let the runtime choose one
+     * @param name null for an anonymous actor
      */
     public static Cell topLevel(Environment environment, @Nullable String name, ActorSpec<?> spec) {
         var cell = new Cell(environment, null, name, spec);
-        // Of a whole path, it is the host that lets it go.
-        if (!cell.hasWholePath()) {
-            spec.passivateAfter().ifPresent(idle -> cell.leaveAfter(nanos(idle), null));
+        if (!cell.isClustered()) { // the host configures passivation for clustered actors
+            spec.passivateAfter().ifPresent(idle -> Passivation.enable(cell, Timers.nanos(idle), null));
         }
         return cell;
     }
 
-    /** Creates a top-level cell from stored data. Nothing happens before {@link #start} or {@link #startAfter}. */
+    /** Creates a top-level cell from stored data. */
     public static Cell topLevel(Environment environment, String name, Reactivation reactivation) {
         var cell = topLevel(environment, name, reactivation.spec());
-        cell.extras().reactivation = reactivation;
+        cell.cold().reactivation = reactivation;
         return cell;
     }
 
-    static Cell child(Cell parent, String name, Reactivation reactivation) {
-        var cell = new Cell(parent.environment(), parent, name, reactivation.spec());
-        cell.extras().reactivation = reactivation;
-        return cell;
-    }
-
-    /** Lets it begin. Once. */
+    /** Starts the actor. Call either this or {@link #startAfter}, exactly once. */
     public void start() {
         launch();
     }
 
-    /** Lets it begin when {@code before}, which has the same name, has stopped. Once. */
-    public void startAfter(Cell before) {
-        before.tellSystem(new SystemMessage.LaunchAfter(this));
+    /** Starts the actor once the previous actor with the same name has stopped. */
+    public void startAfter(Cell predecessor) {
+        predecessor.tellSystem(new SystemMessage.LaunchAfter(this));
     }
+
+    // ---- turns
 
     @Override
-    Cell self() {
-        return this;
-    }
-
-    @Override
-    public ActorSystem system() {
-        return environment().system();
-    }
-
-    /** A ref of an actor that a larger system knows by its name means whoever has the name. */
-    @Override
-    public Target target() {
-        return hasWholePath() ? environment().targetOf(this) : this;
-    }
-
-    @Override
-    public ActorType<?, ?> actorType() {
-        return plan().type();
-    }
-
-    /** A ref of this actor, if {@code spec} is of its class. */
-    public <R extends ActorRef> R refFor(ActorSpec<R> spec) {
-        return SpawnRules.refOf(this, spec);
-    }
-
-    /** Somebody spawns it once more. Who comes back to memory is made as was said last, for it might have been forgotten meanwhile. */
-    public void spawnedAgain(ActorSpec<?> spec) {
-        var all = extrasIfAny();
-        if (all != null && all.passivation != null) {
-            madeBy(spec);
+    void beginTurn() {
+        if (is(CellState.STARTING)) {
+            Lifecycle.activate(this);
+        } else if (hasCold() && isRunning()) {
+            Lifecycle.checkOwnership(this);
         }
     }
 
-    // ---- reactivation; any thread
-
-    /** A passivated cell is always adopted, since its next activation uses the spec of the latest spawn. */
     @Override
-    public boolean adopt(ActorSpec<?> spec) {
-        var all = extrasIfAny();
-        return all == null || all.reactivation == null || all.reactivation.adopt(spec, surroundings()) || isAsleep();
-    }
-
-    /** Whether the cell only does the bookkeeping of an actor that is not running. */
-    public boolean isPlaceholder() {
-        var all = extrasIfAny();
-        return all != null && all.reactivation != null && all.reactivation.isPlaceholder();
-    }
-
-    /** Stops this cell. Its messages and its refs lead to the successor, if that is of the same class. */
-    public void replaceBy(Cell successor) {
-        if (type().standsFor() == successor.type().standsFor()) {
-            retire(new Successor(successor));
+    void handle(Object element) {
+        if (instance == null) {
+            Dormancy.handle(this, element);
+        } else if (!(element instanceof Envelope envelope)) {
+            HandlerInvoker.process(this, element, null, 0);
         } else {
-            requestStop();
-        }
-    }
-
-    /** Adds a placeholder for a descendant that is not running. {@code done} learns whether its parent was found. */
-    public void addPlaceholder(List<String> names, ActorType<?, ?> type, Consumer<Boolean> done) {
-        find(names.subList(0, names.size() - 1), parent -> {
-            if (parent == null) {
-                done.accept(false);
-            } else {
-                parent.tellSystem(new SystemMessage.Run(() -> {
-                    Dormancy.addPlaceholder(parent, names.getLast(), type);
-                    done.accept(true);
-                }));
+            switch (envelope) {
+                case DeliveredMessage delivered -> HandlerInvoker.handleDelivery(this, delivered);
+                case Ask ask -> HandlerInvoker.process(this, ask.message(), ask, 0, ask.observed());
+                case EffectMessage effect -> HandlerInvoker.handleEffect(this, effect);
+                case ObservedMessage observed -> HandlerInvoker.process(this, observed.message(), null, 0, observed);
+                case Continuation<?, ?> continuation -> HandlerInvoker.handleContinuation(this, continuation);
+                default -> HandlerInvoker.handleInternal(this, envelope);
             }
-        });
-    }
-
-    /** Notes that another actor stores a ref of this one. */
-    public void referenced() {
-        var all = extrasIfAny();
-        if (all != null && all.passivation != null && all.passivation.referenced()) {
-            remind();
         }
     }
 
-    // ---- deliveries and reminders
-
     @Override
-    @SuppressWarnings("unchecked") // a type's ref is of its class
-    public <C extends ActorRef> C deliverTo(C receiver) {
-        Objects.requireNonNull(receiver, "receiver");
-        CellEffects.forDelivery(this);
-        var ref = GeneratedRef.of(receiver);
-        return (C) ref.actorType().ref(new DeliveryTarget(this, ref));
-    }
-
-    @Override
-    public void remind(String name, Instant first, Duration interval, Object message) {
-        CellEffects.reminders(this, "remind").set(name, first, interval, Objects.requireNonNull(message, "message"));
-    }
-
-    @Override
-    public void remind(String name, Duration delay, Duration interval, Object message) {
-        CellEffects.reminders(this, "remind").set(name, delay, interval, Objects.requireNonNull(message, "message"));
-    }
-
-    @Override
-    public boolean cancelReminder(String name) {
-        Objects.requireNonNull(name, "name");
-        return CellEffects.reminders(this, "cancelReminder").cancel(name);
-    }
-
-    @Override
-    public boolean hasReminder(String name) {
-        Objects.requireNonNull(name, "name");
-        return CellEffects.reminders(this, "hasReminder").isSet(name);
-    }
-
-    @Override
-    public Optional<Instant> reminderTime() {
-        currentMessage("reminderTime");
-        return ActorEffects.scheduledTime(element());
-    }
-
-    @Override
-    public long skipMissedTicks() {
-        currentMessage("skipMissedTicks");
-        return ActorEffects.skipMissedTicks(element());
-    }
-
-    /** Has the actor do whatever is due. Any thread. */
-    void remind() {
-        tellSystem(SystemMessage.Remind.INSTANCE);
-    }
-
-    /** Runs an action in the actor's turn, if it has deliveries or reminders. Any thread. */
-    public void withEffects(Consumer<ActorEffects> action) {
-        if (persistence() != null) {
-            tellSystem(new SystemMessage.Run(() -> applyToEffects(action)));
+    void handleSystem(SystemMessage message) {
+        switch (message) {
+            case SystemMessage.Settled settled -> Lifecycle.journalSettled(this);
+            case SystemMessage.Run(var task) -> task.run();
+            case SystemMessage.Stop stop -> Lifecycle.stop(this);
+            case SystemMessage.ChildStopped(var child) -> Lifecycle.childStopped(this, child);
+            case SystemMessage.Remind due -> CellEffects.ifPresent(this, ActorEffects::wake);
+            case SystemMessage.Retire(var forwarding) -> Lifecycle.retire(this, forwarding);
+            case SystemMessage.LaunchAfter(var successor) -> Lifecycle.launchAfterStop(this, successor);
+            case SystemMessage.Passivate idle -> Passivation.passivateIfIdle(this);
+            case SystemMessage.Watch(var watcher) -> DeathWatch.addWatcher(this, watcher);
+            case SystemMessage.Unwatch(var watcher) -> DeathWatch.removeWatcher(this, watcher);
+            case SystemMessage.WatchedStopped(var watched) -> DeathWatch.watchedStopped(this, watched);
+            case SystemMessage.ChildFailed report -> Supervisor.childFailed(this, report);
+            case SystemMessage.Verdict(var failure, var decision) -> Supervisor.of(this).apply(failure, decision);
+            case SystemMessage.RestartWithSibling order -> Supervisor.of(this).restartWithSibling(order);
+            case SystemMessage.BackoffOver(var failure) -> Supervisor.backoffOver(this, failure);
         }
     }
 
-    private void applyToEffects(Consumer<ActorEffects> action) {
-        var all = extrasIfAny();
-        if (all != null && all.effects != null) {
-            action.accept(all.effects);
+    @Override
+    public void reject(Object element) {
+        HandlerInvoker.reject(this, element);
+    }
+
+    @Override
+    void completePassivation() {
+        Passivation.complete(this);
+    }
+
+    @Override
+    boolean reactivate() {
+        return Passivation.reactivate(this);
+    }
+
+    @Override
+    protected @Nullable QueueNode head() {
+        return head;
+    }
+
+    @Override
+    protected void head(@Nullable QueueNode head) {
+        this.head = head;
+    }
+
+    // ---- the current message
+
+    @Override
+    void enterHook() {
+        marks = Marks.IN_HOOK;
+    }
+
+    @Override
+    void leaveHook() {
+        marks = 0;
+    }
+
+    boolean isMarked(int mark) {
+        return (marks & mark) != 0;
+    }
+
+    void mark(int mark) {
+        marks |= (byte) mark;
+    }
+
+    /** Returns the marks and clears them. */
+    int takeMarks() {
+        int taken = marks;
+        if (taken != 0) {
+            marks = 0;
+        }
+        return taken;
+    }
+
+    /** Returns the current message for a context method, and throws if there is none. */
+    Object currentMessage(String operation) {
+        checkOwnThread(operation);
+        var element = isMarked(Marks.IN_HOOK) ? null : element();
+        if (element == null) {
+            throw new IllegalStateException(path() + " has no current message: " + operation
+                    + " must be used in an @On method, not in a hook or a continuation");
+        }
+        return element instanceof Envelope envelope ? envelope.message() : element;
+    }
+
+    @Nullable
+    Ask currentAsk() {
+        return !isMarked(Marks.IN_HOOK) && element() instanceof Ask ask ? ask : null;
+    }
+
+    // ---- instance and behaviors
+
+    GeneratedContext<?> context() {
+        return context;
+    }
+
+    ActorRef ref() {
+        return context.self();
+    }
+
+    @Override
+    public Object instance() {
+        return Objects.requireNonNull(instance, "instance");
+    }
+
+    @Nullable
+    Object instanceIfAny() {
+        return instance;
+    }
+
+    void instance(@Nullable Object instance) {
+        this.instance = instance;
+    }
+
+    Handlers<Object> currentHandlers() {
+        var stack = behaviorStack;
+        if (stack != null) {
+            return stack.handlers();
+        }
+        var own = handlers;
+        if (own == null) {
+            own = type().handlers();
+            handlers = own;
+        }
+        return own;
+    }
+
+    /** Returns the object on which the {@link #currentHandlers} are called: the top behavior or the instance. */
+    Object receiver() {
+        var stack = behaviorStack;
+        return stack == null ? instance() : stack.top();
+    }
+
+    @Nullable
+    BehaviorStack behaviorStack() {
+        return behaviorStack;
+    }
+
+    void behaviorStack(@Nullable BehaviorStack stack) {
+        behaviorStack = stack;
+    }
+
+    @Override
+    public List<Behavior> behaviors() {
+        return BehaviorStack.list(behaviorStack);
+    }
+
+    // ---- state
+
+    /** Returns the lifecycle state as the inspection API reports it. Thread-safe. */
+    public Phase phase() {
+        return switch (state()) {
+            case THROTTLED -> Phase.RUNNING;
+            case PASSIVATED -> Phase.PASSIVATING;
+            case CellState other -> Phase.valueOf(other.name());
+        };
+    }
+
+    boolean isRunning() {
+        var state = state();
+        return state == CellState.RUNNING || state == CellState.THROTTLED;
+    }
+
+    /** Whether the actor is stopping or has stopped, so that a successor may take its name. */
+    boolean isStopping() {
+        var state = state();
+        return state == CellState.STOPPING || state == CellState.STOPPED;
+    }
+
+    /** Whether hooks and handlers may start something that outlasts them, such as a timer or a child. */
+    boolean isAlive() {
+        return isRunning() || is(CellState.STARTING);
+    }
+
+    boolean isOnOwnThread() {
+        return Runner.currentTask() == this;
+    }
+
+    void checkAlive(String operation) {
+        checkOwnThread(operation);
+        if (!isAlive()) {
+            throw new IllegalStateException(path() + " is stopping or restarting: " + operation
+                    + " must not be called in @OnStop or @PreRestart");
         }
     }
 
-    // ---- its end
+    void checkOwnThread(String operation) {
+        if (!isOnOwnThread()) {
+            throw new IllegalStateException(operation + " was called on the context of " + path()
+                    + " outside of its handlers and hooks, on thread '"
+                    + Thread.currentThread().getName() + "'. Only self() and system() are thread-safe: send the actor"
+                    + " a message, or use ctx.pipeToSelf");
+        }
+    }
+
+    // ---- stopping
 
     @Override
     public boolean endsSoon() {
@@ -232,17 +350,19 @@ public final class Cell extends ParentCell implements HostedActor {
     @Override
     public void requestStop() {
         tellSystem(SystemMessage.Stop.INSTANCE);
-        // Last: whoever sees it may send a LaunchAfter, which has to come after the stop.
+        // Set last: a thread that sees the flag may send LaunchAfter, which must follow the Stop.
         STOP_REQUESTED.setRelease(this, true);
     }
 
     @Override
     public void stopSelf() {
         checkOwnThread("stop");
-        if (stopsAfterMessage()) {
-            STOP_REQUESTED.setRelease(this, true);
-        } else {
+        if (isMarked(Marks.IN_HOOK) || hasCold() || currentElement() instanceof Envelope) {
             requestStop();
+        } else {
+            // A plain message needs no work after its handler, so the actor can stop without a system message.
+            mark(Marks.STOPS);
+            STOP_REQUESTED.setRelease(this, true);
         }
     }
 
@@ -257,112 +377,136 @@ public final class Cell extends ParentCell implements HostedActor {
         STOP_REQUESTED.setRelease(this, true);
     }
 
+    // ---- requests from the system and its host: any thread
+
     @Override
-    public void findUnfinishedWork(Consumer<Boolean> told) {
-        UnfinishedWork.find(this, told);
+    public Cell cell() {
+        return this;
+    }
+
+    /** Returns this actor's ref, after checking that the spec is for the same actor class. */
+    @SuppressWarnings("unchecked") // guaranteed by the check
+    public <R extends ActorRef> R refFor(ActorSpec<R> spec) {
+        SpawnRules.checkClass(this, spec);
+        return (R) ref();
+    }
+
+    @Override
+    public boolean adopt(ActorSpec<?> spec) {
+        return Dormancy.adopt(this, spec);
+    }
+
+    /** Handles a repeated spawn; see {@link Passivation#updateSpec}. */
+    public void spawnedAgain(ActorSpec<?> spec) {
+        Passivation.updateSpec(this, spec);
+    }
+
+    /** Records that another actor stores a ref to this one. */
+    public void referenced() {
+        Passivation.markReferenced(this);
+    }
+
+    /** Stops this cell. Its messages and refs lead to the successor, if that has the same actor class. */
+    public void replaceBy(Cell successor) {
+        Dormancy.replace(this, successor);
+    }
+
+    /** Adds a placeholder for a descendant that is not running. {@code done} receives whether its parent exists. */
+    public void addPlaceholder(List<String> names, ActorType<?, ?> type, Consumer<Boolean> done) {
+        Dormancy.addPlaceholder(this, names, type, done);
+    }
+
+    public void visitChildren(Consumer<Cell> visitor) {
+        Children.list(this).forEach(visitor);
+    }
+
+    /** Runs an action in the actor's turn, if it has deliveries or reminders. */
+    public void withEffects(Consumer<ActorEffects> action) {
+        if (persistence() != null) {
+            runInTurn(() -> CellEffects.ifPresent(this, action));
+        }
     }
 
     @Override
     public void passivateAfter(Duration idle, ForwardingAddress forwarding) {
-        tellSystem(new SystemMessage.PassivateAfter(nanos(idle), forwarding));
-    }
-
-    // ---- its state
-
-    @Override
-    public boolean leavesState() {
-        var persistence = persistence();
-        return persistence != null && !persistence.isDeleted();
+        long idleNanos = Timers.nanos(idle);
+        runInTurn(() -> Passivation.enable(this, idleNanos, forwarding).startTimer());
     }
 
     @Override
-    public boolean leavesTombstone() {
-        var all = extrasIfAny();
-        return all != null && all.leavesTombstone;
-    }
-
-    @Override
-    public void deleteState() {
-        checkOwnThread("deleteState");
-        var persistence = persistence();
-        if (persistence != null) {
-            persistence.deleteAtEnd();
-        } else if (type().durable()) {
-            requestStop(); // spawned with durable(false): what it knows goes with it
-        } else {
-            throw new IllegalStateException(path() + " is not durable, so it has no state to delete: annotate "
-                    + type().name() + " with @Durable, or call ctx.stop() if it is only to end");
-        }
-    }
-
-    @Override
-    public long fencingToken() {
-        checkOwnThread("fencingToken");
-        var persistence = persistence();
-        long token = persistence == null ? 0 : persistence.fencingToken();
-        if (token == 0) {
-            throw new IllegalStateException(path()
-                    + " has no fencing token, because nobody agrees on who owns it: spawn "
-                    + type().name() + ", annotated with @Durable, in a cluster with the scope ClusterScope.replicas(3),"
-                    + " whose consistency is QUORUM unless said otherwise");
-        }
-        return token;
+    public void findUnfinishedWork(Consumer<Boolean> result) {
+        Children.findUnfinishedWork(this, result);
     }
 
     @Override
     public void reconcile(Reconciliation versions) {
-        add(versions);
-    }
-
-    // ---- what else is to be done in its turn
-
-    @Override
-    public void remind(List<String> names) {
-        find(names, found -> {
-            if (found != null) {
-                found.remind();
-            } else {
-                environment().wakeMissing(this, names);
-            }
-        });
+        enqueue(versions);
     }
 
     @Override
     public void deliverBehind(Barrier barrier) {
-        add(barrier);
+        enqueue(barrier);
     }
 
     @Override
-    void handleSystem(SystemMessage message) {
-        switch (message) {
-            case SystemMessage.Run(var task) -> task.run();
-            case SystemMessage.Remind due -> applyToEffects(ActorEffects::wake);
-            case SystemMessage.Look(var seen) -> seen.accept(this);
-            case SystemMessage.Find(var names, var found) -> find(names, found);
-            case SystemMessage.Empty(var drain) -> drain.visited(this);
-            case SystemMessage.Examine(var work) -> work.visited(this);
-            default -> super.handleSystem(message);
-        }
+    public void remind(List<String> names) {
+        CellEffects.wakeDescendant(this, names);
     }
 
     @Override
-    void deliver(Envelope envelope) {
-        switch (envelope) {
-            case Reconciliation versions -> StateMerge.run(this, versions);
-            case Barrier barrier -> barrier.reach();
-            default -> super.deliver(envelope);
+    public void addWatcher(Watcher watcher) {
+        tellSystem(new SystemMessage.Watch(watcher));
+    }
+
+    @Override
+    public void removeWatcher(Watcher watcher) {
+        tellSystem(new SystemMessage.Unwatch(watcher));
+    }
+
+    @Override
+    public void watchedStopped(Watchable watched) {
+        tellSystem(new SystemMessage.WatchedStopped(watched));
+    }
+
+    // ---- callbacks from Persistence
+
+    @Override
+    public void wakeAt(long wakeMillis, OpenJournal journal) {
+        CellEffects.scheduleWakeUp(this, wakeMillis, journal);
+    }
+
+    @Override
+    public Remains beforeDeletion() {
+        return CellEffects.beforeDeletion(this);
+    }
+
+    @Override
+    public void beforeTombstone() {
+        cold().leavesTombstone = true;
+        environment().leavesTombstone(this);
+    }
+
+    @Override
+    public void settleSoon() {
+        tellSystem(SystemMessage.Settled.INSTANCE);
+    }
+
+    @Override
+    public void refused(@Nullable JournalException cause) {
+        if (cause != null) {
+            Supervisor.writeFailed(this, cause);
         }
     }
 
-    /** To a path that was read from a journal, too, if it is this one's. */
+    /** A cell also equals a {@link PathTarget} for its path. */
     @Override
     public boolean equals(@Nullable Object other) {
-        return this == other || other instanceof PathTarget known && known.leadsTo(this);
+        return this == other || other instanceof PathTarget stored && stored.leadsTo(this);
     }
 
     @Override
     public int hashCode() {
-        return hasLastingPath() ? hashOfNames() : System.identityHashCode(this);
+        return hasLastingPath() ? pathHash() : System.identityHashCode(this);
     }
 
     @Override

@@ -1,6 +1,9 @@
 package dev.casty.runtime.cell;
 
+import dev.casty.ActorRef;
+import dev.casty.ActorSystem;
 import dev.casty.codec.Surroundings;
+import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.durable.Persistence;
 import dev.casty.runtime.durable.PersistentActor;
 import dev.casty.runtime.effects.ActorEffects;
@@ -10,11 +13,17 @@ import dev.casty.runtime.effects.Receivers;
 import dev.casty.runtime.effects.ReminderSchedule;
 import dev.casty.runtime.host.Barrier;
 import dev.casty.runtime.host.Effect;
+import dev.casty.runtime.host.HostedActor;
 import dev.casty.runtime.host.Participant;
 import dev.casty.spi.ActorPlan;
 import dev.casty.spi.GeneratedRef;
+import dev.casty.spi.Target;
 import dev.casty.telemetry.MessageInfo;
+import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Connects a durable cell with the {@link ActorEffects} of its current activation. */
@@ -29,37 +38,50 @@ final class CellEffects implements EffectHost {
 
     /** Returns a durable cell's effects, creating them if it has none for its current state. */
     static ActorEffects of(Cell cell, Persistence persistence) {
-        var effects = cell.extras().effects;
+        var effects = cell.cold().effects;
         if (effects == null || !effects.isCurrent()) {
             close(cell, false);
             effects = new ActorEffects(
                     new CellEffects(cell, persistence),
                     cell.environment().effects(),
                     persistence.state().parts());
-            cell.extras().effects = effects;
+            cell.cold().effects = effects;
         }
         return effects;
     }
 
+    static void ifPresent(Cell cell, Consumer<ActorEffects> action) {
+        var cold = cell.coldIfAny();
+        if (cold != null && cold.effects != null) {
+            action.accept(cold.effects);
+        }
+    }
+
     /**
-     * Returns the effects for {@code deliverTo}.
+     * Returns the ref for {@code deliverTo}.
      *
-     * @throws IllegalStateException if the actor is not durable
+     * @throws IllegalStateException if the sender is not durable
      */
-    static ActorEffects forDelivery(Cell cell) {
+    static ActorRef deliveringRef(Cell sender, ActorRef receiver) {
+        forDelivery(sender);
+        var ref = GeneratedRef.of(receiver);
+        return ref.actorType().ref(new DeliveryTarget(sender, ref));
+    }
+
+    private static ActorEffects forDelivery(Cell cell) {
         cell.checkAlive("deliverTo");
         return of(cell, requireDurable(cell, "its deliveries", "send the message without deliverTo"));
     }
 
-    private static Persistence requireDurable(Cell cell, String what, String alternative) {
+    private static Persistence requireDurable(Cell cell, String feature, String alternative) {
         var persistence = cell.persistence();
         if (persistence == null || !cell.plan().durable()) {
             throw new IllegalStateException(cell.path()
                     + (cell.type().durable()
-                            ? " was spawned with durable(false), so nothing keeps " + what + ": leave that out"
-                            : " is not durable, so nothing keeps " + what + ": annotate "
+                            ? " was spawned with durable(false), so it can't persist " + feature + ": remove that option"
+                            : " is not durable, so it can't persist " + feature + ": annotate "
                                     + cell.type().name() + " with @Durable")
-                    + ", or " + alternative + " if it may be lost");
+                    + ", or " + alternative + " if losing it is acceptable");
         }
         return persistence;
     }
@@ -68,8 +90,8 @@ final class CellEffects implements EffectHost {
         cell.checkAlive(method);
         var persistence = requireDurable(cell, "its reminders", "schedule the message with ctx.schedule(...)");
         if (!persistence.wakesActors()) {
-            throw new IllegalStateException("the journal of " + cell.path() + " does not store wake times, so it takes"
-                    + " no reminders: use a FileJournal, or implement OpenJournal.due(...)");
+            throw new IllegalStateException("the journal of " + cell.path() + " does not store wake times, so it can't"
+                    + " hold reminders: use a FileJournal, or implement OpenJournal.due(...)");
         }
         return of(cell, persistence).reminderSchedule();
     }
@@ -80,44 +102,69 @@ final class CellEffects implements EffectHost {
         var parts = persistence == null ? null : persistence.state().partsIfAny();
         if (persistence != null && parts != null && parts.hasEffects()) {
             cell.environment().effects().wakeControl().activated(cell.path());
-            notePendingWork(cell);
+            reportPendingWork(cell);
             of(cell, persistence).started();
         }
     }
 
     /** Ends the retries of the current activation, if it has any. */
     static void close(Cell cell, boolean isMoving) {
-        var all = cell.extrasIfAny();
-        if (all != null && all.effects != null) {
-            all.effects.close(isMoving);
-            all.effects = null;
-            cell.holdUp(false);
+        var cold = cell.coldIfAny();
+        if (cold != null && cold.effects != null) {
+            cold.effects.close(isMoving);
+            cold.effects = null;
+            throttle(cell, false);
+        }
+    }
+
+    /** Pauses or resumes the message handling of a running actor. */
+    private static void throttle(Cell cell, boolean on) {
+        if (cell.is(on ? CellState.RUNNING : CellState.THROTTLED)) {
+            cell.enter(on ? CellState.THROTTLED : CellState.RUNNING);
         }
     }
 
     static PersistentActor.Remains beforeDeletion(Cell cell) {
-        var all = cell.extras();
-        if (all.effects != null) {
-            all.effects.deleted();
+        var cold = cell.cold();
+        if (cold.effects != null) {
+            cold.effects.deleted();
         }
         close(cell, false);
         if (cell.parent() != null) {
-            TopmostParent.of(cell).family().setPendingWork(cell.path(), false);
+            Children.of(StoredSpecs.rootOf(cell)).setPendingWork(cell.path(), false);
             reportReminders(cell, false);
-            return new PersistentActor.Remains(false, TopmostParent.recipeIfEncodable(cell));
+            return new PersistentActor.Remains(false, StoredSpecs.ownIfEncodable(cell));
         }
-        var children = all.children;
+        var children = cold.children;
         return new PersistentActor.Remains(children != null && children.havePendingWork(), null);
     }
 
-    /** Lets the top-level ancestor know whether this actor's reminders or deliveries will have it reactivated. */
-    static void notePendingWork(Cell cell) {
+    /** Passes the wake time of an entry that is being written to the system's waker. */
+    static void scheduleWakeUp(Cell cell, long wakeMillis, OpenJournal journal) {
+        var effects = cell.cold().effects;
+        cell.environment().wakeAt(effects == null ? wakeMillis : effects.nextWakeMillis(wakeMillis), journal);
+        reportPendingWork(cell);
+    }
+
+    /** Implements {@link HostedActor#remind}. Thread-safe. */
+    static void wakeDescendant(Cell ancestor, List<String> names) {
+        Children.find(ancestor, names, found -> {
+            if (found != null) {
+                found.tellSystem(SystemMessage.Remind.INSTANCE);
+            } else {
+                ancestor.environment().wakeMissing(ancestor, names);
+            }
+        });
+    }
+
+    /** Reports to the top-level ancestor whether this actor's reminders or deliveries will reactivate it. */
+    private static void reportPendingWork(Cell cell) {
         var persistence = cell.persistence();
         var parts = persistence == null || cell.parent() == null
                 ? null
                 : persistence.state().partsIfAny();
         if (parts != null) {
-            TopmostParent.of(cell).family().setPendingWork(cell.path(), parts.hasPendingWork());
+            Children.of(StoredSpecs.rootOf(cell)).setPendingWork(cell.path(), parts.hasPendingWork());
             if (parts.hasReminders()) {
                 reportReminders(cell, parts.hasPendingReminder());
             }
@@ -128,31 +175,29 @@ final class CellEffects implements EffectHost {
      * A local ancestor stores which descendants have reminders. It may be deleted in a later run that has not spawned
      * them, and must then leave a tombstone. The cluster needs none, because it never creates an actor without a state.
      */
-    private static void reportReminders(Cell child, boolean hasSome) {
-        var top = TopmostParent.of(child);
-        var effects = child.extras().effects;
-        if (top.hasWholePath() || !top.plan().durable() || effects != null && !effects.isNewReport(hasSome)) {
+    private static void reportReminders(Cell child, boolean hasReminders) {
+        var root = StoredSpecs.rootOf(child);
+        var effects = child.cold().effects;
+        if (root.isClustered() || !root.plan().durable() || effects != null && !effects.isNewReport(hasReminders)) {
             return;
         }
         var path = child.path();
-        top.tellSystem(new SystemMessage.Run(() -> {
-            var persistence = top.persistence();
-            if (persistence != null && persistence.isLoaded() && !top.isStopped()) {
-                of(top, persistence).descendantHasReminders(path, hasSome);
+        root.runInTurn(() -> {
+            var persistence = root.persistence();
+            if (persistence != null && persistence.isLoaded() && !root.isStopped()) {
+                of(root, persistence).descendantHasReminders(path, hasReminders);
             }
-        }));
+        });
     }
 
     @Override
     public Status status() {
-        if (cell.is(LivingCell.State.STARTING)) {
-            return Status.STARTING;
-        } else if (cell.is(LivingCell.State.HELD_UP)) {
-            return Status.HELD_UP;
-        } else if (cell.is(LivingCell.State.RUNNING)) {
-            return cell.instanceIfAny() == null ? Status.DORMANT : Status.RUNNING;
-        }
-        return Status.SUSPENDED;
+        return switch (cell.state()) {
+            case STARTING -> Status.STARTING;
+            case THROTTLED -> Status.HELD_UP;
+            case RUNNING -> cell.instanceIfAny() == null ? Status.DORMANT : Status.RUNNING;
+            default -> Status.SUSPENDED;
+        };
     }
 
     @Override
@@ -182,7 +227,7 @@ final class CellEffects implements EffectHost {
 
     @Override
     public byte @Nullable [] recipe() {
-        return TopmostParent.recipe(cell);
+        return StoredSpecs.own(cell);
     }
 
     @Override
@@ -192,35 +237,35 @@ final class CellEffects implements EffectHost {
 
     @Override
     public void runInTurn(Runnable task) {
-        cell.tellSystem(new SystemMessage.Run(task));
+        cell.runInTurn(task);
     }
 
     @Override
     public void enqueueFirst(EffectMessage message) {
-        cell.bringBack(message);
+        cell.ensureStash().addUnstashed(message);
     }
 
     @Override
     public void enqueueLast(Barrier barrier) {
-        cell.add(barrier);
+        cell.enqueue(barrier);
     }
 
     @Override
     public void holdUp(boolean on) {
 
-        cell.holdUp(on && cell.instanceIfAny() != null);
+        throttle(cell, on && cell.instanceIfAny() != null);
     }
 
     @Override
     public void wake() {
-        cell.remind();
+        cell.tellSystem(SystemMessage.Remind.INSTANCE);
     }
 
     @Override
     public Runnable reactivation() {
-        var top = TopmostParent.of(cell);
-        if (top.hasWholePath()) {
-            var clustered = (Participant) top.target();
+        var root = StoredSpecs.rootOf(cell);
+        if (root.isClustered()) {
+            var clustered = (Participant) root.target();
             return () -> clustered.deliver(new Barrier(() -> {}));
         }
         var environment = cell.environment();
@@ -230,16 +275,60 @@ final class CellEffects implements EffectHost {
 
     @Override
     public void commit(@Nullable Effect then) {
-        boolean isRunning = cell.is(LivingCell.State.RUNNING) || cell.is(LivingCell.State.HELD_UP);
         try {
-            persistence.commit(isRunning ? cell.instanceIfAny() : null, then);
+            persistence.commit(cell.isRunning() ? cell.instanceIfAny() : null, then);
         } catch (RuntimeException e) { // from a codec, or from a @SaveState method
-            cell.fail(e, null);
+            Supervisor.fail(cell, e);
         }
     }
 
     @Override
     public Object observe(MessageInfo.Kind kind, Object message) {
         return Objects.requireNonNullElse(cell.observe(kind, message), message);
+    }
+
+    /** The target of a {@code deliverTo} ref, which puts each message into the sender's outbox. */
+    private static final class DeliveryTarget implements Target {
+        private final Cell sender;
+        private final GeneratedRef receiver;
+
+        DeliveryTarget(Cell sender, GeneratedRef receiver) {
+            this.sender = sender;
+            this.receiver = receiver;
+        }
+
+        @Override
+        public void tell(Object message) {
+            var effects = forDelivery(sender);
+            if (!sender.isHolding()) {
+                throw new IllegalStateException(sender.path() + " must use deliverTo only in its handlers and hooks");
+            }
+            effects.deliver(receiver, Objects.requireNonNull(message, "message"));
+        }
+
+        @Override
+        public @Nullable Object ask(Object message, @Nullable Duration timeout) {
+            throw noReply();
+        }
+
+        @Override
+        public <T extends @Nullable Object> CompletableFuture<T> askAsync(Object message, @Nullable Duration timeout) {
+            throw noReply();
+        }
+
+        private UnsupportedOperationException noReply() {
+            return new UnsupportedOperationException("a delivery can't be asked, because its sender may restart before"
+                    + " the reply: have " + receiver + " deliver a message back, or ask it without deliverTo");
+        }
+
+        @Override
+        public String path() {
+            return receiver.path();
+        }
+
+        @Override
+        public ActorSystem system() {
+            return receiver.target().system();
+        }
     }
 }

@@ -1,6 +1,5 @@
 package dev.casty.runtime.cell;
 
-import dev.casty.Behavior;
 import dev.casty.inspect.ActorReport.Failure;
 import dev.casty.inspect.ActorReport.Timer;
 import dev.casty.inspect.ActorSummary;
@@ -9,68 +8,63 @@ import dev.casty.runtime.host.Wording;
 import dev.casty.runtime.insight.ReadableState;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is to be known of one actor: first what any thread may see, then what the actor has to be asked for.
+ * The details of one actor that the inspector can only read during the actor's turn. The static methods also provide
+ * the details that any thread may read.
  *
- * @param behaviors its behaviours, the lowest first
- * @param stashed how many messages are put aside
+ * @param behaviors the names of its behaviors, from the bottom of the stack to the top
+ * @param stashed the number of stashed messages
  * @param state its fields
- * @param stateNote why there is no state, or not all of it
+ * @param stateNote the reason why the state is missing or incomplete
  */
 public record CellInspection(
         List<String> behaviors, int stashed, List<Timer> timers, List<StateField> state, String stateNote) {
-    /** Of an actor that had no turn. */
+    /** The result for an actor that did not get a turn in time. */
     public static final CellInspection NONE = new CellInspection(List.of(), 0, List.of(), List.of(), "");
 
-    /** Looks at an actor in its next turn, unless the future is done by then. */
+    /** Inspects an actor in its next turn, unless the future is already complete by then. */
     public static void request(Cell actor, CompletableFuture<CellInspection> result) {
-        Consumer<Cell> look = each -> {
+        actor.runInTurn(() -> {
             if (!result.isDone()) {
-                result.complete(of(each));
+                result.complete(of(actor));
             }
-        };
-        actor.tellSystem(new SystemMessage.Look(look));
+        });
     }
 
-    /** Runs something short between two messages of an actor. */
+    /** Runs a short task on the actor's thread, between two messages. */
     public static void inTurn(Cell actor, Runnable task) {
-        actor.tellSystem(new SystemMessage.Look(any -> task.run()));
+        actor.runInTurn(task);
     }
 
     private static CellInspection of(Cell actor) {
         try {
             return read(actor);
-        } catch (RuntimeException | StackOverflowError e) { // of the program's own code, which may write its state
-            return new CellInspection(List.of(), 0, List.of(), List.of(), "it can't be shown: " + Wording.describe(e));
+        } catch (RuntimeException | StackOverflowError e) { // from application code that encodes the state
+            return new CellInspection(List.of(), 0, List.of(), List.of(), "the state can't be shown: " + Wording.describe(e));
         }
     }
 
     private static CellInspection read(Cell actor) {
-        var all = actor.extrasIfAny();
+        var cold = actor.coldIfAny();
         var instance = actor.instanceIfAny();
         var type = actor.type().state();
-        var timers = all == null ? null : all.timers;
-        var stash = all == null ? null : all.stash;
+        var timers = cold == null ? null : cold.timers;
+        var stash = cold == null ? null : cold.stash;
         return new CellInspection(
-                actor.behaviors().stream().map(CellInspection::nameOf).toList(),
+                actor.behaviors().stream().map(Wording::name).toList(),
                 stash == null ? 0 : stash.size(),
                 timers == null ? List.of() : timers.report(),
                 type == null || instance == null
                         ? List.of()
                         : ReadableState.of(type, instance, actor.type().sensitive()),
-                noteOn(actor, instance));
+                stateNoteOf(actor, instance));
     }
 
-    private static String nameOf(Behavior behavior) {
-        return Wording.name(behavior);
-    }
-
-    private static String noteOn(Cell actor, @Nullable Object instance) {
+    private static String stateNoteOf(Cell actor, @Nullable Object instance) {
         if (instance == null) {
-            return "there is no instance of it at this moment";
+            return "the actor currently has no instance";
         }
         return actor.type().durable() ? "" : "only the state of @Durable classes can be read";
     }
@@ -78,13 +72,13 @@ public record CellInspection(
     // ---- any thread
 
     /**
-     * What a list says of an actor.
+     * Returns the actor's row in a listing.
      *
-     * @param isHandling whether it runs at this moment
+     * @param isHandling whether a handler of the actor is running
      */
     public static ActorSummary summary(Cell actor, boolean isHandling) {
         var current = isHandling ? actor.current() : null;
-        var children = ActorTree.childrenOf(actor);
+        var children = Children.ifAny(actor);
         return new ActorSummary(
                 actor.path(),
                 actor.type().name(),
@@ -94,26 +88,25 @@ public record CellInspection(
                 children != null && !children.isEmpty());
     }
 
-    /** How many messages are in its mailbox, without the one at hand. */
+    /** Returns the number of messages in the mailbox, excluding the current message. */
     public static int waiting(Cell actor, boolean isHandling) {
-        if (actor.extrasIfAny() == null && actor.isResting()) {
+        if (actor.coldIfAny() == null && actor.isIdle()) {
             return 0;
         }
-        int waiting = actor.waiting(ActorSummary.MOST_COUNTED);
+        int waiting = actor.mailboxSize(ActorSummary.MOST_COUNTED);
         return isHandling && waiting > 0 && !actor.isBounded() && actor.current() != null ? waiting - 1 : waiting;
     }
 
-    /** The bound of its mailbox; 0 if it has none. */
+    /** Returns the mailbox's capacity, or 0 if it is unbounded. */
     public static int capacity(Cell actor) {
-        var all = actor.extrasIfAny();
-        var bounded = all == null ? null : all.bounded;
+        var cold = actor.coldIfAny();
+        var bounded = cold == null ? null : cold.bounded;
         return bounded == null ? 0 : bounded.capacity();
     }
 
-    /** From what it has not recovered; null if there is nothing. */
+    /** Returns the failure that the actor has not recovered from, or null. */
     public static @Nullable Failure failure(Cell actor) {
-        var all = actor.extrasIfAny();
-        var last = all == null ? null : all.lastFailure;
+        var last = Supervisor.lastFailure(actor);
         if (last == null) {
             return null;
         }
@@ -121,7 +114,7 @@ public record CellInspection(
         return new Failure(Wording.describe(last.cause()), message == null ? "" : Wording.name(message));
     }
 
-    /** Whether a text, in small letters, is in its path or its class. */
+    /** Whether the actor's path or class name contains the text, ignoring case. */
     public static boolean matches(Cell actor, String parent, String text) {
         var name = actor.nameIfAny();
         var path = parent + (name != null && name.indexOf('/') >= 0 ? name : "/" + (name == null ? "$" : name));

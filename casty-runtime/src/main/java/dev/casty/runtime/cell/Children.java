@@ -1,92 +1,245 @@
 package dev.casty.runtime.cell;
 
+import dev.casty.ActorSpec;
 import dev.casty.annotation.MultiChildStrategy;
+import dev.casty.runtime.host.HostedActor;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The children of a cell, in the order in which they were spawned. For the cell's own thread, but for {@link #named} and {@link #visit};
- * others who look at {@link #all} may miss some.
+ * The children of an actor that have not stopped, in spawn order. The list is linked through fields of the cells, so
+ * adding a child allocates no node and removing one needs no search. Only the parent's thread modifies it.
  */
 final class Children {
+    private final Cell parent;
+    /** Excludes anonymous children, and stopping children whose name a successor has taken. */
     private final Map<String, Cell> byName = new ConcurrentHashMap<>();
-    /** All that have not stopped: those with a name, those without, and those whose name a successor has already. */
-    private final Siblings living = new Siblings();
 
+    private @Nullable Cell first;
+    private @Nullable Cell last;
     /** For a top-level actor, the paths of the descendants that have reminders or pending deliveries. */
     private @Nullable Set<String> withPendingWork;
 
-    @Nullable
-    Cell named(String name) {
-        return byName.get(name);
+    private Children(Cell parent) {
+        this.parent = parent;
+    }
+
+    /** Returns the cell's children, creating the list on first use. */
+    static Children of(Cell parent) {
+        var cold = parent.cold();
+        var children = cold.children;
+        if (children == null) {
+            children = new Children(parent);
+            cold.children = children;
+        }
+        return children;
+    }
+
+    /** Thread-safe. */
+    static @Nullable Children ifAny(Cell parent) {
+        var cold = parent.coldIfAny();
+        return cold == null ? null : cold.children;
+    }
+
+    /** Returns a snapshot of the children. On any thread but the parent's, it may be incomplete. */
+    static List<Cell> list(Cell parent) {
+        var children = ifAny(parent);
+        return children == null ? List.of() : from(children.first);
+    }
+
+    private static List<Cell> from(@Nullable Cell start) {
+        var cells = new ArrayList<Cell>();
+        for (var cell = start; cell != null; cell = cell.nextSibling) {
+            cells.add(cell);
+        }
+        return cells;
+    }
+
+    /** Asks all children to stop. Returns true if there are none to wait for. */
+    static boolean stopAll(Cell parent) {
+        var children = list(parent);
+        children.forEach(child -> child.tellSystem(SystemMessage.Stop.INSTANCE));
+        return children.isEmpty();
+    }
+
+    /** Returns the child with this name, and spawns it if it is missing, stopping, or only a placeholder. */
+    Cell getOrSpawn(String name, ActorSpec<?> spec) {
+        var existing = byName.get(name);
+        if (existing != null && existing.isPlaceholder()) {
+            existing.requestStop();
+        }
+        if (existing != null && !existing.endsSoon()) {
+            return existing;
+        }
+        var child = new Cell(parent.environment(), parent, name, spec);
+        start(child, existing);
+        return child;
+    }
+
+    /** Adds a child, which starts once its predecessor with the same name has stopped. */
+    void start(Cell child, @Nullable Cell predecessor) {
+        add(child);
+        if (predecessor == null) {
+            child.start();
+        } else {
+            child.startAfter(predecessor);
+        }
     }
 
     void add(Cell child) {
         if (child.isNamed()) {
             byName.put(child.name(), child);
         }
-        living.add(child);
+        child.previousSibling = last;
+        if (last == null) {
+            first = child;
+        } else {
+            last.nextSibling = child;
+        }
+        last = child;
     }
 
     void remove(Cell child) {
         if (child.isNamed()) {
             byName.remove(child.name(), child);
         }
-        living.remove(child);
+        var previous = child.previousSibling;
+        var next = child.nextSibling;
+        if (previous == null) {
+            first = next;
+        } else {
+            previous.nextSibling = next;
+        }
+        if (next == null) {
+            last = previous;
+        } else {
+            next.previousSibling = previous;
+        }
+        child.previousSibling = null;
+        child.nextSibling = null;
     }
 
+    /** Whether a cell that was spawned by this parent is still in the list. */
     boolean contains(Cell child) {
-        return living.contains(child);
+        return child.previousSibling != null || first == child;
     }
 
     boolean isEmpty() {
-        return living.isEmpty();
+        return first == null;
     }
 
-    /** Goes through those that have not stopped. Any thread. */
-    void visit(Consumer<Cell> visitor) {
-        byName.values().forEach(visitor);
-        living.visit(each -> {
-            if (!each.isNamed()) {
-                visitor.accept(each);
-            }
-        });
-    }
-
-    List<Cell> all() {
-        return living.all();
-    }
-
-    /** Who restarts when {@code failed} does, itself among them. */
+    /** Returns the children that restart when the given child fails, including that child. */
     List<Cell> affectedBy(Cell failed, MultiChildStrategy strategy) {
         return switch (strategy) {
             case ONE_FOR_ONE -> List.of(failed);
-            case ONE_FOR_ALL -> all();
-            case REST_FOR_ONE -> living.from(failed);
+            case ONE_FOR_ALL -> from(first);
+            case REST_FOR_ONE -> from(failed);
         };
     }
 
-    /** Any thread. */
-    synchronized void setPendingWork(String descendant, boolean hasSome) {
-        var paths = withPendingWork;
-        if (paths == null && hasSome) {
-            paths = new HashSet<>();
-            withPendingWork = paths;
+    // ---- any thread
+
+    static @Nullable Cell named(Cell parent, String name) {
+        var children = ifAny(parent);
+        return children == null ? null : children.byName.get(name);
+    }
+
+    /** Passes the descendant at a relative path, or null, to {@code found}, either now or soon on another thread. */
+    static void find(Cell ancestor, List<String> names, Consumer<@Nullable Cell> found) {
+        if (names.isEmpty()) {
+            found.accept(ancestor);
+            return;
         }
-        if (paths != null && hasSome) {
-            paths.add(descendant);
-        } else if (paths != null) {
-            paths.remove(descendant);
+        var child = named(ancestor, names.getFirst());
+        if (child != null) {
+            find(child, names.subList(1, names.size()), found);
+        } else if (ancestor.isOnOwnThread()) {
+            found.accept(null);
+        } else {
+            // An actor that has just started may be about to spawn the child.
+            ancestor.runInTurn(() -> find(ancestor, names, found));
+        }
+    }
+
+    /** Visits the children. If a concurrent removal cuts the list, the rest is visited from the other end. */
+    void visit(Consumer<Cell> visitor) {
+        byName.values().forEach(visitor);
+        Cell reached = null;
+        Cell previous = null;
+        for (var cell = first; cell != null; cell = cell.nextSibling) {
+            visitIfAnonymous(cell, visitor);
+            previous = reached;
+            reached = cell;
+        }
+        for (var cell = last; cell != null && cell != reached && cell != previous; cell = cell.previousSibling) {
+            visitIfAnonymous(cell, visitor);
+        }
+    }
+
+    private static void visitIfAnonymous(Cell cell, Consumer<Cell> visitor) {
+        if (!cell.isNamed()) {
+            visitor.accept(cell);
+        }
+    }
+
+    synchronized void setPendingWork(String descendant, boolean hasPendingWork) {
+        if (hasPendingWork) {
+            if (withPendingWork == null) {
+                withPendingWork = new HashSet<>();
+            }
+            withPendingWork.add(descendant);
+        } else if (withPendingWork != null) {
+            withPendingWork.remove(descendant);
         }
     }
 
     /** Whether a descendant, running or not, will have the top-level actor reactivated. */
     synchronized boolean havePendingWork() {
         return withPendingWork != null && !withPendingWork.isEmpty();
+    }
+
+    /** Implements {@link HostedActor#findUnfinishedWork}. The callback must be fast. */
+    static void findUnfinishedWork(Cell root, Consumer<Boolean> result) {
+        var search = new UnfinishedWorkSearch(result);
+        search.visit(root);
+        search.countDown();
+    }
+
+    /** Checks each actor of a subtree in its own turn, and therefore waits for running handlers. */
+    private static final class UnfinishedWorkSearch {
+        private final AtomicInteger pending = new AtomicInteger(1);
+        private final Consumer<Boolean> result;
+        private volatile boolean found;
+
+        UnfinishedWorkSearch(Consumer<Boolean> result) {
+            this.result = result;
+        }
+
+        void visit(Cell cell) {
+            pending.incrementAndGet();
+            cell.runInTurn(() -> {
+                list(cell).forEach(this::visit);
+                var cold = cell.coldIfAny();
+                // A top-level actor's messages are forwarded to its successor, but a child's would be lost.
+                if (cold != null && cold.hasOutstandingCalls()
+                        || cell.parent() != null && (cell.hasMessages() || cell.hasUnstashed())) {
+                    found = true;
+                }
+                countDown();
+            });
+        }
+
+        void countDown() {
+            if (pending.decrementAndGet() == 0) {
+                result.accept(found);
+            }
+        }
     }
 }

@@ -2,6 +2,7 @@ package dev.casty.runtime.cell;
 
 import dev.casty.SystemEvent;
 import dev.casty.runtime.ask.FutureAsk;
+import dev.casty.runtime.behavior.BehaviorStack;
 import dev.casty.runtime.durable.Incarnation;
 import dev.casty.runtime.mailbox.Envelope;
 import dev.casty.runtime.telemetry.ObservedMessage;
@@ -11,22 +12,21 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an actor goes on with, on its own thread, when something asynchronous is done.
+ * The mailbox entry that runs the callbacks of {@code ctx.pipeToSelf} on the actor's thread once the stage completes.
+ * The name of this class appears in message metrics.
  *
- * @param <R> the actor's ref
- * @param <T> the result
+ * @param <R> the actor's ref type
+ * @param <T> the stage's result type
  */
 final class Continuation<R, T extends @Nullable Object> extends Envelope implements FutureAsk.Continued {
     private final Cell cell;
     private final BiConsumer<R, T> done;
     private final BiConsumer<R, Throwable> failed;
-    /** Whose fields the callbacks may know; null if there is no state that one could lose. */
-    private final @Nullable Incarnation begunBy;
+    /** The instance whose fields the callbacks may have captured, or null if the actor is not durable. */
+    private final @Nullable Incarnation creator;
 
-    /** What listeners are told of it; null if nobody listens. */
     private final @Nullable ObservedMessage observed;
-
-    /** The result, or the failure. */
+    /** The stage's result or exception. */
     private @Nullable Object outcome;
 
     private boolean hasFailed;
@@ -36,19 +36,19 @@ final class Continuation<R, T extends @Nullable Object> extends Envelope impleme
         this.done = done;
         this.failed = failed;
         var persistence = cell.persistence();
-        begunBy = persistence == null ? null : persistence.formerInstances().running(cell.instance());
+        creator = persistence == null ? null : persistence.formerInstances().running(cell.instance());
         observed = cell.observe(MessageInfo.Kind.CONTINUATION, "");
     }
 
-    /** It is done: the actor's turn. Any thread, once. */
+    /** Enqueues this continuation. Called once, on any thread. */
     @Override
     public void goOn(@Nullable Object reply, @Nullable Throwable thrown) {
         hasFailed = thrown != null;
-        outcome = thrown == null ? reply : ReplyingCell.unwrap(thrown);
+        outcome = thrown == null ? reply : Replier.unwrap(thrown);
         if (observed != null) {
             observed.arrives(message());
         }
-        cell.add(this);
+        cell.enqueue(this);
     }
 
     @Nullable
@@ -56,29 +56,29 @@ final class Continuation<R, T extends @Nullable Object> extends Envelope impleme
         return observed;
     }
 
-    /** On the actor's thread, which may have made another instance meanwhile: the callbacks know the fields of the former one. */
-    void resume() {
+    /** Runs the callback. If the actor has restarted, the callback still refers to the previous instance's fields. */
+    void runInTurn() {
         var persistence = cell.persistence();
-        if (persistence == null || begunBy == null || begunBy.instance() == cell.instance()) {
-            run();
+        if (persistence == null || creator == null || creator.instance() == cell.instance()) {
+            runCallback();
             return;
         }
-        var before = cell.behaving();
-        var change = persistence.formerInstances().run(begunBy, this::run);
-        if (change == null) {
-            cell.behave(BehaviorStack.adopt(
-                    cell.behaving(),
+        var before = cell.behaviorStack();
+        var lostChange = persistence.formerInstances().run(creator, this::runCallback);
+        if (lostChange == null) {
+            cell.behaviorStack(BehaviorStack.rebind(
+                    cell.behaviorStack(),
                     before,
-                    each -> persistence.formerInstances().remake(each, cell.instance())));
+                    behavior -> persistence.formerInstances().remake(behavior, cell.instance())));
         } else {
-            // No failure: this instance is as it was, and a restart would make a former one of it as well.
-            cell.behave(before);
-            cell.publish(new SystemEvent.HookFailed(cell.path(), "ctx.pipeToSelf", change));
+            // Not a failure: the current instance is intact, and a restart would make its continuations stale too.
+            cell.behaviorStack(before);
+            cell.publish(new SystemEvent.HookFailed(cell.path(), "ctx.pipeToSelf", lostChange));
         }
     }
 
-    @SuppressWarnings({"unchecked", "NullAway"}) // its own ref, and a result of T, null or not
-    private void run() {
+    @SuppressWarnings({"unchecked", "NullAway"}) // the actor's own ref, and a T that may be null
+    private void runCallback() {
         var self = (R) cell.ref();
         if (hasFailed) {
             failed.accept(self, (Throwable) outcome);
@@ -87,7 +87,7 @@ final class Continuation<R, T extends @Nullable Object> extends Envelope impleme
         }
     }
 
-    /** The result, or the failure; shown where the actor has stopped before. */
+    /** Returns the outcome, which appears in the dead letter if the actor has already stopped. */
     @Override
     public Object message() {
         return Objects.requireNonNullElse(outcome, "null");

@@ -1,13 +1,25 @@
 package dev.casty.runtime.cell;
 
+import dev.casty.ActorSpec;
 import dev.casty.runtime.ask.DeliveredMessage;
 import dev.casty.runtime.host.Barrier;
+import dev.casty.runtime.host.Effect;
+import dev.casty.runtime.host.ForwardingAddress;
+import dev.casty.runtime.host.PendingAsk;
 import dev.casty.runtime.host.Reconciliation;
+import dev.casty.runtime.host.Watcher;
+import dev.casty.runtime.timer.ReceiveTimeout;
 import dev.casty.spi.ActorType;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
-/** The behavior of a cell without an instance; see {@link Reactivation}. On the cell's thread unless noted otherwise. */
+/**
+ * Runs a cell that the runtime has created from stored data while it has no actor instance: the cell only does the
+ * bookkeeping for deliveries, and then stops. See {@link Reactivation}.
+ */
 final class Dormancy {
     /** How long the cell waits for the message for which it was reactivated. */
     private static final long LINGER_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -16,7 +28,7 @@ final class Dormancy {
 
     private Dormancy() {}
 
-    static void begin(Cell cell) {
+    static void start(Cell cell) {
         CellEffects.start(cell);
         checkLater(cell, LINGER_NANOS);
     }
@@ -31,45 +43,45 @@ final class Dormancy {
                 }
             }
             case Barrier barrier -> barrier.reach();
-            case ReceiveTimeout timeout -> cell.deliver(timeout);
-            case Reconciliation versions -> cell.refuse(versions);
-            // A local ref ends with its incarnation, but a clustered one means whichever actor has the name.
+            case ReceiveTimeout timeout -> HandlerInvoker.handleInternal(cell, timeout);
+            case Reconciliation versions -> cell.reject(versions);
+            // A local ref ends with its incarnation, but a clustered ref addresses the name.
             default -> {
-                if (cell.hasWholePath()) {
+                if (cell.isClustered()) {
                     reviveFor(cell, element);
                 } else {
-                    cell.refuse(element);
+                    cell.reject(element);
                 }
             }
         }
     }
 
     private static void reviveFor(Cell cell, Object element) {
-        var reactivation = Objects.requireNonNull(cell.extras().reactivation, "reactivation");
+        var reactivation = Objects.requireNonNull(cell.cold().reactivation, "reactivation");
         if (reactivation.isPlaceholder()) {
-            cell.refuse(element);
+            cell.reject(element);
         } else {
             reactivation.revive();
-            cell.bringBack(element);
-            cell.startInstance();
+            cell.ensureStash().addUnstashed(element);
+            Lifecycle.activate(cell);
         }
     }
 
     private static void checkLater(Cell cell, long nanos) {
         cell.environment().scheduler().schedule(nanos, () -> {
-            if (cell.is(LivingCell.State.RUNNING)) {
-                cell.tellSystem(new SystemMessage.Run(() -> check(cell)));
+            if (cell.is(CellState.RUNNING)) {
+                cell.runInTurn(() -> stopIfDone(cell));
             }
         });
     }
 
-    private static void check(Cell cell) {
+    private static void stopIfDone(Cell cell) {
         var persistence = cell.persistence();
         var parts = persistence == null ? null : persistence.state().partsIfAny();
-        if (!cell.is(LivingCell.State.RUNNING) || cell.instanceIfAny() != null) {
+        if (!cell.is(CellState.RUNNING) || cell.instanceIfAny() != null) {
             return;
         } else if (cell.hasMessages()
-                || !cell.livingChildren().isEmpty()
+                || !Children.list(cell).isEmpty()
                 || parts != null && parts.hasOutbox() && parts.outbox().hasUnfinishedWork()) {
             checkLater(cell, BUSY_CHECK_NANOS);
             return;
@@ -79,20 +91,98 @@ final class Dormancy {
             CellEffects.close(cell, false);
             persistence.removeTombstone();
         }
-        if (cell.hasWholePath()) {
-            cell.extras().passivated = persistence != null && persistence.isTombstone();
-            cell.enter(LivingCell.State.FAILED); // takes no more messages, which the host forwards
+        if (cell.isClustered()) {
+            cell.cold().passivated = persistence != null && persistence.isTombstone();
+            cell.enter(CellState.FAILED); // takes no more messages, which the host forwards
             cell.environment().release(cell);
         } else {
-            cell.stop();
+            Lifecycle.stop(cell);
         }
     }
 
-    /** Adds a placeholder below a parent, unless it has a child of that name. */
-    static void addPlaceholder(Cell parent, String name, ActorType<?, ?> type) {
-        var existing = parent.child(name);
+    // ---- any thread
+
+    /** Adds a placeholder at a relative path, unless an actor is running there. */
+    static void addPlaceholder(Cell ancestor, List<String> names, ActorType<?, ?> type, Consumer<Boolean> done) {
+        Children.find(ancestor, names.subList(0, names.size() - 1), parent -> {
+            if (parent == null) {
+                done.accept(false);
+            } else {
+                parent.runInTurn(() -> {
+                    addPlaceholder(parent, names.getLast(), type);
+                    done.accept(true);
+                });
+            }
+        });
+    }
+
+    private static void addPlaceholder(Cell parent, String name, ActorType<?, ?> type) {
+        var existing = Children.named(parent, name);
         if (parent.isAlive() && (existing == null || existing.endsSoon())) {
-            parent.addChild(Cell.child(parent, name, Reactivation.placeholder(type)), existing);
+            var reactivation = Reactivation.placeholder(type);
+            var child = new Cell(parent.environment(), parent, name, reactivation.spec());
+            child.cold().reactivation = reactivation;
+            Children.of(parent).start(child, existing);
+        }
+    }
+
+    /** A passivated cell is always adopted, since its next activation uses the spec of the latest spawn. */
+    static boolean adopt(Cell cell, ActorSpec<?> spec) {
+        var cold = cell.coldIfAny();
+        return cold == null
+                || cold.reactivation == null
+                || cold.reactivation.adopt(spec, cell.surroundings())
+                || cell.is(CellState.PASSIVATED);
+    }
+
+    static void replace(Cell cell, Cell successor) {
+        if (cell.type().standsFor() == successor.type().standsFor()) {
+            cell.retire(new Replacement(successor));
+        } else {
+            cell.requestStop();
+        }
+    }
+
+    /** Forwards the messages of a reactivated cell to the cell that a spawn has replaced it with. */
+    record Replacement(Cell cell) implements ForwardingAddress {
+        @Override
+        public void forward(Object element) {
+            cell.enqueue(element);
+        }
+
+        @Override
+        public String path() {
+            return cell.path();
+        }
+
+        @Override
+        public void deliver(Object element) {
+            cell.deliver(element);
+        }
+
+        @Override
+        public void deadLetter(Object message, String reason) {
+            cell.deadLetter(message, reason);
+        }
+
+        @Override
+        public @Nullable PendingAsk waitsIn() {
+            return cell.waitsIn();
+        }
+
+        @Override
+        public void whenSafe(Effect effect) {
+            cell.afterOwnCommit(effect);
+        }
+
+        @Override
+        public void addWatcher(Watcher watcher) {
+            cell.addWatcher(watcher);
+        }
+
+        @Override
+        public void removeWatcher(Watcher watcher) {
+            cell.removeWatcher(watcher);
         }
     }
 }

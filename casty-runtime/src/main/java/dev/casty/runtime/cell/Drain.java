@@ -6,11 +6,11 @@ import java.util.Collection;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Finds out when actors, and all below them, have handled what was sent to them before, and what they have sent then is on its way.
- * An actor that hangs, or backs off with mail, holds it up.
+ * Detects when a set of actors and their descendants have handled all messages sent to them so far, and have released
+ * the messages that they sent in response. An actor that hangs, or backs off with a non-empty mailbox, delays it.
  */
 public final class Drain {
-    private final AtomicInteger left = new AtomicInteger(1);
+    private final AtomicInteger pending = new AtomicInteger(1);
     private final Runnable done;
     private volatile boolean hasFoundMail;
 
@@ -18,57 +18,53 @@ public final class Drain {
         this.done = done;
     }
 
-    /** Begins. {@code done} is called once, on any thread, and must be short. */
+    /** Starts draining. {@code done} is called once, on any thread, and must be fast. */
     public static Drain of(Collection<Cell> actors, Runnable done) {
         var drain = new Drain(done);
         actors.forEach(drain::visit);
-        drain.leave();
+        drain.countDown();
         return drain;
     }
 
-    /** Whether a message waited anywhere. If none did, nothing comes of any either. */
+    /** Whether any mailbox contained a message. If none did, the drain has caused no further messages either. */
     public boolean hasFoundMail() {
         return hasFoundMail;
     }
 
-    /** Whether all of it has been handled. */
     public boolean isDone() {
-        return left.get() == 0;
+        return pending.get() == 0;
     }
 
     private void visit(Cell actor) {
-        left.incrementAndGet();
-        actor.tellSystem(new SystemMessage.Empty(this));
-    }
-
-    /** On the actor's thread, between two messages. */
-    void visited(Cell actor) {
-        actor.livingChildren().forEach(this::visit);
-        if (actor.hasMessages() || actor.hasUnstashed()) {
-            hasFoundMail = true;
-            actor.add(new Barrier(() -> leaveWhenSafe(actor)));
-        } else {
-            leaveWhenSafe(actor);
-        }
-    }
-
-    /** What a durable actor has sent waits for its journal. */
-    private void leaveWhenSafe(Cell actor) {
-        actor.whenOwnIsSafe(new Effect() {
-            @Override
-            public void release() {
-                leave();
-            }
-
-            @Override
-            public void refuse(String reason, Throwable cause) {
-                leave();
+        pending.incrementAndGet();
+        actor.runInTurn(() -> {
+            Children.list(actor).forEach(this::visit);
+            if (actor.hasMessages() || actor.hasUnstashed()) {
+                hasFoundMail = true;
+                actor.enqueue(new Barrier(() -> countDownAfterCommit(actor)));
+            } else {
+                countDownAfterCommit(actor);
             }
         });
     }
 
-    private void leave() {
-        if (left.decrementAndGet() == 0) {
+    /** The messages that a durable actor has sent wait for its journal. */
+    private void countDownAfterCommit(Cell actor) {
+        actor.afterOwnCommit(new Effect() {
+            @Override
+            public void release() {
+                countDown();
+            }
+
+            @Override
+            public void refuse(String reason, Throwable cause) {
+                countDown();
+            }
+        });
+    }
+
+    private void countDown() {
+        if (pending.decrementAndGet() == 0) {
             done.run();
         }
     }

@@ -1,51 +1,34 @@
 package dev.casty.runtime.cell;
 
 import dev.casty.ActorSystem;
-import dev.casty.Provisions;
 import dev.casty.codec.Surroundings;
 import dev.casty.journal.OpenJournal;
-import dev.casty.runtime.ask.AskerSystem;
-import dev.casty.runtime.dispatch.Dispatcher;
 import dev.casty.runtime.effects.SystemEffects;
-import dev.casty.runtime.event.EventBus;
-import dev.casty.runtime.telemetry.Listeners;
-import dev.casty.runtime.time.Scheduler;
+import dev.casty.runtime.send.SenderSystem;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Target;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** What a cell needs of its system. */
-public interface Environment extends AskerSystem {
-    /** The system as users see it. */
+/** The services and callbacks that an actor system provides to its cells. */
+public interface Environment extends SenderSystem, SpawnRules.Resources {
+    /** Returns the system as the application sees it. */
     ActorSystem system();
 
-    /** Who runs cells. */
-    @Override
-    Dispatcher dispatcher();
-
-    /** Who calls later. */
-    @Override
-    Scheduler scheduler();
-
-    /** Chance, for jitter. Any thread may use it. */
+    /** Returns a thread-safe source of randomness, for example for jitter. */
     RandomGenerator random();
 
-    /** Where the state of the durable actor of this path is kept; null if nowhere. */
-    @Nullable
-    OpenJournal journal(String path);
-
     /**
-     * Whether the actor of this name acts only as long as the {@link #journal} says that it is this system's, also if it keeps no state.
+     * Whether the actor with this name may run only while the {@link #journal} confirms that this system owns it, even
+     * if it has no state.
      */
     default boolean isOwned(String name) {
         return false;
     }
 
-    /** An entry is on its way to this journal that says when its actor is to be woken, in milliseconds since 1970. Any thread. */
+    /** Announces that an entry with a wake time, in epoch milliseconds, is being written. Thread-safe. */
     default void wakeAt(long wakeMillis, OpenJournal journal) {}
 
     /** Returns what the deliveries and reminders of all actors share. Used by durable actors only. */
@@ -75,54 +58,40 @@ public interface Environment extends AskerSystem {
     default void leavesTombstone(Cell cell) {}
 
     /**
-     * Makes the topmost actor of a path again that has left memory. {@code back} is told who has the name then, or null if nobody does, on any thread, now or soon.
+     * Reactivates the passivated top-level actor of a path. The callback receives the cell that has the name, or null
+     * if there is none, either now or soon on another thread.
      */
     default void bringBack(String path, Consumer<@Nullable Cell> back) {
         back.accept(null);
     }
 
-    /** Whom to tell what happened. */
-    @Override
-    EventBus eventBus();
-
-    /** Who is told what happens. */
-    Listeners listeners();
-
-    /** Where the state of the durable actor of this path is written and read: how refs in it are found again. */
+    /** Returns the context for encoding and decoding the state at this path, which resolves the refs in it. */
     Surroundings surroundings(String path);
 
-    /** How long an ask waits that doesn't say. */
-    Duration askTimeout();
-
-    /** What the process gives to constructors. */
-    default Provisions provisions() {
-        return Provisions.none();
-    }
-
-    /** A number that no other actor of the system has in its name. */
+    /** Returns a number for a generated name that is unique within the system. */
     long nextNumber();
 
-    /** The actor of this name that has no parent; null if there is none. Any thread. */
+    /** Returns the top-level actor with this name, or null if there is none. Thread-safe. */
     default @Nullable Cell topLevel(String name) {
         return null;
     }
 
-    /** Where refs of an actor lead whose name is a whole path. */
+    /** Returns the target for the refs of a clustered actor. */
     default Target targetOf(Cell cell) {
         return cell;
     }
 
-    /** Called by a cell that has left memory, before anybody can wake it: only who has a ref of it holds it from now on. */
+    /** Called by a passivated cell before it can be reactivated. From then on, only its refs may retain it. */
     default void asleep(Cell cell) {}
 
-    /** Called when something has come for such a cell. False if the system has closed meanwhile, so that it must not begin again. */
+    /** Called before a passivated cell is reactivated. Returns false if the system's shutdown forbids that. */
     default boolean awake(Cell cell) {
         return true;
     }
 
-    /** Called by a cell without a parent when it has stopped. */
+    /** Called by a top-level cell when it has stopped. */
     void stopped(Cell cell);
 
-    /** Called by a cell whose state is somebody else's now. */
+    /** Called by a cell whose state now has another owner. */
     void lost(Cell cell);
 }

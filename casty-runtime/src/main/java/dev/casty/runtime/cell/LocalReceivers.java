@@ -7,12 +7,12 @@ import dev.casty.spi.ActorType;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The receivers of deliveries that live in this process. Receivers on other nodes are found by the cluster. */
+/** Locates and reactivates the receivers of reliable deliveries in this process. The cluster finds remote ones. */
 record LocalReceivers(Environment environment) implements Receivers {
     @Override
     public byte @Nullable [] recipeOf(Participant receiver) {
         var actor = receiver instanceof PathTarget stored ? stored.cell() : receiver;
-        return actor instanceof Cell cell ? TopmostParent.recipeForSenders(cell) : null;
+        return actor instanceof Cell cell ? StoredSpecs.forSenders(cell) : null;
     }
 
     @Override
@@ -38,7 +38,7 @@ record LocalReceivers(Environment environment) implements Receivers {
         }
     }
 
-    /** A child's recipe describes its top-level ancestor, which has to be in memory in any case. */
+    /** A child's stored spec describes its top-level ancestor, which has to be in memory in any case. */
     @Override
     public void locateForBookkeeping(
             Participant receiver, ActorType<?, ?> type, byte @Nullable [] recipe, Consumer<Participant> found) {

@@ -2,7 +2,17 @@ package dev.casty.runtime.cell;
 
 import dev.casty.ActorRef;
 import dev.casty.ActorSpec;
-import dev.casty.Mailbox;
+import dev.casty.ActorSystem;
+import dev.casty.SystemEvent;
+import dev.casty.codec.Surroundings;
+import dev.casty.runtime.behavior.Stash;
+import dev.casty.runtime.durable.EffectHolder;
+import dev.casty.runtime.durable.Persistence;
+import dev.casty.runtime.host.Effect;
+import dev.casty.runtime.host.ForwardingAddress;
+import dev.casty.runtime.send.ReceivingCell;
+import dev.casty.runtime.spawn.WritableFactory;
+import dev.casty.runtime.telemetry.ObservedMessage;
 import dev.casty.spi.ActorFactory;
 import dev.casty.spi.ActorPlan;
 import dev.casty.spi.ActorType;
@@ -10,18 +20,16 @@ import dev.casty.spi.Target;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The layer of a cell that says who its actor is and where it belongs. All of it is settled at the spawn or seldom touched.
- *
- * <p>That is why it is this low. Fields of a superclass come first in memory, so these lie between the tail of the queue,
- * which senders write for each message, and what the upper layers read and write for each message that they handle.
+ * The part of a {@link Cell} that holds the actor's identity and its other rarely written fields. In memory, these
+ * separate the fields that senders use from the fields that a turn uses. This class also routes a durable actor's side
+ * effects to its {@link Persistence}, which holds them back until the actor's changes are committed.
  */
-abstract class NamedCell extends ReceivingCell implements Target {
-    /** How the names begin that the runtime gives. */
-    private static final String NAMELESS = "$";
-
+abstract class NamedCell extends ReceivingCell implements Target, EffectHolder {
+    private static final String GENERATED_PREFIX = "$";
     private static final VarHandle NAME;
 
     static {
@@ -35,22 +43,22 @@ abstract class NamedCell extends ReceivingCell implements Target {
     private final Environment environment;
     private final @Nullable Cell parent;
     private final ActorPlan plan;
-    /** Volatile, as who spawns an actor that has left memory may have another one. */
+    /** Volatile because a repeated spawn replaces it. */
     private volatile ActorFactory<?> factory;
-    /**
-     * Null until somebody wants to know it, for an actor that was spawned without. A name that a user gives has no {@code /}; one that
-     * has is a whole path.
-     */
+    /** Generated on first use for an anonymous actor. Only the name of a clustered actor contains a slash. */
     private @Nullable String name;
 
-    /** Where in the {@link TopLevelActors} it is. */
-    int place;
-    /** Those beside it in the list of {@link Siblings}. */
+    /** The position of an anonymous top-level actor in {@link TopLevelActors}. */
+    int slotId;
+    /** A link in the parent's list of {@link Children}. */
     @Nullable
-    Cell previous;
+    Cell previousSibling;
 
     @Nullable
-    Cell next;
+    Cell nextSibling;
+
+    /** Written only by the actor's thread. Volatile because deadlock detection reads it on other threads. */
+    private volatile @Nullable ColdFields cold;
 
     NamedCell(Environment environment, @Nullable Cell parent, @Nullable String name, ActorSpec<?> spec) {
         super(spec);
@@ -61,11 +69,11 @@ abstract class NamedCell extends ReceivingCell implements Target {
         factory = WritableFactory.of(spec);
     }
 
-    final Environment environment() {
+    @Override
+    public final Environment environment() {
         return environment;
     }
 
-    /** The actor whose child it is; null at the top. */
     final @Nullable Cell parent() {
         return parent;
     }
@@ -74,65 +82,82 @@ abstract class NamedCell extends ReceivingCell implements Target {
         return plan;
     }
 
-    @SuppressWarnings("unchecked") // a plan's type and a spec's factory are of one class
+    @SuppressWarnings("unchecked") // the plan's type and the factory belong to the same actor class
     final ActorType<Object, ActorRef> type() {
         return (ActorType<Object, ActorRef>) plan.type();
     }
 
-    /** Who makes the actor's instances. */
+    @Override
+    public final ActorSystem system() {
+        return environment().system();
+    }
+
+    public final ActorType<?, ?> actorType() {
+        return plan().type();
+    }
+
+    public final Surroundings surroundings() {
+        return environment().surroundings(path());
+    }
+
     final ActorFactory<?> factory() {
         return factory;
     }
 
-    /** Has further instances made by another spec of the same class. */
-    final void madeBy(ActorSpec<?> spec) {
+    /** Creates future instances from another spec of the same actor class. */
+    final void useFactoryOf(ActorSpec<?> spec) {
         factory = WritableFactory.of(spec);
     }
 
-    /** How many messages may wait, and what happens to one more. */
-    final Mailbox mailbox() {
-        return plan.mailbox();
+    final void publish(SystemEvent event) {
+        environment.eventBus().publish(event, plan.type().actorClass());
     }
 
-    /** Whether its name is a whole path, which only the host of the system gives. */
-    final boolean hasWholePath() {
-        var known = name;
-        return known != null && known.indexOf('/') >= 0;
+    @Override
+    public final void deadLetter(Object message, String reason) {
+        publish(new SystemEvent.DeadLetter(path(), ObservedMessage.plain(message), reason));
     }
+
+    // ---- name and path
 
     final String name() {
         var known = name;
         if (known != null) {
             return known;
         }
-        NAME.compareAndSet(this, null, NAMELESS + environment.nextNumber());
+        NAME.compareAndSet(this, null, GENERATED_PREFIX + environment.nextNumber());
         return Objects.requireNonNull(name, "name");
     }
 
-    /** Its name; null if nobody has wanted to know that of one that was spawned without. */
+    /** Returns the name, or null for an anonymous actor whose name has not been generated yet. */
     final @Nullable String nameIfAny() {
         return name;
     }
 
-    /** Whether the runtime gives such names. */
-    static boolean isRuntimesOwn(String name) {
-        return name.startsWith(NAMELESS);
+    static boolean isGenerated(String name) {
+        return name.startsWith(GENERATED_PREFIX);
     }
 
-    /** Whether whoever spawned it gave it a name. */
+    /** Whether the actor was spawned with a name. */
     public final boolean isNamed() {
         var known = name;
-        return known != null && !known.startsWith(NAMELESS);
+        return known != null && !isGenerated(known);
     }
 
-    /** Whether its path is the same in every run: the runtime has chosen no name on it. */
+    /** Whether the name is a full path, such as {@code quorum-3:/cart}. Only the system's host assigns such names. */
+    final boolean isClustered() {
+        var known = name;
+        return known != null && known.indexOf('/') >= 0;
+    }
+
+    @Override
     public final boolean hasLastingPath() {
         return isNamed() && (parent == null || parent.hasLastingPath());
     }
 
-    /** That of the list of the names on its path. */
-    final int hashOfNames() {
-        return 31 * (parent == null ? 1 : parent.hashOfNames()) + name().hashCode();
+    /** Returns the hash code of the list of names on the path, as {@link PathTarget} does. */
+    final int pathHash() {
+        return 31 * (parent == null ? 1 : parent.pathHash()) + name().hashCode();
     }
 
     @Override
@@ -140,7 +165,160 @@ abstract class NamedCell extends ReceivingCell implements Target {
         return parent != null ? parent.path() + "/" + name() : name().indexOf('/') < 0 ? "/" + name() : name();
     }
 
-    final boolean isChildOf(NamedCell other) {
-        return parent == other;
+    // ---- cold fields
+
+    /**
+     * Call this first on hot paths. The JIT compiler doesn't inline a method whose signature names an unloaded class,
+     * and a program may never load {@link ColdFields} or {@link Persistence}.
+     */
+    final boolean hasCold() {
+        return cold != null;
+    }
+
+    final @Nullable ColdFields coldIfAny() {
+        return cold;
+    }
+
+    /** Returns the cold fields, allocating them if necessary. Must be called on the actor's thread. */
+    final ColdFields cold() {
+        var fields = cold;
+        if (fields == null) {
+            fields = new ColdFields();
+            cold = fields;
+        }
+        return fields;
+    }
+
+    final void shrinkForPassivation() {
+        cold = cold().retainedWhilePassivated();
+    }
+
+    /** Returns null unless the actor is durable. */
+    final @Nullable Persistence persistence() {
+        var fields = cold;
+        return fields == null ? null : fields.persistence;
+    }
+
+    final @Nullable Stash stashIfAny() {
+        var fields = cold;
+        return fields == null ? null : fields.stash;
+    }
+
+    final Stash ensureStash() {
+        var stash = stashIfAny();
+        if (stash == null) {
+            stash = new Stash(plan.stashCapacity());
+            cold().stash = stash;
+        }
+        return stash;
+    }
+
+    /** Whether the actor has stopped here and lives on at its {@link ForwardingAddress}. Thread-safe. */
+    public final boolean hasPassivated() {
+        var fields = cold;
+        return fields != null && fields.passivated && isStopped();
+    }
+
+    /** Whether the cell only does the bookkeeping for an actor that is not running. */
+    public final boolean isPlaceholder() {
+        var fields = cold;
+        return fields != null && fields.reactivation != null && fields.reactivation.isPlaceholder();
+    }
+
+    /** Whether another cell may replace this one or an ancestor, so that its unfinished work must be tracked. */
+    final boolean isReplaceable() {
+        return persistence() != null || parent() != null;
+    }
+
+    public final boolean leavesState() {
+        var persistence = persistence();
+        return persistence != null && !persistence.isDeleted();
+    }
+
+    public final boolean leavesTombstone() {
+        var fields = cold;
+        return fields != null && fields.leavesTombstone;
+    }
+
+    final ForwardingAddress forwarding() {
+        return Objects.requireNonNull(cold().forwarding, "forwarding");
+    }
+
+    // ---- side effects that wait for a commit
+
+    @Override
+    public final boolean isHolding() {
+        if (!hasCold()) {
+            return false;
+        }
+        var persistence = persistence();
+        return persistence != null && persistence.effects().isHolding();
+    }
+
+    @Override
+    public final void hold(Effect effect) {
+        Objects.requireNonNull(persistence(), "persistence").effects().hold(effect);
+    }
+
+    @Override
+    public final void letOut() {
+        var persistence = persistence();
+        if (persistence != null) {
+            persistence.effects().letOut();
+        }
+    }
+
+    @Override
+    public final void comeBack() {
+        var persistence = persistence();
+        if (persistence != null) {
+            persistence.effects().comeBack();
+        }
+    }
+
+    @Override
+    public final void whenSafe(Effect effect) {
+        var holder = EffectHolder.current();
+        if (holder == this) {
+            hold(effect);
+        } else if (holder != null) {
+            holder.hold(new RelayedEffect(this, effect));
+        } else {
+            afterOwnCommit(effect);
+        }
+    }
+
+    /** Like {@link #whenSafe}, but ignores the actor whose handler the current thread is running. */
+    final void afterOwnCommit(Effect effect) {
+        var persistence = persistence();
+        if (hasPassivated()) {
+            // The ask arrived during passivation, and the next activation has handled it.
+            forwarding().whenSafe(effect);
+        } else if (persistence == null) {
+            effect.release();
+        } else {
+            persistence.effects().whenSafe(effect);
+        }
+    }
+
+    @Override
+    public final boolean awaitShortly(BooleanSupplier done) {
+        var persistence = persistence();
+        return persistence == null || persistence.help(done)
+                ? environment.dispatcher().awaitShortly(done)
+                : done.getAsBoolean();
+    }
+
+    /** An effect that another actor caused on the cell's behalf. It waits for that actor's commit, then the cell's. */
+    private record RelayedEffect(NamedCell cell, Effect effect) implements Effect {
+        @Override
+        public void release() {
+            cell.afterOwnCommit(effect);
+        }
+
+        @Override
+        public void refuse(String reason, Throwable cause) {
+            effect.refuse(reason, cause);
+        }
     }
 }

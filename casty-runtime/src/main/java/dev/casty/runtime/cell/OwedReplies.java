@@ -4,29 +4,28 @@ import dev.casty.runtime.ask.Ask;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Asks that an actor answers after their handler has ended. For the cell's own thread. */
+/** Tracks the asks that an actor will answer after their handlers have returned. Not thread-safe. */
 final class OwedReplies {
-    /** So many asks may wait before those are forgotten that don't. */
-    private static final int FEW = 16;
+    private static final int MIN_PURGE_THRESHOLD = 16;
 
     private final List<Ask> unanswered = new ArrayList<>();
-    private int room = FEW;
+    private int purgeThreshold = MIN_PURGE_THRESHOLD;
 
     void add(Ask ask) {
-        if (unanswered.size() >= room) {
-            forgetAnswered();
-            room = Math.max(FEW, 2 * unanswered.size());
+        if (unanswered.size() >= purgeThreshold) {
+            purge();
+            purgeThreshold = Math.max(MIN_PURGE_THRESHOLD, 2 * unanswered.size());
         }
         unanswered.add(ask);
     }
 
-    private void forgetAnswered() {
-        unanswered.removeIf(each -> each.isDone() || each.nanosLeft() <= 0);
+    /** Whether every ask has been answered or has timed out. */
+    boolean isEmpty() {
+        purge();
+        return unanswered.isEmpty();
     }
 
-    /** Whether nobody waits any more. */
-    boolean isEmpty() {
-        forgetAnswered();
-        return unanswered.isEmpty();
+    private void purge() {
+        unanswered.removeIf(ask -> ask.isDone() || ask.nanosLeft() <= 0);
     }
 }

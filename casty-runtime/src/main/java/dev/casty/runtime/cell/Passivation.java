@@ -1,39 +1,65 @@
 package dev.casty.runtime.cell;
 
+import dev.casty.ActorSpec;
+import dev.casty.runtime.durable.Persistence;
 import dev.casty.runtime.host.ForwardingAddress;
+import dev.casty.runtime.timer.ReceiveTimeout;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When an actor leaves memory: no message has come for a while, and nothing is to come that only this instance could go on with. One
- * timer for each actor, which looks once a period. For the cell's own thread.
+ * Removes an actor's instance from memory once it has been idle for a while and has no work that only this instance
+ * could finish.
+ *
+ * <p>The actor accepts messages throughout, so senders notice nothing: a message that arrives during passivation
+ * reactivates the cell, or goes to the forwarding address if there is one. Only its refs retain a passivated cell.
  */
 final class Passivation {
     private final Cell cell;
     private final long idleNanos;
+    /** Null if the cell itself is reactivated. */
     private final @Nullable ForwardingAddress forwarding;
-    private @Nullable ReceiveTimeout quiet;
 
+    private @Nullable ReceiveTimeout idleTimer;
     // Each side writes its flag before it reads the other, so at least one of them notices.
     private volatile boolean isReferenced;
-    private volatile boolean hasLeftNothing;
+    private volatile boolean storedNothing;
 
-    /**
-     * Of an actor that does not leave before {@link #begin}.
-     *
-     * @param forwarding who gets the mail that comes afterwards; null if the cell itself goes on
-     */
-    Passivation(Cell cell, long idleNanos, @Nullable ForwardingAddress forwarding) {
+    private Passivation(Cell cell, long idleNanos, @Nullable ForwardingAddress forwarding) {
         this.cell = cell;
         this.idleNanos = idleNanos;
         this.forwarding = forwarding;
     }
 
-    /** The actor runs: the time counts from now on, if it does not already. */
-    void begin() {
-        if (quiet == null) {
-            var begun = new ReceiveTimeout(cell, SystemMessage.Passivate.INSTANCE, idleNanos);
-            quiet = begun;
-            begun.start();
+    /** Configures passivation for a cell. It takes effect with {@link #startTimer}. */
+    static Passivation enable(Cell cell, long idleNanos, @Nullable ForwardingAddress forwarding) {
+        var passivation = new Passivation(cell, idleNanos, forwarding);
+        cell.cold().passivation = passivation;
+        return passivation;
+    }
+
+    private static @Nullable Passivation ifAny(Cell cell) {
+        var cold = cell.coldIfAny();
+        return cold == null ? null : cold.passivation;
+    }
+
+    /**
+     * Handles a repeated spawn of an actor. If the actor can be passivated, its next activation uses this spec. That
+     * keeps the result the same whether or not the passivated cell was garbage-collected in between. Thread-safe.
+     */
+    static void updateSpec(Cell cell, ActorSpec<?> spec) {
+        if (ifAny(cell) != null) {
+            cell.useFactoryOf(spec);
+        }
+    }
+
+    /** Records that another actor stores a ref to the cell, whose spec must then be stored too. Thread-safe. */
+    static void markReferenced(Cell cell) {
+        var passivation = ifAny(cell);
+        if (passivation != null && !passivation.isReferenced) {
+            passivation.isReferenced = true;
+            if (passivation.storedNothing) {
+                cell.tellSystem(SystemMessage.Remind.INSTANCE); // reactivates it, so that it stores the spec
+            }
         }
     }
 
@@ -41,51 +67,93 @@ final class Passivation {
         return idleNanos;
     }
 
-    /** Who gets the mail that comes afterwards; null if the cell itself goes on. */
-    @Nullable
-    ForwardingAddress forwarding() {
-        return forwarding;
+    boolean isLocal() {
+        return forwarding == null;
     }
 
-    /** A message has come. */
-    void touch() {
-        if (quiet != null) {
-            quiet.touch();
+    void startTimer() {
+        if (idleTimer == null) {
+            idleTimer = ReceiveTimeout.start(cell, SystemMessage.Passivate.INSTANCE, idleNanos);
         }
     }
 
-    /** Decides, as the actor is passivated, whether its spec has to be stored. */
-    boolean needsStoredSpec(boolean hasState) {
-        hasLeftNothing = !hasState;
-        return hasState || isReferenced;
+    void recordActivity() {
+        if (idleTimer != null) {
+            idleTimer.recordActivity();
+        }
     }
 
-    /** Notes that another actor stores a ref. Returns whether this one must be reactivated to store its spec. Any thread. */
-    boolean referenced() {
-        if (isReferenced) {
+    void cancelTimer() {
+        if (idleTimer != null) {
+            idleTimer.cancel();
+            idleTimer = null;
+        }
+    }
+
+    static void passivateIfIdle(Cell cell) {
+        var cold = cell.cold();
+        var passivation = cold.passivation;
+        if (cell.is(CellState.RUNNING) && passivation != null && hasNoWork(cold) && !cell.hasMessages()) {
+            cell.enter(CellState.PASSIVATING);
+            cold.forwarding = passivation.forwarding;
+            if (passivation.isLocal() && cold.persistence != null) {
+                passivation.storeSpec(cold.persistence);
+            }
+            Lifecycle.stopInstance(cell);
+        }
+    }
+
+    private static boolean hasNoWork(ColdFields cold) {
+        var children = cold.children;
+        return !cold.hasOutstandingCalls()
+                && cold.receiveTimeout == null
+                && (cold.effects == null || cold.effects.isIdle())
+                && (children == null || children.isEmpty())
+                && (cold.timers == null || cold.timers.isEmpty())
+                && (cold.stash == null || cold.stash.isEmpty())
+                && (cold.deathWatch == null || cold.deathWatch.isEmpty());
+    }
+
+    /** The spec lets a stored ref reactivate the actor. An unreferenced actor without a state stores nothing. */
+    private void storeSpec(Persistence persistence) {
+        boolean hasState = persistence.isStored() && !persistence.isTombstone();
+        storedNothing = !hasState;
+        if (hasState || isReferenced) {
+            persistence.state().parts().recipe().writeSoon();
+        }
+        persistence.leave();
+    }
+
+    /** Completes the passivation at the end of a turn, after the last changes have been committed. */
+    static void complete(Cell cell) {
+        var cold = cell.cold();
+        if (cold.forwarding != null) {
+            cold.passivated = true;
+            Lifecycle.terminate(cell);
+            return;
+        }
+        Lifecycle.reset(cell);
+        cell.enter(CellState.PASSIVATED);
+        if (cold.persistence != null) {
+            cell.refused(cold.persistence.stopped());
+        }
+        if (cold.passivation != null) {
+            cold.passivation.cancelTimer();
+        }
+        cell.environment().listeners().actorStopped(cell, true);
+        cell.shrinkForPassivation();
+        cell.environment().asleep(cell);
+    }
+
+    /** Implements {@link ScheduledCell#reactivate}, on the thread that has woken the cell. */
+    static boolean reactivate(Cell cell) {
+        if (!cell.environment().awake(cell)) {
+            cell.enter(CellState.STOPPED);
             return false;
         }
-        isReferenced = true;
-        return hasLeftNothing;
-    }
-
-    /** Whether nothing keeps the actor of these extras in memory. */
-    boolean allows(Extras all) {
-        return (all.owed == null || all.owed.isEmpty())
-                && all.continuations == 0
-                && all.receiveTimeout == null
-                && (all.effects == null || all.effects.isIdle())
-                && (all.children == null || all.children.isEmpty())
-                && (all.timers == null || all.timers.isEmpty())
-                && (all.stash == null || all.stash.isEmpty())
-                && (all.watches == null || all.watches.isEmpty());
-    }
-
-    /** The actor has stopped, or left. */
-    void cancel() {
-        if (quiet != null) {
-            quiet.callOff();
-            quiet = null;
-        }
+        cell.enter(CellState.STARTING);
+        Lifecycle.attachPersistence(cell, cell.name());
+        cell.launch();
+        return true;
     }
 }

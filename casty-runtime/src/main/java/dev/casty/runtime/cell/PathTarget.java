@@ -19,25 +19,25 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An actor of this system that is known by its path alone, because that was read from a journal: whoever has it when something is
- * sent. Equal to others of the same path, and to whoever has it, or had it: so an actor finds in its state who speaks to it.
+ * The target of a local ref that was read from a journal, which identifies an actor only by its path. Each message goes
+ * to the actor that has the path at that time. The target equals any current or former cell with that path, so an actor
+ * can find a sender's ref in its state.
  *
- * <p>If nobody has it, a parent that has just begun may be about to spawn him. So the parent is asked, which answers between two messages, and what is sent
- * waits for that, in its order.
+ * <p>If no actor has the path, a parent that has just started may be about to spawn it. The lookup is therefore
+ * repeated in the parent's turn, and messages are buffered in order until then.
  */
 public final class PathTarget implements HostedPath {
-    private static final String NOBODY =
-            "nobody has that path now. Who ran before a restart has to be spawned again, under the same name";
+    private static final String NO_ACTOR =
+            "no actor has that path; after a system restart, an actor must be spawned again under the same name";
 
     private final Environment environment;
     private final String path;
     private final ActorType<?, ?> type;
-    /** Those of the actors on the path, that of the one without a parent first. */
     private final List<String> names;
-    /** What waits until a parent has answered; null if nothing does. */
-    private volatile @Nullable List<Object> waiting;
+    /** The messages that wait for a lookup, or null if there are none. */
+    private volatile @Nullable List<Object> buffered;
 
-    /** Whoever has this path, if he is of this class. */
+    /** Creates a target for the actor with this path and type. */
     public PathTarget(Environment environment, String path, ActorType<?, ?> type) {
         this.environment = environment;
         this.path = path;
@@ -50,14 +50,14 @@ public final class PathTarget implements HostedPath {
         return path;
     }
 
-    /** Returns the names on the path, that of the top-level actor first. */
+    /** Returns the names on the path, starting with the top-level actor's. */
     List<String> names() {
         return names;
     }
 
     @Override
     public boolean hasLastingPath() {
-        return names.stream().noneMatch(NamedCell::isRuntimesOwn);
+        return names.stream().noneMatch(NamedCell::isGenerated);
     }
 
     @Override
@@ -91,49 +91,49 @@ public final class PathTarget implements HostedPath {
         if (cell != null) {
             cell.deliver(element);
         } else {
-            letWait(element);
-            find(this::answer);
+            buffer(element);
+            find(this::resolved);
         }
     }
 
-    private synchronized void letWait(Object element) {
-        var all = waiting;
-        if (all == null) {
-            all = new ArrayList<>();
-            waiting = all;
+    private synchronized void buffer(Object element) {
+        var elements = buffered;
+        if (elements == null) {
+            elements = new ArrayList<>();
+            buffered = elements;
         }
-        all.add(element);
+        elements.add(element);
     }
 
-    private void answer(@Nullable Cell cell) {
+    private void resolved(@Nullable Cell cell) {
         if (cell == null) {
-            takeWaiting().forEach(this::refuse);
+            takeBuffered().forEach(this::refuse);
         } else {
-            deliverWaiting(cell);
+            deliverBuffered(cell);
         }
     }
 
-    private synchronized List<Object> takeWaiting() {
-        var all = waiting;
-        waiting = null;
-        return all == null ? List.of() : all;
+    private synchronized List<Object> takeBuffered() {
+        var elements = buffered;
+        buffered = null;
+        return elements == null ? List.of() : elements;
     }
 
-    /** In its order, and whatever the bound: who sent it has gone on, and can't be told that there is no room. */
-    private synchronized void deliverWaiting(Cell cell) {
-        var all = waiting;
-        if (all != null) {
-            all.forEach(cell::add);
-            waiting = null;
+    /** Ignores the mailbox's bound, because the senders have already returned and can't be refused. */
+    private synchronized void deliverBuffered(Cell cell) {
+        var elements = buffered;
+        if (elements != null) {
+            elements.forEach(cell::enqueue);
+            buffered = null;
         }
     }
 
     private void refuse(Object element) {
         if (element instanceof Ask ask) {
-            var text = path + " did not handle " + Wording.name(ask.message()) + ": " + NOBODY;
+            var text = path + " did not handle " + Wording.name(ask.message()) + ": " + NO_ACTOR;
             ask.fail(() -> new ActorStoppedException(text, null));
         } else {
-            deadLetter(element, NOBODY);
+            deadLetter(element, NO_ACTOR);
         }
     }
 
@@ -195,25 +195,25 @@ public final class PathTarget implements HostedPath {
     }
 
     boolean isChildOf(Cell parent) {
-        var above = parent.path() + "/";
-        return environment == parent.environment() && path.startsWith(above) && path.indexOf('/', above.length()) < 0;
+        var prefix = parent.path() + "/";
+        return environment == parent.environment() && path.startsWith(prefix) && path.indexOf('/', prefix.length()) < 0;
     }
 
     @Override
     public @Nullable Cell open() {
         var cell = cell();
-        if (cell != null && waiting != null) {
-            deliverWaiting(cell);
+        if (cell != null && buffered != null) {
+            deliverBuffered(cell);
         }
         return cell;
     }
 
-    /** Who has the path; null if nobody does, or his parent has not spawned him yet. Any thread. */
+    /** Returns the cell that currently has the path, or null. Thread-safe. */
     @Nullable
     Cell cell() {
         var cell = environment.topLevel(names.getFirst());
         for (var name : names.subList(1, names.size())) {
-            cell = cell == null ? null : cell.child(name);
+            cell = cell == null ? null : Children.named(cell, name);
         }
         return ofType(cell);
     }
@@ -222,11 +222,11 @@ public final class PathTarget implements HostedPath {
         return cell != null && cell.type().standsFor() == type ? cell : null;
     }
 
-    /** Who has the path; null if nobody does. Tells so on any thread, now or soon. */
+    /** Passes the cell that has the path, or null, to {@code found}, either now or soon on another thread. */
     private void find(Consumer<@Nullable Cell> found) {
         var top = environment.topLevel(names.getFirst());
         if (top == null) {
-            environment.bringBack(path, back -> findBelow(back, found));
+            environment.bringBack(path, cell -> findBelow(cell, found));
         } else {
             findBelow(top, found);
         }
@@ -236,12 +236,12 @@ public final class PathTarget implements HostedPath {
         if (top == null) {
             found.accept(null);
         } else {
-            top.find(names.subList(1, names.size()), cell -> found.accept(ofType(cell)));
+            Children.find(top, names.subList(1, names.size()), cell -> found.accept(ofType(cell)));
         }
     }
 
     private static List<String> names(String path) {
-        // That one has a slash in its name if it is clustered, and before it if it is not.
+        // The first slash is part of a clustered actor's name, but precedes a local actor's name.
         int end = path.indexOf('/', path.indexOf('/') + 1);
         var top = end < 0 ? path : path.substring(0, end);
         var names = new ArrayList<String>();
@@ -252,7 +252,7 @@ public final class PathTarget implements HostedPath {
         return List.copyOf(names);
     }
 
-    /** Whether this actor has the path, or had it. */
+    /** Whether the cell has this path, even if it has stopped. */
     boolean leadsTo(Cell cell) {
         return environment == cell.environment()
                 && type == cell.type().standsFor()

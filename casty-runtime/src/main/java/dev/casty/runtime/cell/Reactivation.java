@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Marks a cell that the runtime has created from stored data, rather than the application with a spawn.
+ * Decides how a cell starts that the runtime has created from stored data, rather than the application by a spawn.
  *
  * <p>Such a cell must not bring a deleted actor back. If it finds a tombstone or no state, it stays <i>dormant</i>: it
  * has no instance, does the bookkeeping for its deliveries, and ends. Only a new message starts an incarnation in it. A
@@ -52,12 +52,12 @@ public final class Reactivation {
         this.withoutState = withoutState;
     }
 
-    /** From a stored spec. */
+    /** Creates a reactivation from a stored spec. */
     public static Reactivation of(ActorSpec<?> spec, WithoutState withoutState) {
         return new Reactivation(spec, false, withoutState);
     }
 
-    /** For a durable actor whose constructor arguments are not known. */
+    /** Creates a placeholder for a durable actor whose constructor arguments are unknown. */
     public static <A, R extends ActorRef> Reactivation placeholder(ActorType<A, R> type) {
         ActorFactory<A> none = () -> {
             throw new AssertionError("a placeholder has no instance");
@@ -74,8 +74,8 @@ public final class Reactivation {
         return isPlaceholder;
     }
 
-    /** Reads the state, and returns whether the cell stays without an instance. On the cell's thread. */
-    boolean staysDormant(@Nullable Persistence persistence) {
+    /** Reads the state, and returns whether the cell stays without an instance. Runs on the actor's thread. */
+    public boolean staysDormant(@Nullable Persistence persistence) {
         var before = stage.get();
         if (before == Stage.STARTED || before == Stage.ADOPTED) {
             return false;
@@ -95,29 +95,29 @@ public final class Reactivation {
                 || withoutState == WithoutState.START_UNLESS_DELETED && persistence.lastChange() == 0;
     }
 
-    /** A message starts an incarnation in the dormant cell. */
-    void revive() {
+    /** Records that a message has started an incarnation in the dormant cell. */
+    public void revive() {
         stage.set(Stage.STARTED);
     }
 
     /** Whether the cell can serve a spawn of this spec. If not, it has to be replaced. */
-    boolean adopt(ActorSpec<?> wanted, Surroundings surroundings) {
+    public boolean adopt(ActorSpec<?> requested, Surroundings surroundings) {
         var before = stage.get();
         if (before == Stage.ADOPTED) {
             return true;
-        } else if (wanted.type().standsFor() != spec.type().standsFor()) {
+        } else if (requested.type().standsFor() != spec.type().standsFor()) {
             return before == Stage.STARTED; // the name is taken, which the caller reports
-        } else if (isPlaceholder || before == Stage.DORMANT || !isEquivalent(wanted, surroundings)) {
+        } else if (isPlaceholder || before == Stage.DORMANT || !isEquivalent(requested, surroundings)) {
             return false;
         }
-        return stage.compareAndSet(before, Stage.ADOPTED) || adopt(wanted, surroundings);
+        return stage.compareAndSet(before, Stage.ADOPTED) || adopt(requested, surroundings);
     }
 
-    private boolean isEquivalent(ActorSpec<?> wanted, Surroundings surroundings) {
+    private boolean isEquivalent(ActorSpec<?> requested, Surroundings surroundings) {
         try {
-            return wanted.plan().equals(spec.plan())
-                    && wanted.passivateAfter().equals(spec.passivateAfter())
-                    && arguments(wanted, surroundings).equals(arguments(spec, surroundings));
+            return requested.plan().equals(spec.plan())
+                    && requested.passivateAfter().equals(spec.passivateAfter())
+                    && arguments(requested, surroundings).equals(arguments(spec, surroundings));
         } catch (CodecException unencodable) {
             return false;
         }

@@ -1,80 +1,144 @@
 package dev.casty.runtime.cell;
 
 import dev.casty.ActorSpec;
+import dev.casty.Mailbox;
+import dev.casty.Mailbox.WhenFull;
+import dev.casty.SystemEvent;
 import dev.casty.runtime.ask.BlockingAsk;
 import dev.casty.runtime.ask.LocalDeadlockDetector;
+import dev.casty.runtime.dispatch.Burst;
 import dev.casty.runtime.dispatch.Runner;
+import dev.casty.runtime.dispatch.Task;
+import dev.casty.runtime.durable.EffectHolder;
 import dev.casty.runtime.flight.Flight;
+import dev.casty.runtime.host.HostedActor;
 import dev.casty.runtime.host.Participant;
 import dev.casty.runtime.host.Wording;
+import dev.casty.runtime.mailbox.BoundedQueue;
 import dev.casty.runtime.mailbox.Envelope;
+import dev.casty.runtime.mailbox.LinkedQueue;
+import dev.casty.runtime.send.Admission;
 import dev.casty.runtime.telemetry.Attention;
+import dev.casty.runtime.telemetry.ObservedMessage;
 import dev.casty.runtime.telemetry.Tally;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The layer of a cell for its turns on the dispatcher. A turn handles the system messages and a batch of the others; then the cell rests, or asks for another one. A handler
- * that waits for a reply does so within its turn.
+ * The part of a {@link Cell} that accepts messages and runs the actor's turns on the dispatcher. A turn handles the
+ * pending system messages and one batch of ordinary messages.
+ *
+ * <p>Messages wait in the {@link LinkedQueue} that the cell extends, or in a {@link BoundedQueue}. System messages wait
+ * in a stack that is reversed when it is drained. They take priority, and are handled in every {@link CellState}.
+ *
+ * <p>A cell is <i>scheduled</i> while it runs or waits for a turn. Otherwise it is <i>idle</i> (it has no messages) or
+ * <i>suspended</i> (it can't handle messages, for example during a restart). Only the thread that ends the idle or
+ * suspended state may submit the cell, so turns never overlap, and each turn happens-before the next. A message wakes
+ * an idle cell; a system message also wakes a suspended one. No wake-up is lost, because a sender adds its message
+ * before it checks the cell's state, while the cell publishes its state before it checks for messages.
  */
-abstract class ScheduledCell extends MailboxCell {
-    private static final long SECOND_NANOS = 1_000_000_000;
+abstract class ScheduledCell extends NamedCell implements Task {
+    private static final VarHandle SUSPENDED;
+    private static final VarHandle SYSTEM_MAIL;
+    private static final VarHandle STATE;
 
-    ScheduledCell(Environment environment, @Nullable Cell parent, @Nullable String name, ActorSpec<?> spec) {
-        super(environment, parent, name, spec);
-    }
-
-    /** Whether the actor leaves memory with this turn. */
-    abstract boolean isLeaving();
-
-    /** Ends the actor that leaves memory. */
-    abstract void left();
-
-    /** Called at the beginning of a run. */
-    abstract void beforeMail();
-
-    abstract void handleSystem(SystemMessage message);
-
-    /** Hooks of the actor may run from now on, and no message is at hand. */
-    abstract void enterHook();
-
-    /** That is over. */
-    abstract void leaveHook();
-
-    abstract void handle(Object element);
-
-    /** Submits the cell for the first time. Once, and when whoever had its name before has stopped. */
-    final void launch() {
-        var persistence = persistence();
-        if (persistence == null) {
-            environment().dispatcher().execute(this);
-        } else {
-            // No worker waits for the journal: those who recover are more than there are workers, when a system begins.
-            persistence.readAhead(() -> environment().dispatcher().execute(this));
+    static {
+        try {
+            var lookup = MethodHandles.lookup();
+            SUSPENDED = lookup.findVarHandle(ScheduledCell.class, "suspended", boolean.class);
+            SYSTEM_MAIL = lookup.findVarHandle(ScheduledCell.class, "systemMail", SystemMessage.Link.class);
+            STATE = lookup.findVarHandle(ScheduledCell.class, "state", CellState.class);
+        } catch (ReflectiveOperationException e) {
+            throw new ExceptionInInitializerError(e);
         }
     }
 
-    // ---- asking: any thread
+    /** The mailbox size at which a {@code MailboxHighWater} event is published. */
+    private static final int HIGH_WATER = 10_000;
+
+    // Counting the mailbox costs a cache miss per message, so the interval between counts doubles within these limits.
+    private static final int MIN_BATCHES_PER_COUNT = 32;
+    private static final int MAX_BATCHES = 1 << 14;
+
+    private static final long SECOND_NANOS = 1_000_000_000;
+
+    private volatile boolean suspended;
+    /** Consecutive full batches. Not a cold field, because having cold fields slows down every message. */
+    private short fullBatches;
+
+    private volatile SystemMessage.@Nullable Link systemMail;
+
+    @SuppressWarnings("NullAway.Init") // set through STATE
+    private volatile CellState state;
+
+    ScheduledCell(Environment environment, @Nullable Cell parent, @Nullable String name, ActorSpec<?> spec) {
+        super(environment, parent, name, spec);
+        STATE.set(this, CellState.STARTING); // no fence, since the cell is not published yet
+        if (plan().mailbox() instanceof Mailbox.Bounded(int capacity, var whenFull)) {
+            cold().bounded = new BoundedQueue(capacity);
+        }
+    }
+
+    abstract void beginTurn();
+
+    abstract void handle(Object element);
+
+    abstract void handleSystem(SystemMessage message);
+
+    /** Marks the start of code that may run hooks, and during which there is no current message. */
+    abstract void enterHook();
+
+    abstract void leaveHook();
+
+    abstract void completePassivation();
+
+    /** Relaunches a passivated cell that the caller has woken. Returns false if the system's shutdown stopped it. */
+    abstract boolean reactivate();
+
+    // ---- state
+
+    final CellState state() {
+        return state;
+    }
+
+    final boolean is(CellState expected) {
+        return state == expected;
+    }
+
+    /** A release store suffices, because other threads check the state again after acting on it. */
+    final void enter(CellState next) {
+        STATE.setRelease(this, next);
+    }
+
+    @Override
+    public final boolean isStopped() {
+        return state == CellState.STOPPED;
+    }
+
+    // ---- sending: any thread
+
+    /**
+     * Sends a message, even to a stopped actor. Only the sender that wakes the cell checks whether it has stopped, so
+     * senders read nothing that a running turn writes, and each sender's dead letters stay in order.
+     */
+    @Override
+    public final void tell(Object element) {
+        // Duplicates the fast path of Asking.tell, to save one level of inlining between two turns.
+        int epoch = Attention.now();
+        if ((epoch == Attention.NONE || isUnobserved(epoch)) && EffectHolder.current() == null) {
+            deliver(element);
+        } else {
+            Asking.tell(environment(), this, element);
+        }
+    }
 
     @Override
     public final @Nullable Object ask(Object message, @Nullable Duration timeout) {
         return Asking.ask(environment(), this, message, timeout);
-    }
-
-    /** Lets this cell's handler wait for the reply. */
-    final @Nullable Object waitIn(BlockingAsk ask, Participant asked) {
-        var waiting = extras();
-        waiting.waitsIn = ask;
-        try {
-            LocalDeadlockDetector.check(this, ask);
-            letOut();
-            asked.deliver(ask);
-            return ask.await();
-        } finally {
-            waiting.waitsIn = null;
-            comeBack();
-        }
     }
 
     @Override
@@ -84,9 +148,95 @@ abstract class ScheduledCell extends MailboxCell {
     }
 
     @Override
-    public final @Nullable BlockingAsk waitsIn() {
-        var all = extrasIfAny();
-        return all == null ? null : all.waitsIn;
+    public final void deliver(Object element) {
+        if (!isBounded()) {
+            if (push(element)) {
+                submit();
+            }
+        } else if (plan().mailbox() instanceof Mailbox.Bounded(int capacity, var whenFull)
+                && new Admission(this, boundedQueue(), whenFull).offer(element)) {
+            wakeForBoundedMessage();
+        }
+    }
+
+    /** See {@link HostedActor#deliverOrWait}. */
+    public final boolean deliverOrWait(Object element, Runnable onSpace) {
+        if (!(isBounded()
+                && plan().mailbox() instanceof Mailbox.Bounded(int capacity, var whenFull)
+                && whenFull == WhenFull.BLOCK)) {
+            deliver(element);
+        } else if (boundedQueue().offerOrWait(element, onSpace)) {
+            wakeForBoundedMessage();
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    @Override
+    public final void enqueue(Object element) {
+        if (isBounded()) {
+            boundedQueue().push(element);
+            wakeForBoundedMessage();
+        } else if (push(element)) {
+            submit();
+        }
+    }
+
+    private BoundedQueue boundedQueue() {
+        return Objects.requireNonNull(cold().bounded, "bounded");
+    }
+
+    private void wakeForBoundedMessage() {
+        if (tryWake()) {
+            submit();
+            Burst.wakeNow(); // a deferred wake-up would let the mailbox fill up needlessly
+        }
+    }
+
+    /** Called by the sender that has woken the cell. If the actor has stopped, that sender rejects the message. */
+    private void submit() {
+        if (state == CellState.RUNNING || needsTurn()) {
+            environment().dispatcher().execute(this);
+        }
+    }
+
+    private boolean needsTurn() {
+        if (is(CellState.PASSIVATED) && reactivate()) {
+            return false;
+        }
+        if (isStopped()) {
+            rejectNext();
+            return !tryBecomeIdle();
+        }
+        return true;
+    }
+
+    final void tellSystem(SystemMessage message) {
+        SystemMessage.Link top;
+        do {
+            top = systemMail;
+        } while (!SYSTEM_MAIL.compareAndSet(this, top, new SystemMessage.Link(message, top)));
+        boolean maySubmit = tryWake() || suspended && SUSPENDED.compareAndSet(this, true, false);
+        if (maySubmit && !(is(CellState.PASSIVATED) && reactivate())) {
+            environment().dispatcher().execute(this);
+        }
+    }
+
+    /** Runs a short task on the actor's thread, between two messages. */
+    final void runInTurn(Runnable task) {
+        tellSystem(new SystemMessage.Run(task));
+    }
+
+    /** Submits the first turn of an activation. Any previous actor with the same name must have stopped. */
+    final void launch() {
+        var persistence = persistence();
+        if (persistence == null) {
+            environment().dispatcher().execute(this);
+        } else {
+            // Workers must not wait for the journal: at startup, more actors recover than there are workers.
+            persistence.readAhead(() -> environment().dispatcher().execute(this));
+        }
     }
 
     // ---- turns: one thread at a time
@@ -98,33 +248,33 @@ abstract class ScheduledCell extends MailboxCell {
 
     @Override
     public final void run(@Nullable Runner runner) {
-        // An interrupt is meant for the handler that ran, not for the next one.
+        // An interrupt is meant for the running handler, and must not reach the next one.
         var interruptible = runner != null && runner.ownsThread() ? Thread.currentThread() : null;
-        int left = environment().dispatcher().batch();
-        var tally = Attention.now() == Attention.NONE
+        int remaining = environment().dispatcher().batch();
+        var counters = Attention.now() == Attention.NONE
                 ? null
                 : environment().listeners().tally(runner);
-        // Once, as it lies beside the tail, which senders write all the time.
-        var type = tally == null ? null : plan().type();
-        Tally.Line line = null;
+        // Read once, because the plan is next to the tail, which senders write constantly.
+        var type = counters == null ? null : plan().type();
+        Tally.Line counter = null;
         try {
-            beforeMail();
+            beginTurn();
             handleSystemMail();
-            // What a hook has told the actor itself, such as to stop, comes before the next message.
-            while (left > 0 && !hasSystemMail() && acceptsMail()) {
-                boolean elsewhere = hasExtras() && comesFromElsewhere();
-                var element = elsewhere ? nextElsewhere() : peek();
+            // A system message that a hook sent to its own actor, such as a stop, precedes the next message.
+            while (remaining > 0 && systemMail == null && state == CellState.RUNNING) {
+                boolean external = hasCold() && isNextExternal();
+                var element = external ? pollExternal() : peek();
                 if (element == null) {
                     break;
                 }
-                left--;
-                if (tally != null && type != null) {
-                    line = MessageCount.add(element, type, tally, line);
+                remaining--;
+                if (counters != null && type != null) {
+                    counter = HandlerInvoker.count(element, type, counters, counter);
                 }
                 try {
                     handle(element);
                 } finally {
-                    removeElement(elsewhere);
+                    removeElement(external);
                 }
                 if (interruptible != null && interruptible.isInterrupted()) {
                     Thread.interrupted();
@@ -135,58 +285,28 @@ abstract class ScheduledCell extends MailboxCell {
                 }
             }
             if (isStopped()) {
-                refuseAll();
+                rejectAll();
             } else {
-                watchLevel(left == 0);
+                trackBacklog(remaining == 0);
             }
         } finally {
             endTurn();
         }
     }
 
-    private void endTurn() {
-        if (acceptsMail() || isStopped()) {
-            if (mustGoOn()) {
-                environment().dispatcher().executeLater(this);
-            }
-        } else if (isLeaving()) {
-            leave();
-        } else if (!isSuspended()) {
-            environment().dispatcher().executeLater(this);
-        }
-    }
-
-    /** When it rests, whoever still adds something hands it on by himself. */
-    private void leave() {
-        left();
-        if (isAsleep()) {
-            if (mustGoOn() && !wakeUp()) {
-                environment().dispatcher().executeLater(this);
-            }
-            return;
-        }
-        while (mustGoOn()) {
-            if (hasSystemMail()) {
-                environment().dispatcher().executeLater(this);
-                return;
-            }
-            refuseAll();
-        }
-    }
-
-    /** One round: what the handling of it adds has its turn after the next message, or in the next run. */
+    /** Handles the system messages that are pending now. Any that they add wait for the next call. */
     private void handleSystemMail() {
-        if (!hasSystemMail()) {
+        if (systemMail == null) {
             return;
         }
         enterHook();
         VirtualMachineError error = null;
-        for (var mail = takeSystemMail(); mail != null; mail = mail.next) {
+        var newest = (SystemMessage.Link) SYSTEM_MAIL.getAndSet(this, null);
+        for (var link = SystemMessage.Link.reverse(newest); link != null; link = link.next) {
             try {
-                handleSystem(mail.message);
+                handleSystem(link.message);
             } catch (VirtualMachineError e) {
-                // It goes on to the thread's handler, but not before the rest: nobody would send that again.
-                error = e;
+                error = e; // rethrown after the remaining messages, which would otherwise be lost
             }
         }
         leaveHook();
@@ -195,21 +315,105 @@ abstract class ScheduledCell extends MailboxCell {
         }
     }
 
-    /** Senders may have gone on for long before the handler ends and the level is watched again. */
-    @Override
-    public final void runsLong(long nanos) {
-        tellOfLongRun(nanos);
-        if (!isBounded()) {
-            tellIfHigh();
+    private void endTurn() {
+        if (state == CellState.RUNNING || isStopped()) {
+            if (needsAnotherTurn()) {
+                environment().dispatcher().executeLater(this);
+            }
+        } else if (isReadyToPassivate()) {
+            endLastTurn();
+        } else if (!trySuspend()) {
+            environment().dispatcher().executeLater(this);
         }
     }
 
-    private void tellOfLongRun(long nanos) {
-        var message = current();
-        if (nanos < 2 * SECOND_NANOS) {
-            Flight.runsLong(this, message == null ? "" : Wording.name(message));
+    private boolean isReadyToPassivate() {
+        var persistence = persistence();
+        return is(CellState.PASSIVATING) && (persistence == null || !persistence.isAwaitedByStop());
+    }
+
+    /** Once the cell is idle, each later sender reactivates it or forwards its own message. */
+    private void endLastTurn() {
+        completePassivation();
+        if (is(CellState.PASSIVATED)) {
+            if (needsAnotherTurn() && !reactivate()) {
+                environment().dispatcher().executeLater(this);
+            }
+            return;
         }
-        environment().listeners().handlerRunsLong(this, message, Duration.ofNanos(nanos));
+        while (needsAnotherTurn()) {
+            if (systemMail != null) {
+                environment().dispatcher().executeLater(this);
+                return;
+            }
+            rejectAll();
+        }
+    }
+
+    /** If this returns false, the cell has become idle. */
+    private boolean needsAnotherTurn() {
+        return hasCold() && hasUnstashed() || !tryBecomeIdle();
+    }
+
+    /** As soon as the cell is idle, another thread may run it, so only thread-safe state is read after that point. */
+    private boolean tryBecomeIdle() {
+        if (systemMail != null || isBounded() && !boundedQueue().isEmpty() || !tryIdle()) {
+            return false;
+        }
+        // A sender that added a message just before the cell became idle has not submitted it.
+        boolean hasMail = systemMail != null || isBounded() && !boundedQueue().isEmpty();
+        return !hasMail || !tryWake();
+    }
+
+    private boolean trySuspend() {
+        suspended = true;
+        return systemMail == null || !SUSPENDED.compareAndSet(this, true, false);
+    }
+
+    private void rejectAll() {
+        while (rejectNext()) {
+            // until the mailbox is empty
+        }
+    }
+
+    private boolean rejectNext() {
+        var element = isNextExternal() ? pollExternal() : poll();
+        if (element == null) {
+            return false;
+        }
+        reject(element);
+        removeElement(true);
+        return true;
+    }
+
+    // ---- the current element
+
+    /** Whether the next element comes from the stash or a bounded mailbox, rather than from the cell's own queue. */
+    private boolean isNextExternal() {
+        return isBounded() || hasUnstashed();
+    }
+
+    private @Nullable Object pollExternal() {
+        var cold = cold();
+        var stash = cold.stash;
+        cold.wasStashed = stash != null && stash.hasUnstashed();
+        var element = stash != null && cold.wasStashed
+                ? stash.pollUnstashed()
+                : boundedQueue().poll();
+        if (element != null) {
+            cold.borrowsHead = borrowHead(element);
+            if (!cold.borrowsHead) {
+                cold.element = element;
+            }
+        }
+        return element;
+    }
+
+    /** Returns the message or envelope that is being handled. */
+    final @Nullable Object element() {
+        var cold = coldIfAny();
+        var external = cold == null ? null : cold.element;
+        return external == null ? currentElement() : external;
     }
 
     @Override
@@ -218,8 +422,107 @@ abstract class ScheduledCell extends MailboxCell {
         return element instanceof Envelope envelope ? envelope.message() : element;
     }
 
-    /** Whether the current thread is running this cell. */
-    final boolean isOnOwnThread() {
-        return Runner.currentTask() == this;
+    private void removeElement(boolean external) {
+        if (!hasCold()) {
+            remove();
+            return;
+        }
+        var cold = cold();
+        if (!external || cold.borrowsHead) {
+            remove();
+        }
+        boolean wasFromMailbox = !cold.wasStashed;
+        cold.borrowsHead = false;
+        cold.wasStashed = false;
+        if (cold.element != null) {
+            cold.element = null;
+        }
+        if (cold.effects != null) {
+            cold.effects.afterMessage(wasFromMailbox);
+        }
+    }
+
+    // ---- blocking asks: the handler waits within its turn
+
+    @Override
+    public final @Nullable Object awaitReply(BlockingAsk ask, Participant asked) {
+        var cold = cold();
+        cold.blockedOn = ask;
+        try {
+            LocalDeadlockDetector.check(this, ask);
+            letOut();
+            asked.deliver(ask);
+            return ask.await();
+        } finally {
+            cold.blockedOn = null;
+            comeBack();
+        }
+    }
+
+    @Override
+    public final @Nullable BlockingAsk waitsIn() {
+        var cold = coldIfAny();
+        return cold == null ? null : cold.blockedOn;
+    }
+
+    // ---- backlog
+
+    /** Whether the mailbox contains a message. Must be called on the actor's thread, between two messages. */
+    final boolean hasMessages() {
+        return isBounded() ? !boundedQueue().isEmpty() : peek() != null;
+    }
+
+    final boolean hasUnstashed() {
+        var stash = stashIfAny();
+        return stash != null && stash.hasUnstashed();
+    }
+
+    /** Counts the mailbox up to a limit. An unbounded mailbox includes the current message. Thread-safe. */
+    final int mailboxSize(int limit) {
+        return isBounded() ? boundedQueue().count(limit) : count(limit);
+    }
+
+    /** Takes a snapshot for metrics. Thread-safe. */
+    public final Sight sight() {
+        var cold = coldIfAny();
+        var timers = cold == null ? null : cold.timers;
+        var effects = cold == null ? null : cold.effects;
+        int size = isIdle() ? 0 : mailboxSize(HIGH_WATER);
+        var oldest = size == 0 || isBounded() ? null : first(ObservedMessage.class, HIGH_WATER);
+        return new Sight(
+                size,
+                oldest == null ? 0 : Math.max(0, environment().clock().nanoTime() - oldest.arrivedAt()),
+                timers == null ? 0 : timers.size(),
+                effects == null ? 0 : effects.pendingDeliveries());
+    }
+
+    private void trackBacklog(boolean fullBatch) {
+        if (!fullBatch) {
+            fullBatches = 0;
+        } else if (!isBounded() && ++fullBatches >= MIN_BATCHES_PER_COUNT && Integer.bitCount(fullBatches) == 1) {
+            checkHighWater();
+            if (fullBatches == MAX_BATCHES) {
+                fullBatches = MAX_BATCHES / 2;
+            }
+        }
+    }
+
+    private void checkHighWater() {
+        int size = count(HIGH_WATER);
+        if (size >= HIGH_WATER) {
+            publish(new SystemEvent.MailboxHighWater(path(), size));
+        }
+    }
+
+    @Override
+    public final void runsLong(long nanos) {
+        var message = current();
+        if (nanos < 2 * SECOND_NANOS) {
+            Flight.runsLong(this, message == null ? "" : Wording.name(message));
+        }
+        environment().listeners().handlerRunsLong(this, message, Duration.ofNanos(nanos));
+        if (!isBounded()) {
+            checkHighWater(); // the mailbox may grow for a long time before the turn ends
+        }
     }
 }

@@ -1,11 +1,11 @@
 package dev.casty.runtime.cell;
 
 /**
- * What a passer-by sees of an actor that goes on meanwhile.
+ * A snapshot of one actor's backlog for metrics, taken while the actor keeps running.
  *
- * @param waiting how many messages wait, counted up to 10,000
- * @param oldestNanos for how long the oldest of them has waited of which that is known; 0 if there is none
- * @param timers how many timers are still to come
- * @param deliveries how many messages it has yet to deliver
+ * @param waiting the number of messages in the mailbox, counted up to 10,000
+ * @param oldestNanos the age of the oldest message whose arrival time is known, or 0 if there is none
+ * @param timers the number of pending timers
+ * @param deliveries the number of unconfirmed deliveries
  */
 public record Sight(int waiting, long oldestNanos, int timers, int deliveries) {}

@@ -4,54 +4,48 @@ import dev.casty.runtime.host.ForwardingAddress;
 import dev.casty.runtime.host.Watchable;
 import dev.casty.runtime.host.Watcher;
 import dev.casty.runtime.supervision.Decision;
-import java.util.List;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What cells and timers tell a cell about its life. It goes before all mail, and is handled in whatever state it is. */
+/** A lifecycle signal to an actor. It overtakes ordinary messages and is handled in every {@link CellState}. */
 sealed interface SystemMessage {
-    /** Stop. */
     record Stop() implements SystemMessage {
         static final Stop INSTANCE = new Stop();
     }
 
-    /** Stop, and leave your mail to somebody else. */
+    /** Stops the actor and forwards its unhandled messages. */
     record Retire(ForwardingAddress forwarding) implements SystemMessage {}
 
-    /** Leave memory when no message has come for so long, and your mail to somebody who makes you anew. */
-    record PassivateAfter(long idleNanos, ForwardingAddress forwarding) implements SystemMessage {}
+    /** Launches the cell that has taken over the actor's name, once the actor has stopped. */
+    record LaunchAfter(Cell successor) implements SystemMessage {}
 
-    /** No message has come for long enough. */
+    /** The idle timeout for passivation has expired. */
     record Passivate() implements SystemMessage {
         static final Passivate INSTANCE = new Passivate();
     }
 
-    /** A child failed and waits for its parent's word. */
-    record ChildFailed(SupervisedCell child, ActorFailure failure, Decision own, Decision ifRestarted)
-            implements SystemMessage {}
-
-    /** What the parent decided about this failure. */
-    record Verdict(ActorFailure failure, Decision decision) implements SystemMessage {}
-
-    /** A sibling failed, and this one restarts with it. */
-    record RestartWithSibling(Throwable cause, long delayNanos) implements SystemMessage {}
-
-    /** The wait before a restart is over. */
-    record BackoffOver(ActorFailure failure) implements SystemMessage {}
-
-    /** A child has stopped for good. */
     record ChildStopped(Cell child) implements SystemMessage {}
 
-    /** Tell {@code watcher} when this actor has stopped. */
+    /**
+     * A child has failed and waits for its parent's {@link Verdict}.
+     *
+     * @param own the decision of the child's own policy
+     * @param ifRestarted the decision that applies if the parent chooses a restart
+     */
+    record ChildFailed(Cell child, ActorFailure failure, Decision own, Decision ifRestarted) implements SystemMessage {}
+
+    record Verdict(ActorFailure failure, Decision decision) implements SystemMessage {}
+
+    record RestartWithSibling(Throwable cause, long delayNanos) implements SystemMessage {}
+
+    record BackoffOver(ActorFailure failure) implements SystemMessage {}
+
     record Watch(Watcher watcher) implements SystemMessage {}
 
-    /** Do not tell {@code watcher} any more. */
     record Unwatch(Watcher watcher) implements SystemMessage {}
 
-    /** An actor that this one watches has stopped. */
     record WatchedStopped(Watchable watched) implements SystemMessage {}
 
-    /** Run a task between two messages. */
+    /** Runs a task between two messages. The task must be fast and must not throw. */
     record Run(Runnable task) implements SystemMessage {}
 
     /** A reminder may be due, or background work has started. */
@@ -59,23 +53,33 @@ sealed interface SystemMessage {
         static final Remind INSTANCE = new Remind();
     }
 
-    /** The journal has written, or refused, what this actor has changed. */
+    /** The journal has written or rejected some of the actor's changes. */
     record Settled() implements SystemMessage {
         static final Settled INSTANCE = new Settled();
     }
 
-    /** Tell who is found by these names, one below the other; null if nobody is. */
-    record Find(List<String> names, Consumer<@Nullable Cell> found) implements SystemMessage {}
+    /** A node in a cell's stack of pending system messages. */
+    final class Link {
+        final SystemMessage message;
 
-    /** Tell when what was sent before this is handled. */
-    record Empty(Drain drain) implements SystemMessage {}
+        @Nullable
+        Link next;
 
-    /** Let somebody look at you, who must be quick and not throw. */
-    record Look(Consumer<Cell> seen) implements SystemMessage {}
+        Link(SystemMessage message, @Nullable Link next) {
+            this.message = message;
+            this.next = next;
+        }
 
-    /** Say whether you have begun something that nobody else could end. */
-    record Examine(UnfinishedWork work) implements SystemMessage {}
-
-    /** Launch {@code successor}, which has taken the name, when this actor has stopped. */
-    record LaunchAfter(Cell successor) implements SystemMessage {}
+        /** Reverses the stack in place, and returns its oldest node. */
+        static @Nullable Link reverse(@Nullable Link newest) {
+            Link reversed = null;
+            for (var link = newest; link != null; ) {
+                var older = link.next;
+                link.next = reversed;
+                reversed = link;
+                link = older;
+            }
+            return reversed;
+        }
+    }
 }

@@ -1,6 +1,7 @@
 package dev.casty.runtime.cell;
 
 import java.lang.ref.ReferenceQueue;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
@@ -10,37 +11,35 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The actors of a system that have no parent and have not stopped. Those with a name are in a map; of one that has left memory there is no more than a
- * {@link Sleeper}, until nobody has a ref of it. The others, which nobody
- * ever looks up, are in slots: to come costs one of them an atomic operation, to leave a plain write.
+ * The registry of a system's top-level actors that have not stopped. Named actors are in a map, which references
+ * passivated ones weakly. Anonymous actors are never looked up, so they occupy slots in tables instead: adding one
+ * costs a compare-and-set, and removing one a release store.
  *
- * <p>Slots come in tables, each twice as large as the one before. Where a few slots in a row are taken in all of them, they
- * are about half full, and there is a new one. No table is given back: the slots stay, about two for each actor that lived
- * when most did.
+ * <p>Each table is twice as large as the previous one. When probing fails in all tables, they are about half full, and
+ * another one is added. Tables are never freed, so about two slots remain per actor of the peak population.
  */
 public final class TopLevelActors {
     private static final int FIRST_SIZE_BITS = 10;
-    /** So that every place is an int: a place is the size of its table and the slot in it. */
+    /** Keeps every slot id within an int. A slot id is the size of the slot's table plus its index. */
     private static final int MAX_TABLES = 20;
-    /** How many slots in a row may be taken before the next table is tried. */
+    /** The number of consecutive slots to probe. */
     private static final int PROBES = 16;
 
-    /** Cells and {@link Sleeper}s. */
+    /** The values are cells and {@link PassivatedActor}s. */
     private final ConcurrentMap<String, Object> named = new ConcurrentHashMap<>();
 
-    private final ReferenceQueue<Cell> gone = new ReferenceQueue<>();
+    private final ReferenceQueue<Cell> collected = new ReferenceQueue<>();
     private final AtomicReferenceArray<@Nullable AtomicReferenceArray<@Nullable Cell>> tables =
             new AtomicReferenceArray<>(MAX_TABLES);
 
-    /** The table in which there was room the last time. */
-    private volatile int roomy;
+    /** The table that most recently had a free slot. */
+    private volatile int currentTable;
 
-    /** At which place somebody was seen. A hint. */
+    /** The id of the slot that {@link #isEmpty} last found occupied. Only a hint. */
     private volatile int lastSeen;
-    /** Where to look for a slot first. A race only makes two look at the same. */
+    /** The first slot to probe. A data race merely makes two threads probe the same slot. */
     private int cursor;
 
-    /** An empty one. */
     public TopLevelActors() {
         tables.set(0, new AtomicReferenceArray<>(sizeOf(0)));
     }
@@ -49,84 +48,83 @@ public final class TopLevelActors {
         return 1 << FIRST_SIZE_BITS + table;
     }
 
-    /** The actor of this name, or null. */
+    /** Returns the actor with this name, or null. */
     public @Nullable Cell get(String name) {
-        var known = named.get(name);
-        return known instanceof Sleeper sleeper ? sleeper.get() : (Cell) known;
+        var entry = named.get(name);
+        return entry instanceof PassivatedActor passivated ? passivated.get() : (Cell) entry;
     }
 
     /** Adds an actor under its name, if the name is free. */
     public boolean addIfFree(Cell cell) {
-        var known = named.putIfAbsent(cell.name(), cell);
-        return known == null
-                || known instanceof Sleeper sleeper
-                        && sleeper.refersTo(null)
-                        && named.replace(cell.name(), sleeper, cell);
+        var entry = named.putIfAbsent(cell.name(), cell);
+        return entry == null
+                || entry instanceof PassivatedActor passivated
+                        && passivated.refersTo(null)
+                        && named.replace(cell.name(), passivated, cell);
     }
 
-    /** An actor with a name has left memory. Nobody can wake it before this returns. */
+    /** Weakens the reference to a passivated actor. The actor must not be reactivated before this method returns. */
     public void letSleep(Cell cell) {
-        named.replace(cell.name(), cell, new Sleeper(cell, gone));
-        for (var each = gone.poll(); each != null; each = gone.poll()) {
-            named.remove(((Sleeper) each).name(), each);
+        named.replace(cell.name(), cell, new PassivatedActor(cell, collected));
+        for (var each = collected.poll(); each != null; each = collected.poll()) {
+            named.remove(((PassivatedActor) each).name, each);
         }
     }
 
-    /** It is back. */
+    /** Restores the strong reference to a reactivated actor. */
     public void wake(Cell cell) {
         named.put(cell.name(), cell);
     }
 
-    /** None of those that have left memory counts any more. */
+    /** Removes all passivated actors. */
     public void forgetSleepers() {
-        named.values().removeIf(Sleeper.class::isInstance);
+        named.values().removeIf(PassivatedActor.class::isInstance);
     }
 
-    /** Adds an actor under its name in place of another one. False if that one does not have the name any more. */
+    /** Gives an actor's name to its successor. Returns false if that actor no longer has the name. */
     public boolean replace(Cell before, Cell cell) {
         return named.replace(cell.name(), before, cell);
     }
 
-    /** Adds an actor that has no name. */
     public void addNameless(Cell cell) {
-        while (!addTo(roomy, cell)) {
-            int made = tablesMade();
-            if (addToLargest(made, cell)) {
+        while (!addTo(currentTable, cell)) {
+            int count = tableCount();
+            if (addToAnyTable(count, cell)) {
                 return;
             }
-            makeTable(made);
+            createTable(count);
         }
     }
 
-    private int tablesMade() {
-        int made = 0;
-        while (made < MAX_TABLES && tables.get(made) != null) {
-            made++;
+    private int tableCount() {
+        int count = 0;
+        while (count < MAX_TABLES && tables.get(count) != null) {
+            count++;
         }
-        return made;
+        return count;
     }
 
-    /** Before there is a new table: one that had no room may have some again, the largest most of all. */
-    private boolean addToLargest(int made, Cell cell) {
-        for (int number = made - 1; number >= 0; number--) {
+    /** Tries all tables before another is created, largest first, since a full table may have free slots again. */
+    private boolean addToAnyTable(int count, Cell cell) {
+        for (int number = count - 1; number >= 0; number--) {
             if (addTo(number, cell)) {
-                roomy = number;
+                currentTable = number;
                 return true;
             }
         }
         return false;
     }
 
-    private void makeTable(int number) {
+    private void createTable(int number) {
         if (number < MAX_TABLES) {
             tables.compareAndSet(number, null, new AtomicReferenceArray<>(sizeOf(number)));
-            roomy = number;
+            currentTable = number;
         }
     }
 
     private boolean addTo(int number, Cell cell) {
         var table = tables.get(number);
-        // Behind the one before, where the cache is warm; among actors that live long, anywhere.
+        // The slot after the previous one is likely to be cached. Among long-lived actors, a random one works better.
         return table != null
                 && (addTo(table, number, cursor++, cell)
                         || addTo(table, number, cell.environment().random().nextInt(), cell));
@@ -137,7 +135,7 @@ public final class TopLevelActors {
         for (int probe = 0; probe < PROBES; probe++) {
             int slot = start + probe & mask;
             if (table.getPlain(slot) == null) {
-                cell.place = sizeOf(number) | slot;
+                cell.slotId = sizeOf(number) | slot;
                 if (table.compareAndSet(slot, null, cell)) {
                     return true;
                 }
@@ -146,46 +144,46 @@ public final class TopLevelActors {
         return false;
     }
 
-    /** Removes an actor, also one that has left memory, unless another one has its name by now. */
+    /** Removes an actor, even a passivated one, unless a successor has already taken its name. */
     public void remove(Cell cell) {
         if (cell.isNamed()) {
             if (!named.remove(cell.name(), cell)) {
                 named.computeIfPresent(
                         cell.name(),
-                        (name, known) -> known instanceof Sleeper sleeper && sleeper.refersTo(cell) ? null : known);
+                        (name, entry) -> entry instanceof PassivatedActor passivated && passivated.refersTo(cell) ? null : entry);
             }
             return;
         }
-        int size = Integer.highestOneBit(cell.place);
+        int size = Integer.highestOneBit(cell.slotId);
         var table = tables.get(Integer.numberOfTrailingZeros(size) - FIRST_SIZE_BITS);
         if (table != null) {
-            table.setRelease(cell.place - size, null);
+            table.setRelease(cell.slotId - size, null);
         }
     }
 
     /**
-     * Whether there are none. Goes on where somebody was found the last time: who asks after each of a million ends doesn't
-     * look at a million slots each time.
+     * Whether no actors remain. The scan resumes at the last occupied slot, so that checking after each of a million
+     * stops doesn't scan a million slots every time.
      */
     public boolean isEmpty() {
         if (!named.isEmpty()) {
             return false;
         }
         int start = lastSeen;
-        return !isAnybodyIn(start, Integer.MAX_VALUE) && !isAnybodyIn(0, start);
+        return !isOccupied(start, Integer.MAX_VALUE) && !isOccupied(0, start);
     }
 
-    /** Whether there is somebody at a place of this range. */
-    private boolean isAnybodyIn(int from, int to) {
+    /** Whether any slot in this range of ids is occupied. */
+    private boolean isOccupied(int from, int to) {
         for (int number = 0; number < MAX_TABLES; number++) {
             var table = tables.get(number);
             int size = sizeOf(number);
             if (table == null || from >= 2 * size) {
                 continue;
             }
-            for (int place = Math.max(size, from); place < 2 * size && place < to; place++) {
-                if (table.get(place - size) != null) {
-                    lastSeen = place;
+            for (int id = Math.max(size, from); id < 2 * size && id < to; id++) {
+                if (table.get(id - size) != null) {
+                    lastSeen = id;
                     return true;
                 }
             }
@@ -193,14 +191,13 @@ public final class TopLevelActors {
         return false;
     }
 
-    /** Those that were there at some moment during the call. */
+    /** Returns a weakly consistent snapshot of the actors that are not passivated. */
     public List<Cell> all() {
         var cells = new ArrayList<Cell>();
         visit(cells::add);
         return cells;
     }
 
-    /** The same, one by one. */
     void visit(Consumer<Cell> visitor) {
         for (var each : named.values()) {
             if (each instanceof Cell cell) {
@@ -215,6 +212,16 @@ public final class TopLevelActors {
                     visitor.accept(cell);
                 }
             }
+        }
+    }
+
+    /** Keeps the name of a passivated actor for its cell, as long as a ref to that cell exists. */
+    private static final class PassivatedActor extends WeakReference<Cell> {
+        private final String name;
+
+        PassivatedActor(Cell cell, ReferenceQueue<Cell> collected) {
+            super(cell, collected);
+            name = cell.name();
         }
     }
 }

@@ -6,21 +6,20 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bounded queue. Under a lock, because dropping the oldest makes every sender a consumer too; who asks for a bound
- * asks for protection, not for the last nanosecond.
+ * The queue of a bounded mailbox. It uses a lock, because dropping the oldest message makes every sender a consumer,
+ * and a user who sets a bound values protection over speed.
  */
 public final class BoundedQueue {
     private final int capacity;
     private final ReentrantLock lock = new ReentrantLock();
     private final ArrayDeque<Object> messages = new ArrayDeque<>();
-    private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
+    private final ArrayDeque<Runnable> waiters = new ArrayDeque<>();
 
-    /** A queue that {@link #offer} fills up to {@code capacity}. */
     public BoundedQueue(int capacity) {
         this.capacity = capacity;
     }
 
-    /** Adds a message if there is room. */
+    /** Adds a message unless the queue is full. */
     public boolean offer(Object message) {
         lock.lock();
         try {
@@ -34,28 +33,28 @@ public final class BoundedQueue {
         }
     }
 
-    /** Adds a message, or has {@code whenRoom} called once, as soon as there may be room. */
-    public boolean offerOrWait(Object message, Runnable whenRoom) {
+    /** Adds a message or, if the queue is full, registers {@code onSpace} to be called once when there may be space. */
+    public boolean offerOrWait(Object message, Runnable onSpace) {
         lock.lock();
         try {
             if (messages.size() < capacity) {
                 messages.addLast(message);
                 return true;
             }
-            waiting.addLast(whenRoom);
+            waiters.addLast(onSpace);
             return false;
         } finally {
             lock.unlock();
         }
     }
 
-    /** Gives up a wait. If it had been called already, the room that it was told of is offered to the next. */
-    public void stopWaiting(Runnable whenRoom) {
+    /** Unregisters a callback. If it has already been called, the free space is offered to the next waiter. */
+    public void cancelWait(Runnable onSpace) {
         Runnable next = null;
         lock.lock();
         try {
-            if (!waiting.remove(whenRoom) && messages.size() < capacity) {
-                next = waiting.pollFirst();
+            if (!waiters.remove(onSpace) && messages.size() < capacity) {
+                next = waiters.pollFirst();
             }
         } finally {
             lock.unlock();
@@ -66,13 +65,13 @@ public final class BoundedQueue {
     }
 
     /**
-     * Adds a message; where there is no room the oldest that may go makes way and is returned. If none may, the message is
-     * added all the same.
+     * Adds a message. If the queue is full, removes and returns the oldest evictable message; if there is none, the
+     * queue exceeds its capacity.
      */
-    public @Nullable Object pushOut(Object message, Predicate<Object> mayGo) {
+    public @Nullable Object pushEvicting(Object message, Predicate<Object> isEvictable) {
         lock.lock();
         try {
-            var oldest = messages.size() >= capacity ? removeFirst(mayGo) : null;
+            var oldest = messages.size() >= capacity ? removeFirst(isEvictable) : null;
             messages.addLast(message);
             return oldest;
         } finally {
@@ -80,11 +79,11 @@ public final class BoundedQueue {
         }
     }
 
-    /** Adds a message in place of the oldest one that may go, and returns that. Adds nothing if there is none. */
-    public @Nullable Object replaceOldest(Object message, Predicate<Object> mayGo) {
+    /** Evicts and returns the oldest evictable message, and adds the new one. Does nothing if there is none. */
+    public @Nullable Object replaceOldest(Object message, Predicate<Object> isEvictable) {
         lock.lock();
         try {
-            var oldest = removeFirst(mayGo);
+            var oldest = removeFirst(isEvictable);
             if (oldest != null) {
                 messages.addLast(message);
             }
@@ -94,18 +93,18 @@ public final class BoundedQueue {
         }
     }
 
-    private @Nullable Object removeFirst(Predicate<Object> mayGo) {
-        for (var all = messages.iterator(); all.hasNext(); ) {
-            var message = all.next();
-            if (mayGo.test(message)) {
-                all.remove();
+    private @Nullable Object removeFirst(Predicate<Object> isEvictable) {
+        for (var iterator = messages.iterator(); iterator.hasNext(); ) {
+            var message = iterator.next();
+            if (isEvictable.test(message)) {
+                iterator.remove();
                 return message;
             }
         }
         return null;
     }
 
-    /** Adds a message whatever the bound. */
+    /** Adds a message, ignoring the capacity. */
     public void push(Object message) {
         lock.lock();
         try {
@@ -115,7 +114,7 @@ public final class BoundedQueue {
         }
     }
 
-    /** Takes the message that has waited longest, or null. */
+    /** Removes and returns the oldest message, or returns null if the queue is empty. */
     public @Nullable Object poll() {
         Object message;
         Runnable next = null;
@@ -123,7 +122,7 @@ public final class BoundedQueue {
         try {
             message = messages.pollFirst();
             if (messages.size() < capacity) {
-                next = waiting.pollFirst();
+                next = waiters.pollFirst();
             }
         } finally {
             lock.unlock();
@@ -134,12 +133,11 @@ public final class BoundedQueue {
         return message;
     }
 
-    /** Whether nothing waits. */
     public boolean isEmpty() {
         return count(1) == 0;
     }
 
-    /** How many messages wait, counted no further than {@code limit}. */
+    /** Returns the number of messages, capped at {@code limit}. */
     public int count(int limit) {
         lock.lock();
         try {
@@ -149,7 +147,6 @@ public final class BoundedQueue {
         }
     }
 
-    /** How many messages fit. */
     public int capacity() {
         return capacity;
     }

@@ -1,30 +1,29 @@
 package dev.casty.runtime.mailbox;
 
 /**
- * What lies in a queue in place of a plain message, because there is more to know: somebody waits for the reply, or it
- * may have been called off meanwhile. One class, so that one check tells plain messages, which are most, from the rest.
+ * The base class of mailbox entries that carry more than a plain message, such as an ask or a cancellable timer. A
+ * single class check thus separates them from plain messages, which are the common case.
  *
- * <p>It is its own place in the first {@link LinkedQueue} that it comes to: an object less for each ask, and a cache line less to fetch from
- * the asker's core. Only in the first, because a queue keeps the place of what was handled last. One thread at a time may add it to queues, and
- * each after the one before.
+ * <p>An envelope is its own node in the first {@link LinkedQueue} that it enters, which saves an allocation and a cache
+ * miss per ask. Later queues need a new node, because a queue retains its last handled node. Each enqueue of an
+ * envelope must happen-before the next.
  */
-public abstract class Envelope extends Node {
-    private boolean placed;
+public abstract class Envelope extends QueueNode {
+    private boolean wasEnqueued;
 
-    /** For the kinds of envelopes. */
     protected Envelope() {
         super(null);
     }
 
-    /** What is inside, as a dead letter shows it. */
+    /** Returns the content, as a dead letter would show it. */
     public abstract Object message();
 
-    /** A place with this in it that no queue knows. */
-    final Node toNode() {
-        if (placed) {
-            return new Node(this);
+    /** Returns a node for this envelope that no queue has used. */
+    final QueueNode toNode() {
+        if (wasEnqueued) {
+            return new QueueNode(this);
         }
-        placed = true;
+        wasEnqueued = true;
         message = this;
         return this;
     }

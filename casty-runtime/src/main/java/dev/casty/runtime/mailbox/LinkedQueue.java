@@ -5,24 +5,22 @@ import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The unbounded queue, and in the same word whether its consumer rests: Dmitry Vyukov's multi-producer
- * single-consumer list. A producer swaps itself in as the tail, which fixes the order, and then links its predecessor to
- * itself. Between the two steps the list is cut: the consumer sees a tail that it can't reach yet, and waits for the link,
- * which is a few instructions away.
+ * The queue of an unbounded mailbox, which also tracks whether its consumer is idle. It is Dmitry Vyukov's
+ * multi-producer, single-consumer queue: a producer swaps its node in as the tail, which fixes the order, and then
+ * links the previous node to it. Between these two steps, the consumer sees a tail that it can't reach, and spins for
+ * the few instructions until the link appears.
  *
- * <p><b>Rest.</b> A consumer that has found nothing more puts null in the place of the tail. So the producer
- * that comes next learns from the swap itself, which it does anyway, that it has to wake the consumer, and nobody else
- * does: a flag beside the queue would cost it another atomic operation, and the consumer a fence. While the consumer rests
- * there is no node at all, which is 24 bytes less for each idle actor.
+ * <p><b>Idle state.</b> A consumer that finds the queue empty sets the tail to null. Exactly one producer then learns
+ * from its swap that it must wake the consumer. A separate flag would cost the producer another atomic operation and
+ * the consumer a fence. An idle queue also has no node, which saves 24 bytes per actor.
  *
- * <p><b>What is at hand.</b> The message that is being handled stays in the head until it is removed. So the consumer need
- * not note anywhere else what it has at hand, which for an object as old as most consumers is dearer than it looks: a
- * reference stored into the old generation costs a fence. A head without a message has been handled; the first waiting
- * message is then in its successor.
+ * <p><b>Current message.</b> The message being handled stays in the head node until it is removed. The consumer
+ * therefore needs no field for it; storing a reference into an old-generation object costs a fence. If the head has no
+ * message, the first waiting message is in its successor.
  *
- * <p>Abstract, because a cell is its own queue: one object less for each actor, and one cache line less for each message.
- * And because producers write the tail for each message, and the consumer the head: as neighbours in one cache line they
- * halve the speed of both. So the subclass keeps the head, as far from here as its fields allow.
+ * <p><b>Layout.</b> A cell extends its queue, which saves an object per actor and a cache line per message. The
+ * subclass declares the head field, as far from the tail as possible, because false sharing between the two would halve
+ * the throughput of both producers and consumer.
  */
 public abstract class LinkedQueue {
     private static final VarHandle TAIL;
@@ -31,53 +29,53 @@ public abstract class LinkedQueue {
     static {
         try {
             var lookup = MethodHandles.lookup();
-            TAIL = lookup.findVarHandle(LinkedQueue.class, "tail", Node.class);
-            NEXT = lookup.findVarHandle(Node.class, "next", Node.class);
+            TAIL = lookup.findVarHandle(LinkedQueue.class, "tail", QueueNode.class);
+            NEXT = lookup.findVarHandle(QueueNode.class, "next", QueueNode.class);
         } catch (ReflectiveOperationException e) {
             throw new ExceptionInInitializerError(e);
         }
     }
 
-    /** How often the consumer looks for the link before it lets another thread have the core. */
+    /** The number of times that the consumer spins for a link before it yields. */
     private static final int SPINS = 100;
 
-    /** Null while the consumer rests: null, because to store anything else in an object as old as most consumers costs a fence. */
-    private volatile @Nullable Node tail;
+    /** Null while the consumer is idle. Unlike a sentinel, null needs no fence when stored into an old object. */
+    private volatile @Nullable QueueNode tail;
 
-    /** An empty queue, whose consumer is awake. */
+    /** Creates an empty queue whose consumer is awake. */
     protected LinkedQueue() {
-        var stub = new Node(null);
-        // Without a fence: who makes it known to others needs one anyway.
+        var stub = new QueueNode(null);
+        // No fence is needed, because publishing the queue has one.
         TAIL.set(this, stub);
         head(stub);
     }
 
-    /** What was given to {@link #head(Node)} last. A plain field: who may use it is arranged by the tail. */
-    protected abstract @Nullable Node head();
+    /** Returns the head. A plain field suffices, because the tail hands over the right to use it. */
+    protected abstract @Nullable QueueNode head();
 
-    /** Null while the consumer rests. Called by the consumer, and by the producer that wakes it; first by the constructor. */
-    protected abstract void head(@Nullable Node head);
+    /** Sets the head, which is null while idle. Called by the constructor, the consumer and the waking producer. */
+    protected abstract void head(@Nullable QueueNode head);
 
     // ---- any thread
 
-    /** Adds a message. True if the consumer rested: whoever is told so, and nobody else, must see to it that it runs. */
+    /** Adds a message. Returns true if the consumer was idle, in which case only this caller must schedule it. */
     public final boolean push(Object message) {
-        var node = message instanceof Envelope envelope ? envelope.toNode() : new Node(message);
-        var before = (@Nullable Node) TAIL.getAndSet(this, node);
-        if (before == null) {
+        var node = message instanceof Envelope envelope ? envelope.toNode() : new QueueNode(message);
+        var previous = (@Nullable QueueNode) TAIL.getAndSet(this, node);
+        if (previous == null) {
             head(node);
             return true;
         }
-        NEXT.setRelease(before, node);
+        NEXT.setRelease(previous, node);
         return false;
     }
 
-    /** Wakes the consumer without a message. True as with {@link #push}; false if it is awake. */
-    public final boolean rouse() {
+    /** Wakes the consumer without a message. The result has the same meaning as that of {@link #push}. */
+    public final boolean tryWake() {
         if (tail != null) {
             return false;
         }
-        var stub = new Node(null);
+        var stub = new QueueNode(null);
         if (!TAIL.compareAndSet(this, null, stub)) {
             return false;
         }
@@ -85,14 +83,14 @@ public abstract class LinkedQueue {
         return true;
     }
 
-    /** Whether the consumer rests, so that nothing waits. */
-    public final boolean isResting() {
+    /** Whether the consumer is idle, which implies that the queue is empty. */
+    public final boolean isIdle() {
         return tail == null;
     }
 
     // ---- the consumer
 
-    /** The message that has waited longest, or null. It stays until {@link #remove}. */
+    /** Returns the oldest message, or null. The message stays in the queue until {@link #remove} is called. */
     public final @Nullable Object peek() {
         var first = head();
         if (first == null) {
@@ -102,24 +100,24 @@ public abstract class LinkedQueue {
         return message == null ? advance(first) : message;
     }
 
-    private @Nullable Object advance(Node handled) {
-        var next = (Node) NEXT.getAcquire(handled);
+    private @Nullable Object advance(QueueNode handled) {
+        var next = (QueueNode) NEXT.getAcquire(handled);
         if (next == null) {
             if (handled == tail) {
                 return null;
             }
             next = awaitLink(handled);
         }
-        // A handled node in the old generation must not keep its successors alive there.
+        // A dead node in the old generation must not keep its successors alive.
         NEXT.set(handled, null);
         head(next);
         return next.message;
     }
 
-    @SuppressWarnings("ThreadPriorityCheck") // a producer without a core needs this one
-    private static Node awaitLink(Node node) {
+    @SuppressWarnings("ThreadPriorityCheck") // a descheduled producer may need this core
+    private static QueueNode awaitLink(QueueNode node) {
         for (int spins = 0; ; spins++) {
-            var next = (Node) NEXT.getAcquire(node);
+            var next = (QueueNode) NEXT.getAcquire(node);
             if (next != null) {
                 return next;
             }
@@ -131,17 +129,17 @@ public abstract class LinkedQueue {
         }
     }
 
-    /** What {@link #peek} returned last, until it is removed. */
-    protected final @Nullable Object atHand() {
+    /** Returns the last result of {@link #peek}, or null once it has been removed. */
+    protected final @Nullable Object currentElement() {
         var first = head();
         return first == null ? null : first.message;
     }
 
     /**
-     * Lets a message be at hand, until {@link #remove}, that never waited here. False where another one waits in its place: then the consumer has to
-     * remember it himself.
+     * Makes a message that was never enqueued the current one, until {@link #remove} is called. Returns false if the
+     * head holds another message, in which case the consumer must keep track of it.
      */
-    protected final boolean lend(Object message) {
+    protected final boolean borrowHead(Object message) {
         var first = head();
         if (first == null || first.message != null) {
             return false;
@@ -150,7 +148,7 @@ public abstract class LinkedQueue {
         return true;
     }
 
-    /** Removes what {@link #peek} returned, if it returned anything. */
+    /** Removes the current message, if there is one. */
     public final void remove() {
         var first = head();
         if (first != null) {
@@ -158,15 +156,18 @@ public abstract class LinkedQueue {
         }
     }
 
-    /** {@link #peek} and {@link #remove} in one. */
+    /** Removes and returns the oldest message, or returns null. */
     public final @Nullable Object poll() {
         var message = peek();
         remove();
         return message;
     }
 
-    /** Rests, unless there is a message. From then on the consumer is who is told by {@link #push} or {@link #rouse}. */
-    public final boolean rest() {
+    /**
+     * Becomes idle if the queue is empty. The thread whose {@link #push} or {@link #tryWake} next returns true then
+     * takes over the role of the consumer.
+     */
+    public final boolean tryIdle() {
         var handled = head();
         if (handled == null) {
             return true;
@@ -174,7 +175,7 @@ public abstract class LinkedQueue {
         if (handled.message != null || handled != tail) {
             return false;
         }
-        // Before the swap: after it the head is the next producer's.
+        // Cleared before the swap, because afterward the head belongs to the next producer.
         head(null);
         if (TAIL.compareAndSet(this, handled, null)) {
             return true;
@@ -183,22 +184,25 @@ public abstract class LinkedQueue {
         return false;
     }
 
-    /** The first waiting message of a kind among so many; null if there is none. Any thread: it may be handled by now. */
+    /**
+     * Returns the first message of a type among the first {@code limit} nodes, or null. Any thread may call this
+     * method, but the result may be stale.
+     */
     public final <M> @Nullable M first(Class<M> kind, int limit) {
         var node = head();
         for (int seen = 0; node != null && seen < limit; seen++) {
             if (kind.isInstance(node.message)) {
                 return kind.cast(node.message);
             }
-            node = (Node) NEXT.getAcquire(node);
+            node = (QueueNode) NEXT.getAcquire(node);
         }
         return null;
     }
 
-    /** How many messages wait, counted no further than {@code limit}. */
+    /** Returns the number of messages, capped at {@code limit}. */
     public final int count(int limit) {
         int count = 0;
-        for (var node = head(); node != null && count < limit; node = (Node) NEXT.getAcquire(node)) {
+        for (var node = head(); node != null && count < limit; node = (QueueNode) NEXT.getAcquire(node)) {
             if (node.message != null) {
                 count++;
             }

@@ -1,6 +1,6 @@
 /**
- * Where messages wait for their actor: a queue that many threads fill and one empties, without bound or with one. What it
- * holds are plain messages, or envelopes around them that the cell knows; the queue doesn't look.
+ * The unbounded and bounded multi-producer, single-consumer queues in which messages wait for their actor. They hold
+ * plain messages or envelopes, and interpret neither.
  */
 @NullMarked
 package dev.casty.runtime.mailbox;

@@ -135,7 +135,7 @@ class TopLevelActorsTest {
             var cell = IdleCells.nameless();
             roster.addNameless(cell);
             alive.add(cell);
-            largest = Math.max(largest, cell.place);
+            largest = Math.max(largest, cell.slotId);
         }
 
         assertThat(largest).isLessThan(2 * FIRST_TABLE);
@@ -153,7 +153,7 @@ class TopLevelActorsTest {
             var cell = IdleCells.nameless();
             roster.addNameless(cell);
             alive.set(place, cell);
-            largest = Math.max(largest, cell.place);
+            largest = Math.max(largest, cell.slotId);
         }
 
         // Four times the slots that as many actors need.
@@ -170,7 +170,7 @@ class TopLevelActorsTest {
                 var cell = IdleCells.nameless();
                 roster.addNameless(cell);
                 roster.remove(cell);
-                largest = Math.max(largest, cell.place);
+                largest = Math.max(largest, cell.slotId);
             }
             crowd.forEach(roster::remove);
         }

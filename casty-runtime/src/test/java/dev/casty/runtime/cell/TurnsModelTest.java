@@ -1,6 +1,5 @@
 package dev.casty.runtime.cell;
 
-import dev.casty.ActorStoppedException;
 import dev.casty.ActorSystem;
 import dev.casty.codec.Surroundings;
 import dev.casty.depth.Depth;
@@ -9,7 +8,7 @@ import dev.casty.runtime.dispatch.Dispatcher;
 import dev.casty.runtime.dispatch.Task;
 import dev.casty.runtime.effects.SystemEffects;
 import dev.casty.runtime.event.EventBus;
-import dev.casty.runtime.mailbox.Node;
+import dev.casty.runtime.mailbox.QueueNode;
 import dev.casty.runtime.telemetry.Listeners;
 import dev.casty.runtime.time.Clock;
 import dev.casty.runtime.time.Scheduler;
@@ -86,22 +85,22 @@ public class TurnsModelTest {
 
     /** A cell without an actor. */
     private static final class CountingCell extends ScheduledCell {
-        private @Nullable Node head;
+        private @Nullable QueueNode head;
         private int handled;
         private volatile boolean handling;
-        private volatile boolean stopped;
 
         CountingCell(Environment environment) {
             super(environment, null, "a", Script.spec(Script::new));
+            enter(CellState.RUNNING);
         }
 
         @Override
-        protected @Nullable Node head() {
+        protected @Nullable QueueNode head() {
             return head;
         }
 
         @Override
-        protected void head(@Nullable Node head) {
+        protected void head(@Nullable QueueNode head) {
             this.head = head;
         }
 
@@ -119,11 +118,11 @@ public class TurnsModelTest {
         @Override
         void handleSystem(SystemMessage message) {
             count();
-            stopped = true;
+            enter(CellState.STOPPED);
         }
 
         @Override
-        void refuse(Object element) {
+        public void reject(Object element) {
             count();
         }
 
@@ -137,62 +136,21 @@ public class TurnsModelTest {
         }
 
         @Override
-        boolean isLeaving() {
-            return false;
-        }
+        void completePassivation() {}
 
         @Override
-        void left() {}
-
-        @Override
-        boolean isAsleep() {
-            return false;
-        }
-
-        @Override
-        boolean wakeUp() {
+        boolean reactivate() {
             throw new UnsupportedOperationException();
         }
 
         @Override
-        void beforeMail() {}
+        void beginTurn() {}
 
         @Override
         void enterHook() {}
 
         @Override
         void leaveHook() {}
-
-        @Override
-        boolean acceptsMail() {
-            return !stopped;
-        }
-
-        @Override
-        boolean isStopped() {
-            return stopped;
-        }
-
-        @Override
-        boolean hasUnstashed() {
-            return false;
-        }
-
-        @Override
-        @Nullable
-        Object pollUnstashed() {
-            return null;
-        }
-
-        @Override
-        ActorStoppedException stoppedException(Object message) {
-            return new ActorStoppedException("stopped", null);
-        }
-
-        @Override
-        public ActorSystem system() {
-            throw new UnsupportedOperationException();
-        }
     }
 
     /** What was submitted, and nothing else of a system. */

@@ -22,8 +22,8 @@ public class BoundedQueueModelTest {
     }
 
     @Operation
-    public @Nullable Object pushOut(@Param(name = "value") int value) {
-        return queue.pushOut(value, message -> true);
+    public @Nullable Object pushEvicting(@Param(name = "value") int value) {
+        return queue.pushEvicting(value, message -> true);
     }
 
     @Operation(nonParallelGroup = "consumer")
@@ -55,7 +55,7 @@ public class BoundedQueueModelTest {
             return messages.size() < CAPACITY && messages.add(value);
         }
 
-        public @Nullable Object pushOut(int value) {
+        public @Nullable Object pushEvicting(int value) {
             var oldest = messages.size() >= CAPACITY ? messages.pollFirst() : null;
             messages.addLast(value);
             return oldest;

@@ -41,9 +41,9 @@ class BoundedQueueTest {
 
     @Test
     void aNewMessagePushesTheOldestOut() {
-        assertThat(queue.pushOut("a", PLAIN)).isNull();
-        assertThat(queue.pushOut("b", PLAIN)).isNull();
-        assertThat(queue.pushOut("c", PLAIN)).isEqualTo("a");
+        assertThat(queue.pushEvicting("a", PLAIN)).isNull();
+        assertThat(queue.pushEvicting("b", PLAIN)).isNull();
+        assertThat(queue.pushEvicting("c", PLAIN)).isEqualTo("a");
 
         assertThat(drain()).containsExactly("b", "c");
     }
@@ -52,10 +52,10 @@ class BoundedQueueTest {
     void whatMayNotGoKeepsItsPlaceWhenNewerMessagesPushOthersOut() {
         var own = new Own();
         queue.push(own);
-        queue.pushOut("a", PLAIN);
+        queue.pushEvicting("a", PLAIN);
 
         for (int i = 0; i < 100; i++) {
-            assertThat(queue.pushOut("b" + i, PLAIN)).isNotNull();
+            assertThat(queue.pushEvicting("b" + i, PLAIN)).isNotNull();
         }
 
         assertThat(queue.count(100)).isEqualTo(2);
@@ -67,8 +67,8 @@ class BoundedQueueTest {
         queue.push(new Own());
         queue.push(new Own());
 
-        assertThat(queue.pushOut("a", PLAIN)).isNull();
-        assertThat(queue.pushOut("b", PLAIN)).isEqualTo("a");
+        assertThat(queue.pushEvicting("a", PLAIN)).isNull();
+        assertThat(queue.pushEvicting("b", PLAIN)).isEqualTo("a");
         assertThat(queue.count(100)).isEqualTo(3);
     }
 
@@ -180,7 +180,7 @@ class BoundedQueueTest {
                 waiters[sender] = null;
                 state[sender] = Sender.DONE;
                 gaveUp[sender] = true;
-                queue.stopWaiting(waiter);
+                queue.cancelWait(waiter);
             }
 
             void check(List<Integer> steps) {

@@ -28,8 +28,8 @@ public class LinkedQueueRestModelTest {
     }
 
     @Operation
-    public void rouse() {
-        if (queue.rouse()) {
+    public void tryWake() {
+        if (queue.tryWake()) {
             tell();
         }
     }
@@ -42,15 +42,15 @@ public class LinkedQueueRestModelTest {
         }
         check(!consuming, "two consumers at a time");
         consuming = true;
-        check(!queue.isResting(), "somebody was told, and the rest goes on");
+        check(!queue.isIdle(), "somebody was told, and the rest goes on");
         var message = queue.peek();
         if (message != null) {
-            check(queue.atHand() == message && queue.peek() == message, "what is at hand has changed");
+            check(queue.currentElement() == message && queue.peek() == message, "what is at hand has changed");
             queue.remove();
             consumed++;
         }
         consuming = false;
-        if (!queue.rest()) {
+        if (!queue.tryIdle()) {
             tell();
         }
     }
@@ -64,7 +64,7 @@ public class LinkedQueueRestModelTest {
         while (told.get() > 0) {
             consume();
         }
-        check(queue.isResting(), "nobody was told, and the consumer does not rest");
+        check(queue.isIdle(), "nobody was told, and the consumer does not rest");
         check(queue.isEmpty(), "messages wait while the consumer rests");
         check(consumed == pushed.get(), "messages were lost or doubled");
     }

@@ -60,11 +60,11 @@ class LinkedQueueTest {
         assertThat(queue.peek()).isEqualTo("a");
 
         assertThat(queue.peek()).isEqualTo("a");
-        assertThat(queue.atHand()).isEqualTo("a");
+        assertThat(queue.currentElement()).isEqualTo("a");
         assertThat(queue.count(10)).isEqualTo(2);
         assertThat(queue.isEmpty()).isFalse();
         queue.remove();
-        assertThat(queue.atHand()).isNull();
+        assertThat(queue.currentElement()).isNull();
         assertThat(queue.count(10)).isOne();
         assertThat(queue.peek()).isEqualTo("b");
     }
@@ -124,34 +124,34 @@ class LinkedQueueTest {
 
     @Test
     void aNewQueuesConsumerIsAwakeAndNobodyIsToldToWakeIt() {
-        assertThat(queue.isResting()).isFalse();
-        assertThat(queue.rouse()).isFalse();
+        assertThat(queue.isIdle()).isFalse();
+        assertThat(queue.tryWake()).isFalse();
         assertThat(queue.push("a")).isFalse();
         assertThat(queue.poll()).isEqualTo("a");
     }
 
     @Test
     void theFirstPushOfARestIsToldAndNoOther() {
-        assertThat(queue.rest()).isTrue();
-        assertThat(queue.isResting()).isTrue();
+        assertThat(queue.tryIdle()).isTrue();
+        assertThat(queue.isIdle()).isTrue();
 
         assertThat(queue.push("a")).isTrue();
 
-        assertThat(queue.isResting()).isFalse();
+        assertThat(queue.isIdle()).isFalse();
         assertThat(queue.push("b")).isFalse();
-        assertThat(queue.rouse()).isFalse();
+        assertThat(queue.tryWake()).isFalse();
         assertThat(queue.poll()).isEqualTo("a");
         assertThat(queue.poll()).isEqualTo("b");
     }
 
     @Test
     void theFirstRouseOfARestIsToldAndNoOther() {
-        queue.rest();
+        queue.tryIdle();
 
-        assertThat(queue.rouse()).isTrue();
+        assertThat(queue.tryWake()).isTrue();
 
-        assertThat(queue.isResting()).isFalse();
-        assertThat(queue.rouse()).isFalse();
+        assertThat(queue.isIdle()).isFalse();
+        assertThat(queue.tryWake()).isFalse();
         assertThat(queue.push("a")).isFalse();
         assertThat(queue.poll()).isEqualTo("a");
     }
@@ -159,14 +159,14 @@ class LinkedQueueTest {
     @Test
     void itRestsNeitherWhileAMessageWaitsNorWhileOneIsAtHand() {
         queue.push("a");
-        assertThat(queue.rest()).isFalse();
+        assertThat(queue.tryIdle()).isFalse();
         queue.peek();
-        assertThat(queue.rest()).isFalse();
-        assertThat(queue.isResting()).isFalse();
+        assertThat(queue.tryIdle()).isFalse();
+        assertThat(queue.isIdle()).isFalse();
 
         queue.remove();
 
-        assertThat(queue.rest()).isTrue();
+        assertThat(queue.tryIdle()).isTrue();
     }
 
     @Test
@@ -175,7 +175,7 @@ class LinkedQueueTest {
         queue.poll();
         queue.push("b");
 
-        assertThat(queue.rest()).isFalse();
+        assertThat(queue.tryIdle()).isFalse();
 
         assertThat(queue.push("c")).isFalse();
         assertThat(queue.poll()).isEqualTo("b");
@@ -184,26 +184,26 @@ class LinkedQueueTest {
 
     @Test
     void aRestingQueueIsEmpty() {
-        queue.rest();
+        queue.tryIdle();
 
         assertThat(queue.isEmpty()).isTrue();
         assertThat(queue.count(10)).isZero();
         assertThat(queue.peek()).isNull();
-        assertThat(queue.atHand()).isNull();
+        assertThat(queue.currentElement()).isNull();
         queue.remove();
-        assertThat(queue.rest()).isTrue();
-        assertThat(queue.isResting()).isTrue();
+        assertThat(queue.tryIdle()).isTrue();
+        assertThat(queue.isIdle()).isTrue();
     }
 
     @Test
     void itRestsAgainAfterEachMessageAndEachRouse() {
         for (int round = 0; round < 10; round++) {
-            assertThat(queue.rest()).isTrue();
+            assertThat(queue.tryIdle()).isTrue();
             assertThat(queue.push(round)).isTrue();
             assertThat(queue.poll()).isEqualTo(round);
             assertThat(queue.poll()).isNull();
-            assertThat(queue.rest()).isTrue();
-            assertThat(queue.rouse()).isTrue();
+            assertThat(queue.tryIdle()).isTrue();
+            assertThat(queue.tryWake()).isTrue();
             assertThat(queue.poll()).isNull();
         }
     }
@@ -233,7 +233,7 @@ class LinkedQueueTest {
     @Test
     void whoeverIsToldIsTheOnlyConsumerAndNothingWaitsWhileItRests() throws InterruptedException {
         var seen = new Drained();
-        queue.rest();
+        queue.tryIdle();
         var start = new CountDownLatch(1);
         var threads = new ArrayList<Thread>();
         for (int producer = 0; producer < PRODUCERS; producer++) {
@@ -247,7 +247,7 @@ class LinkedQueueTest {
 
         assertThat(seen.overlaps).isZero();
         assertThat(seen.next).containsOnly(PER_PRODUCER);
-        assertThat(queue.isResting()).isTrue();
+        assertThat(queue.isIdle()).isTrue();
     }
 
     /** What a consumer notes without any protection: that there is one at a time must be enough. */
@@ -274,14 +274,14 @@ class LinkedQueueTest {
             return;
         }
         for (int number = 0; number < PER_PRODUCER; number++) {
-            boolean told = queue.push(new Numbered(producer, number)) || number % 4 == 0 && queue.rouse();
+            boolean told = queue.push(new Numbered(producer, number)) || number % 4 == 0 && queue.tryWake();
             if (told) {
                 do {
                     for (var message = queue.peek(); message != null; message = queue.peek()) {
                         seen.take(message);
                         queue.remove();
                     }
-                } while (!queue.rest());
+                } while (!queue.tryIdle());
             }
         }
     }

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A queue and nothing more. */
 final class PlainQueue extends LinkedQueue {
-    private @Nullable Node head;
+    private @Nullable QueueNode head;
 
     /** Whether nothing waits. By the consumer. */
     boolean isEmpty() {
@@ -12,12 +12,12 @@ final class PlainQueue extends LinkedQueue {
     }
 
     @Override
-    protected @Nullable Node head() {
+    protected @Nullable QueueNode head() {
         return head;
     }
 
     @Override
-    protected void head(@Nullable Node head) {
+    protected void head(@Nullable QueueNode head) {
         this.head = head;
     }
 }

@@ -1,0 +1,320 @@
+package dev.casty.runtime.cell;
+
+import dev.casty.ActorRef;
+import dev.casty.ActorSpec;
+import dev.casty.Behavior;
+import dev.casty.Cancellable;
+import dev.casty.ReplyTo;
+import dev.casty.runtime.ask.DeliveredMessage;
+import dev.casty.runtime.ask.FutureAsk;
+import dev.casty.runtime.behavior.BehaviorStack;
+import dev.casty.runtime.effects.ActorEffects;
+import dev.casty.runtime.effects.EffectMessage;
+import dev.casty.runtime.timer.ReceiveTimeout;
+import dev.casty.runtime.timer.Timers;
+import dev.casty.spi.ActorCell;
+import dev.casty.spi.GeneratedRef;
+import dev.casty.spi.Handlers;
+import dev.casty.spi.Outcome;
+import dev.casty.spi.Target;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Implements the methods of an actor's context by validating each call and passing it to a collaborator of the
+ * {@link Cell}. It is an interface of the cell rather than a separate object, so that it adds nothing to an actor's
+ * size.
+ */
+interface CellContext extends ActorCell {
+    Cell cell();
+
+    /** The ref of a clustered actor addresses its name rather than this incarnation. */
+    @Override
+    default Target target() {
+        var cell = cell();
+        return cell.isClustered() ? cell.environment().targetOf(cell) : cell;
+    }
+
+    // ---- children and death watch
+
+    @Override
+    default <C extends ActorRef> C actor(String name, ActorSpec<C> spec) {
+        var cell = cell();
+        SpawnRules.checkName(name);
+        SpawnRules.checkChild(spec);
+        SpawnRules.checkSpec(spec, cell.hasLastingPath(), cell.path(), cell.environment());
+        cell.checkAlive("actor");
+        return Children.of(cell).getOrSpawn(name, spec).refFor(spec);
+    }
+
+    @Override
+    default <C extends ActorRef> C actor(ActorSpec<C> spec) {
+        var cell = cell();
+        SpawnRules.checkChild(spec);
+        SpawnRules.checkSpec(spec, false, cell.path(), cell.environment());
+        cell.checkAlive("actor");
+        var child = new Cell(cell.environment(), cell, null, spec);
+        Children.of(cell).start(child, null);
+        return child.refFor(spec);
+    }
+
+    @Override
+    default void stopChild(ActorRef child) {
+        var parent = cell();
+        parent.checkOwnThread("stop");
+        switch (GeneratedRef.of(child).target()) {
+            case Cell cell when cell.parent() == parent -> cell.requestStop();
+            case PathTarget stored when stored.isChildOf(parent) -> stored.requestStop();
+            default ->
+                throw new IllegalArgumentException(child + " is not a child of " + parent.path()
+                        + ": ctx.stop(child) only stops children; use ctx.system().stop(ref) for other actors");
+        }
+    }
+
+    @Override
+    default List<ActorRef> children() {
+        cell().checkOwnThread("children");
+        return Children.list(cell()).stream()
+                .filter(child -> !child.isPlaceholder())
+                .map(Cell::ref)
+                .toList();
+    }
+
+    @Override
+    default void watch(ActorRef ref, Object message) {
+        cell().checkAlive("watch");
+        DeathWatch.watch(cell(), ref, Objects.requireNonNull(message, "message"));
+    }
+
+    @Override
+    default void unwatch(ActorRef ref) {
+        cell().checkOwnThread("unwatch");
+        DeathWatch.unwatch(cell(), ref);
+    }
+
+    // ---- behaviors and the stash
+
+    @Override
+    default <B extends Behavior> void become(B behavior, Handlers<B> handlers) {
+        pushBehavior(behavior, handlers, cell().behaviorStack());
+    }
+
+    @Override
+    default <B extends Behavior> void replace(B behavior, Handlers<B> handlers) {
+        pushBehavior(behavior, handlers, BehaviorStack.pop(cell().behaviorStack()));
+    }
+
+    private void pushBehavior(Behavior behavior, Handlers<?> handlers, @Nullable BehaviorStack below) {
+        var cell = cell();
+        cell.checkAlive("become");
+        cell.behaviorStack(BehaviorStack.push(Objects.requireNonNull(behavior, "behavior"), handlers, below));
+    }
+
+    @Override
+    default void unbecome() {
+        var cell = cell();
+        cell.checkAlive("unbecome");
+        cell.behaviorStack(BehaviorStack.pop(cell.behaviorStack()));
+    }
+
+    @Override
+    default void stash() {
+        HandlerInvoker.stashCurrent(cell());
+    }
+
+    @Override
+    default void unstash() {
+        var cell = cell();
+        cell.checkOwnThread("unstash");
+        var stash = cell.stashIfAny();
+        if (stash != null) {
+            stash.unstashOne();
+        }
+    }
+
+    @Override
+    default void unstashAll() {
+        var cell = cell();
+        cell.checkOwnThread("unstashAll");
+        var stash = cell.stashIfAny();
+        if (stash != null) {
+            stash.unstashAll();
+        }
+    }
+
+    // ---- replies and continuations
+
+    @Override
+    default void reply(@Nullable Object reply) {
+        Replier.reply(cell(), reply);
+    }
+
+    @Override
+    default void refuse(Throwable cause) {
+        Replier.refuse(cell(), Objects.requireNonNull(cause, "cause"));
+    }
+
+    @Override
+    default <R extends @Nullable Object> ReplyTo<R> replyTo() {
+        return Replier.replyTo(cell());
+    }
+
+    @Override
+    default Outcome replyWhenDone(@Nullable CompletionStage<?> stage) {
+        Replier.replyWhenDone(cell(), stage);
+        return Outcome.LATER;
+    }
+
+    @Override
+    default <R, T extends @Nullable Object> void pipeToSelf(
+            R self, CompletionStage<T> stage, BiConsumer<R, T> done, BiConsumer<R, Throwable> failed) {
+        var cell = cell();
+        cell.checkAlive("pipeToSelf");
+        Objects.requireNonNull(stage, "stage");
+        Objects.requireNonNull(done, "done");
+        Objects.requireNonNull(failed, "failed");
+        if (cell.isReplaceable()) {
+            cell.cold().continuations++;
+        }
+        var continuation = new Continuation<R, T>(cell, done, failed);
+        if (!(stage instanceof FutureAsk.Reply reply && reply.continueWith(continuation))) {
+            stage.whenComplete(continuation::goOn);
+        }
+    }
+
+    // ---- timers
+
+    @Override
+    default Cancellable schedule(Duration delay, Object message) {
+        if (Objects.requireNonNull(delay, "delay").isNegative()) {
+            throw new IllegalArgumentException("delay must not be negative, but was " + delay);
+        }
+        return startTimer(message, Timers.nanos(delay), 0);
+    }
+
+    @Override
+    default Cancellable tick(Duration interval, Object message) {
+        if (!Objects.requireNonNull(interval, "interval").isPositive()) {
+            throw new IllegalArgumentException("interval must be positive, but was " + interval);
+        }
+        return startTimer(message, Timers.nanos(interval), Timers.nanos(interval));
+    }
+
+    private Cancellable startTimer(Object message, long delayNanos, long intervalNanos) {
+        var cell = cell();
+        cell.checkAlive("schedule or tick");
+        Objects.requireNonNull(message, "message");
+        var cold = cell.cold();
+        if (cold.timers == null) {
+            cold.timers = new Timers();
+        }
+        return cold.timers.start(cell, message, delayNanos, intervalNanos);
+    }
+
+    @Override
+    default void receiveTimeout(Duration timeout, Object message) {
+        var cell = cell();
+        cell.checkAlive("receiveTimeout");
+        if (!Objects.requireNonNull(timeout, "timeout").isPositive()) {
+            throw new IllegalArgumentException("the receive timeout must be positive, but was " + timeout);
+        }
+        cancelReceiveTimeout();
+        cell.cold().receiveTimeout =
+                ReceiveTimeout.start(cell, Objects.requireNonNull(message, "message"), Timers.nanos(timeout));
+    }
+
+    @Override
+    default void cancelReceiveTimeout() {
+        cell().checkOwnThread("cancelReceiveTimeout");
+        Lifecycle.cancelReceiveTimeout(cell().coldIfAny());
+    }
+
+    // ---- durable state, deliveries and reminders
+
+    @Override
+    default void deleteState() {
+        var cell = cell();
+        cell.checkOwnThread("deleteState");
+        var persistence = cell.persistence();
+        if (persistence != null) {
+            persistence.deleteAtEnd();
+        } else if (cell.type().durable()) {
+            cell.requestStop(); // spawned with durable(false), so stopping discards the state
+        } else {
+            throw new IllegalStateException(cell.path() + " is not durable, so it has no state to delete: annotate "
+                    + cell.type().name() + " with @Durable, or call ctx.stop() to just stop it");
+        }
+    }
+
+    @Override
+    default long fencingToken() {
+        var cell = cell();
+        cell.checkOwnThread("fencingToken");
+        var persistence = cell.persistence();
+        long token = persistence == null ? 0 : persistence.fencingToken();
+        if (token == 0) {
+            throw new IllegalStateException(cell.path()
+                    + " has no fencing token, because its owner is not chosen by consensus: annotate "
+                    + cell.type().name() + " with @Durable, and spawn it in a cluster with ClusterScope.replicas(3),"
+                    + " whose default consistency is QUORUM");
+        }
+        return token;
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // the new ref has the same actor type as the receiver
+    default <C extends ActorRef> C deliverTo(C receiver) {
+        Objects.requireNonNull(receiver, "receiver");
+        return (C) CellEffects.deliveringRef(cell(), receiver);
+    }
+
+    @Override
+    default Optional<String> deliveryId() {
+        cell().currentMessage("deliveryId");
+        return switch (cell().element()) {
+            case EffectMessage effect -> effect.deliveryId();
+            case DeliveredMessage delivered -> Optional.of(delivered.delivery().id());
+            case null, default -> Optional.empty();
+        };
+    }
+
+    @Override
+    default void remind(String name, Instant first, Duration interval, Object message) {
+        CellEffects.reminders(cell(), "remind").set(name, first, interval, Objects.requireNonNull(message, "message"));
+    }
+
+    @Override
+    default void remind(String name, Duration delay, Duration interval, Object message) {
+        CellEffects.reminders(cell(), "remind").set(name, delay, interval, Objects.requireNonNull(message, "message"));
+    }
+
+    @Override
+    default boolean cancelReminder(String name) {
+        Objects.requireNonNull(name, "name");
+        return CellEffects.reminders(cell(), "cancelReminder").cancel(name);
+    }
+
+    @Override
+    default boolean hasReminder(String name) {
+        Objects.requireNonNull(name, "name");
+        return CellEffects.reminders(cell(), "hasReminder").isSet(name);
+    }
+
+    @Override
+    default Optional<Instant> reminderTime() {
+        cell().currentMessage("reminderTime");
+        return ActorEffects.scheduledTime(cell().element());
+    }
+
+    @Override
+    default long skipMissedTicks() {
+        cell().currentMessage("skipMissedTicks");
+        return ActorEffects.skipMissedTicks(cell().element());
+    }
+}

@@ -1,0 +1,93 @@
+package dev.casty.runtime.cell;
+
+import dev.casty.runtime.ask.BlockingAsk;
+import dev.casty.runtime.behavior.Stash;
+import dev.casty.runtime.durable.Persistence;
+import dev.casty.runtime.effects.ActorEffects;
+import dev.casty.runtime.effects.TransientReceiver;
+import dev.casty.runtime.host.ForwardingAddress;
+import dev.casty.runtime.mailbox.BoundedQueue;
+import dev.casty.runtime.timer.ReceiveTimeout;
+import dev.casty.runtime.timer.Timers;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The fields of a {@link Cell} that most actors never use, mainly references to its optional collaborators. They are
+ * allocated on first use, which keeps an idle actor small. Only volatile fields are safe to read on another thread.
+ */
+final class ColdFields {
+    // The fields that are read for every message come first, so that they share a cache line.
+
+    /** The number of outstanding {@code pipeToSelf} calls. Tracked only if the cell {@link NamedCell#isReplaceable}. */
+    int continuations;
+    /** Whether the current element was placed in the queue's head without having been enqueued. */
+    boolean borrowsHead;
+    /** Whether the current element came from the stash. */
+    boolean wasStashed;
+    /** The current element, if it is not in the queue's head. */
+    @Nullable
+    Object element;
+
+    @Nullable
+    Stash stash;
+    /** Null unless the actor is durable. Unchanged until the actor stops or is passivated. */
+    @Nullable
+    Persistence persistence;
+
+    @Nullable
+    Passivation passivation;
+
+    @Nullable
+    ReceiveTimeout receiveTimeout;
+
+    /** The ask that the running handler is blocked on. */
+    volatile @Nullable BlockingAsk blockedOn;
+    /** The mailbox, if it is bounded. Set only during construction. */
+    @Nullable
+    BoundedQueue bounded;
+
+    volatile @Nullable Children children;
+    volatile @Nullable Supervisor supervisor;
+
+    @Nullable
+    DeathWatch deathWatch;
+
+    @Nullable
+    Timers timers;
+    /** Tracked only if the cell {@link NamedCell#isReplaceable}. */
+    @Nullable
+    OwedReplies owedReplies;
+    /** The deliveries and reminders of a durable actor's current activation. */
+    @Nullable
+    ActorEffects effects;
+    /** Created when a non-durable actor receives its first delivery. */
+    @Nullable
+    TransientReceiver transientReceiver;
+    /** Set before the cell is published, if the runtime has created it from stored data. */
+    @Nullable
+    Reactivation reactivation;
+
+    /** The cell that has taken over this actor's name, and starts when this cell has stopped. */
+    @Nullable
+    Cell successor;
+    /** The destination of messages that arrive after the actor has stopped. Set before it stops. */
+    volatile @Nullable ForwardingAddress forwarding;
+    /** Whether the stop is a passivation, so that the actor lives on at the forwarding address. */
+    volatile boolean passivated;
+
+    volatile boolean leavesTombstone;
+
+    /** Returns a copy with only the fields that survive passivation. */
+    ColdFields retainedWhilePassivated() {
+        var retained = new ColdFields();
+        retained.bounded = bounded;
+        retained.passivation = passivation;
+        retained.reactivation = reactivation;
+        return retained;
+    }
+
+    /** Whether the actor owes a reply or waits for a continuation, which only this instance could complete. */
+    boolean hasOutstandingCalls() {
+        return continuations > 0 || owedReplies != null && !owedReplies.isEmpty();
+    }
+}

@@ -1,0 +1,144 @@
+package dev.casty.runtime.cell;
+
+import dev.casty.ActorRef;
+import dev.casty.runtime.host.Watchable;
+import dev.casty.runtime.host.Watcher;
+import dev.casty.runtime.mailbox.Envelope;
+import dev.casty.spi.GeneratedRef;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Tracks which actors an actor watches and which actors watch it, and sends the notifications when one stops. */
+final class DeathWatch {
+    /** Maps each watched actor to the message that announces its stop. */
+    private final Map<Watchable, Object> watched = new LinkedHashMap<>();
+
+    private final Set<Watcher> watchers = new LinkedHashSet<>();
+
+    private DeathWatch() {}
+
+    private static DeathWatch of(Cell cell) {
+        var cold = cell.cold();
+        if (cold.deathWatch == null) {
+            cold.deathWatch = new DeathWatch();
+        }
+        return cold.deathWatch;
+    }
+
+    private static @Nullable DeathWatch ifAny(Cell cell) {
+        var cold = cell.coldIfAny();
+        return cold == null ? null : cold.deathWatch;
+    }
+
+    boolean isEmpty() {
+        return watched.isEmpty() && watchers.isEmpty();
+    }
+
+    // ---- watching other actors
+
+    /** Starts watching an actor. Watching it again only replaces the message. */
+    static void watch(Cell cell, ActorRef ref, Object message) {
+        if (!(GeneratedRef.of(ref).target() instanceof Watchable target)) {
+            throw new IllegalArgumentException(ref + " can't be watched");
+        }
+        var other = incarnation(target);
+        if (other.equals(cell) || ref.equals(cell.ref())) {
+            throw new IllegalArgumentException(
+                    cell.path() + " can't watch itself, because it would have stopped before the message arrives");
+        }
+        if (of(cell).watched.put(other, message) == null) {
+            other.addWatcher(cell);
+        }
+    }
+
+    static void unwatch(Cell cell, ActorRef ref) {
+        if (GeneratedRef.of(ref).target() instanceof Watchable target) {
+            forget(cell, incarnation(target));
+        }
+    }
+
+    /** Resolves a path to its current cell. The path would also equal the next incarnation, which needs its own watch. */
+    private static Watchable incarnation(Watchable target) {
+        var cell = target instanceof PathTarget path ? path.cell() : null;
+        return cell == null ? target : cell;
+    }
+
+    static void forget(Cell cell, Watchable other) {
+        var watch = ifAny(cell);
+        if (watch != null && watch.watched.remove(other) != null) {
+            other.removeWatcher(cell);
+        }
+    }
+
+    static void watchedStopped(Cell cell, Watchable other) {
+        var watch = ifAny(cell);
+        var message = watch == null ? null : watch.watched.get(other);
+        if (message != null) {
+            cell.enqueue(new Notice(other, message));
+        }
+    }
+
+    /** Ends the watch and returns the message to handle, or null if the actor was unwatched in the meantime. */
+    static @Nullable Object consume(Cell cell, Notice notice) {
+        return of(cell).watched.remove(notice.stopped);
+    }
+
+    // ---- being watched
+
+    static void addWatcher(Cell cell, Watcher watcher) {
+        if (cell.hasPassivated()) {
+            cell.forwarding().addWatcher(new ForwardedWatcher(cell, watcher));
+        } else if (cell.isStopped()) {
+            watcher.watchedStopped(cell);
+        } else {
+            of(cell).watchers.add(watcher);
+        }
+    }
+
+    static void removeWatcher(Cell cell, Watcher watcher) {
+        if (cell.hasPassivated()) {
+            cell.forwarding().removeWatcher(new ForwardedWatcher(cell, watcher));
+        }
+        var watch = ifAny(cell);
+        if (watch != null) {
+            watch.watchers.remove(watcher);
+        }
+    }
+
+    /** Notifies the watchers of a stopped actor, and cancels its own watches. */
+    static void terminate(Cell cell) {
+        var watch = ifAny(cell);
+        if (watch != null) {
+            cell.cold().deathWatch = null;
+            watch.watchers.forEach(watcher -> watcher.watchedStopped(cell));
+            watch.watched.keySet().forEach(other -> other.removeWatcher(cell));
+        }
+    }
+
+    /** Watches the next activation of a passivated actor, and reports its stop as that of the original cell. */
+    private record ForwardedWatcher(Watchable watched, Watcher watcher) implements Watcher {
+        @Override
+        public void watchedStopped(Watchable successor) {
+            watcher.watchedStopped(watched);
+        }
+    }
+
+    /** The mailbox entry that notifies a watcher of a stop. It ignores the mailbox's bound. */
+    static final class Notice extends Envelope {
+        private final Watchable stopped;
+        private final Object message;
+
+        private Notice(Watchable stopped, Object message) {
+            this.stopped = stopped;
+            this.message = message;
+        }
+
+        @Override
+        public Object message() {
+            return message;
+        }
+    }
+}

@@ -1,0 +1,341 @@
+package dev.casty.runtime.cell;
+
+import dev.casty.ActorFailedException;
+import dev.casty.ActorStoppedException;
+import dev.casty.UnhandledMessageException;
+import dev.casty.journal.JournalException;
+import dev.casty.runtime.ask.Ask;
+import dev.casty.runtime.ask.DeliveredMessage;
+import dev.casty.runtime.durable.Persistence;
+import dev.casty.runtime.effects.EffectMessage;
+import dev.casty.runtime.effects.TransientReceiver;
+import dev.casty.runtime.host.Barrier;
+import dev.casty.runtime.host.Reconciliation;
+import dev.casty.runtime.host.Wording;
+import dev.casty.runtime.mailbox.Envelope;
+import dev.casty.runtime.telemetry.ObservedMessage;
+import dev.casty.runtime.telemetry.Tally;
+import dev.casty.runtime.timer.ReceiveTimeout;
+import dev.casty.runtime.timer.StashedTimerMessage;
+import dev.casty.runtime.timer.Timer;
+import dev.casty.spi.ActorType;
+import dev.casty.spi.Outcome;
+import dev.casty.telemetry.MessageInfo;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Calls the actor's handler for a mailbox element and acts on the outcome: it replies, commits the changes of a durable
+ * actor, or reports the failure to the {@link Supervisor}.
+ *
+ * <p>The path from a turn to a handler must gain no further calls, or the JIT compiler stops inlining it.
+ */
+final class HandlerInvoker {
+    private static final String STOPPED = "the actor has stopped";
+
+    private HandlerInvoker() {}
+
+    /** Handles a message, and reports it to the listeners if it is observed. */
+    static void process(Cell cell, Object message, @Nullable Ask ask, int marks, @Nullable ObservedMessage observed) {
+        if (observed == null) {
+            process(cell, message, ask, marks);
+            return;
+        }
+        var running = observed.begun();
+        Throwable failure = null;
+        try {
+            failure = process(cell, message, ask, marks);
+        } catch (Throwable e) {
+            failure = e;
+            throw e;
+        } finally {
+            observed.ended(running, failure);
+        }
+    }
+
+    /** Handles a message with the given initial {@link Marks}. Returns the handler's exception, or null. */
+    static @Nullable Throwable process(Cell cell, Object message, @Nullable Ask ask, int marks) {
+        if (marks != 0) {
+            cell.mark(marks);
+        }
+        Persistence persistence = null;
+        if (cell.hasCold()) {
+            var cold = cell.cold();
+            recordActivity(cold);
+            persistence = cold.persistence;
+        }
+        Throwable thrown = null;
+        try {
+            if (persistence == null) {
+                invoke(cell, message, ask);
+            } else {
+                persistence.begin();
+                var outcome = invoke(cell, message, ask);
+                if (cell.isMarked(Marks.EFFECT)) {
+                    commitEffect(cell, persistence, outcome);
+                } else {
+                    persistence.end(cell.instance());
+                }
+            }
+        } catch (Throwable e) {
+            thrown = e;
+        }
+        int finalMarks = cell.takeMarks();
+        if (thrown != null || (finalMarks & Marks.STOPS) != 0) {
+            failOrStop(cell, thrown, message, ask, finalMarks);
+        }
+        return thrown;
+    }
+
+    private static void recordActivity(ColdFields cold) {
+        if (cold.receiveTimeout != null) {
+            cold.receiveTimeout.recordActivity();
+        }
+        if (cold.passivation != null) {
+            cold.passivation.recordActivity();
+        }
+    }
+
+    private static @Nullable Object invoke(Cell cell, Object message, @Nullable Ask ask) throws Throwable {
+        var handlers = cell.currentHandlers();
+        int index = handlers.numberOf(message);
+        var outcome = index < 0 ? Outcome.UNHANDLED : handlers.handle(cell.receiver(), index, message, cell.context());
+        if (outcome == Outcome.ACKNOWLEDGED) {
+            if (ask != null && !cell.isMarked(Marks.ANSWERED | Marks.STASHED)) {
+                Replier.answer(cell, ask, null);
+            }
+        } else if (!cell.isMarked(Marks.STASHED)) {
+            Replier.replyWithOutcome(cell, outcome, handlers, message, ask);
+        }
+        return outcome;
+    }
+
+    private static void failOrStop(
+            Cell cell, @Nullable Throwable thrown, Object message, @Nullable Ask ask, int marks) {
+        try {
+            if (thrown != null) {
+                handlerFailed(cell, thrown, message, ask, marks);
+            }
+        } finally {
+            if ((marks & Marks.STOPS) != 0) {
+                cell.enterHook();
+                try {
+                    Lifecycle.stop(cell);
+                } finally {
+                    cell.leaveHook();
+                }
+            }
+        }
+    }
+
+    private static void handlerFailed(Cell cell, Throwable thrown, Object message, @Nullable Ask ask, int marks) {
+        if ((marks & (Marks.STASHED | Marks.EFFECT)) == Marks.STASHED) {
+            cell.ensureStash().remove(stashEntry(cell, message, ask, (marks & Marks.FROM_TIMER) != 0));
+        }
+        Lifecycle.rollBack(cell, thrown);
+        if (ask != null) {
+            var text =
+                    cell.path() + " failed while handling " + Wording.name(message) + ": " + Wording.describe(thrown);
+            Replier.fail(cell, ask, () -> new ActorFailedException(text, thrown));
+        }
+        cell.enterHook();
+        try {
+            if (cell.element() instanceof EffectMessage effect) {
+                effect.failed(thrown);
+            }
+            boolean isRetried = (marks & Marks.EFFECT) != 0 || ask instanceof DeliveredMessage;
+            Supervisor.of(cell).fail(new ActorFailure(thrown, message, isRetried));
+        } finally {
+            cell.leaveHook();
+        }
+    }
+
+    // ---- stashing
+
+    static void stashCurrent(Cell cell) {
+        var message = cell.currentMessage("stash");
+        if (cell.isMarked(Marks.STASHED)) {
+            throw new IllegalStateException(cell.path() + " has already stashed " + Wording.name(message));
+        }
+        var stash = cell.ensureStash();
+        if (stash.isFull()) {
+            throw new IllegalStateException(cell.path() + " can't stash " + Wording.name(message) + ": "
+                    + cell.plan().stashCapacity() + " messages are stashed, which is its spec's stashCapacity");
+        }
+        var entry = cell.element() instanceof EffectMessage effect
+                ? effect.stash()
+                : stashEntry(cell, message, cell.currentAsk(), cell.isMarked(Marks.FROM_TIMER));
+        stash.add(entry, cell.cold().wasStashed);
+        cell.mark(Marks.STASHED);
+    }
+
+    private static Object stashEntry(Cell cell, Object message, @Nullable Ask ask, boolean fromTimer) {
+        if (ask != null) {
+            return ask;
+        }
+        var content = cell.element() instanceof ObservedMessage observed ? observed : message;
+        return fromTimer ? new StashedTimerMessage(content) : content;
+    }
+
+    // ---- deliveries, replies and reminders
+
+    /** Handles a reliable delivery, unless it is a duplicate or out of order. */
+    static void handleDelivery(Cell cell, DeliveredMessage delivered) {
+        delivered.handledBy(cell.type());
+        var persistence = cell.plan().durable() ? cell.persistence() : null;
+        if (persistence != null) {
+            var effect = CellEffects.of(cell, persistence).receive(delivered);
+            if (effect != null) {
+                handleEffect(cell, effect);
+            }
+            return;
+        }
+        var cold = cell.cold();
+        if (cold.transientReceiver == null) {
+            cold.transientReceiver = new TransientReceiver();
+        }
+        if (cold.transientReceiver.accepts(delivered)) {
+            process(cell, delivered.message(), delivered, 0, delivered.observed());
+        }
+    }
+
+    static void handleEffect(Cell cell, EffectMessage effect) {
+        if (effect.begin()) {
+            cell.cold().element = effect;
+            process(cell, effect.message(), null, Marks.EFFECT, effect.observed());
+        }
+    }
+
+    /** Commits the handler's change together with the fact that the effect is handled. */
+    private static void commitEffect(Cell cell, Persistence persistence, @Nullable Object outcome) {
+        var effect = (EffectMessage) Objects.requireNonNull(cell.element(), "element");
+        if (outcome == Outcome.UNHANDLED) {
+            persistence.state().parts().undo();
+            persistence.end(cell.instance());
+            var text = Replier.unhandledText(cell, cell.currentHandlers(), effect.message());
+            effect.failed(new UnhandledMessageException(text));
+            return;
+        }
+        if (!cell.isMarked(Marks.STASHED)) {
+            effect.complete(outcome instanceof Outcome ? null : outcome);
+        }
+        persistence.end(cell.instance());
+        effect.afterCommit();
+    }
+
+    // ---- the runtime's own envelopes
+
+    static void handleContinuation(Cell cell, Continuation<?, ?> continuation) {
+        if (cell.isReplaceable()) {
+            cell.cold().continuations--;
+        }
+        var observed = continuation.observed();
+        var running = observed == null ? null : observed.begun();
+        Throwable failure = null;
+        cell.enterHook();
+        try {
+            Lifecycle.runAndCommit(cell, cell.instance(), continuation::runInTurn);
+        } catch (Throwable e) {
+            failure = e;
+            Supervisor.fail(cell, e);
+        } finally {
+            cell.leaveHook();
+            if (observed != null) {
+                observed.ended(running, failure);
+            }
+        }
+    }
+
+    /** Handles a timer, a death watch notice, a barrier or a state merge. Cancelled ones are skipped. */
+    static void handleInternal(Cell cell, Envelope envelope) {
+        switch (envelope) {
+            case Reconciliation versions -> Lifecycle.mergeState(cell, versions);
+            case Barrier barrier -> barrier.reach();
+            case DeathWatch.Notice notice -> {
+                var message = DeathWatch.consume(cell, notice);
+                if (message != null) {
+                    processContent(cell, message, 0, cell.observe(MessageInfo.Kind.NOTICE, message));
+                }
+            }
+            case StashedTimerMessage timer -> processContent(cell, timer.message(), Marks.FROM_TIMER, timer.observed());
+            case Timer timer -> {
+                if (timer.consume()) {
+                    processContent(cell, timer.message(), Marks.FROM_TIMER, timer.observed());
+                }
+            }
+            case ReceiveTimeout timeout -> {
+                if (!timeout.consume()) {
+                    return;
+                }
+                var message = timeout.message();
+                if (message instanceof SystemMessage.Passivate passivate) {
+                    cell.tellSystem(passivate); // must wait until the timeout itself has left the mailbox
+                } else {
+                    processContent(cell, message, Marks.FROM_TIMER, cell.observe(MessageInfo.Kind.TIMER, message));
+                }
+            }
+            default -> throw new AssertionError(envelope);
+        }
+    }
+
+    private static void processContent(Cell cell, Object message, int marks, @Nullable ObservedMessage observed) {
+        cell.cold().element = observed == null ? message : observed;
+        process(cell, message, null, marks, observed);
+    }
+
+    /**
+     * Counts a message by actor class and message class. The runtime's own messages are not counted.
+     *
+     * @param last the result of the previous call in this turn, which saves a lookup if the class is the same
+     */
+    static Tally.@Nullable Line count(Object element, ActorType<?, ?> type, Tally counters, Tally.@Nullable Line last) {
+        if (last != null && last.isOf(element.getClass())) {
+            last.increment();
+            return last;
+        }
+        if (!(element instanceof Envelope envelope)) {
+            return counters.add(type, element.getClass());
+        }
+        if (envelope instanceof Barrier || envelope instanceof Reconciliation) {
+            return last;
+        }
+        var message = envelope instanceof Continuation<?, ?> ? envelope : envelope.message();
+        return message instanceof SystemMessage ? last : counters.add(type, message.getClass());
+    }
+
+    // ---- stopped actors
+
+    /** Forwards an element if the cell has a forwarding address. Otherwise, fails the ask or reports a dead letter. */
+    static void reject(Cell cell, Object element) {
+        var cold = cell.coldIfAny();
+        var forwarding = cold == null ? null : cold.forwarding;
+        if (forwarding != null
+                && (element instanceof Ask
+                        || element instanceof Barrier
+                        || element instanceof ObservedMessage
+                        || !(element instanceof Envelope))) {
+            forwarding.forward(element);
+            return;
+        }
+        switch (element) {
+            case Ask ask -> ask.fail(() -> stoppedException(cell, ask.message()));
+            case Continuation<?, ?> continuation -> cell.deadLetter(continuation.message(), STOPPED);
+            case DeathWatch.Notice notice -> cell.deadLetter(notice.message(), STOPPED);
+            case Reconciliation versions -> versions.done(stoppedException(cell, versions.message()));
+            case Barrier barrier -> barrier.reach();
+            case ObservedMessage observed -> cell.deadLetter(observed.message(), STOPPED);
+            case Envelope timer -> {}
+            default -> cell.deadLetter(element, STOPPED);
+        }
+    }
+
+    private static ActorStoppedException stoppedException(Cell cell, Object message) {
+        var failure = Supervisor.lastFailure(cell);
+        var cause = failure == null ? null : failure.cause();
+        var status = failure == null ? " has stopped" : " was stopped after a failure";
+        // A journal's reason is Casty's own text, whereas an application's exception may contain data.
+        var reason = cause instanceof JournalException ? ": " + cause.getMessage() : "";
+        return new ActorStoppedException(
+                cell.path() + status + " and did not handle " + Wording.name(message) + reason, cause);
+    }
+}

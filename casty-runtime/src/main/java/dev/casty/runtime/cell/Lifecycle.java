@@ -1,0 +1,338 @@
+package dev.casty.runtime.cell;
+
+import dev.casty.SystemEvent;
+import dev.casty.journal.Entry;
+import dev.casty.runtime.behavior.BehaviorStack;
+import dev.casty.runtime.durable.NoState;
+import dev.casty.runtime.durable.Persistence;
+import dev.casty.runtime.flight.Flight;
+import dev.casty.runtime.host.ForwardingAddress;
+import dev.casty.runtime.host.Reconciliation;
+import dev.casty.spi.StateType;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Starts and stops an actor's instances, and runs their hooks. A stop has four steps: the children stop, {@code OnStop}
+ * runs, the last changes are committed, and the name is released. {@link CellState} shows all transitions.
+ */
+final class Lifecycle {
+    private Lifecycle() {}
+
+    /** A call into user code. */
+    @FunctionalInterface
+    interface Hook {
+        void run() throws Throwable;
+    }
+
+    // ---- starting
+
+    /** Connects the cell to its journal, if the actor is durable or its ownership is recorded there. */
+    static void attachPersistence(Cell cell, @Nullable String name) {
+        var environment = cell.environment();
+        StateType<Object> state = null;
+        if (cell.plan().durable()) {
+            state = cell.type().state();
+        } else if (name != null && cell.parent() == null && environment.isOwned(name)) {
+            state = new NoState(cell.type().stableName());
+        }
+        var journal = state == null ? null : environment.journal(cell.path());
+        if (state != null && journal != null) {
+            cell.cold().persistence = new Persistence(cell, journal, state, environment.dispatcher());
+        }
+    }
+
+    /** Starts the first instance of an activation. */
+    static void activate(Cell cell) {
+        cell.enterHook();
+        try {
+            start(cell, null);
+        } finally {
+            cell.leaveHook();
+        }
+    }
+
+    /** Creates an instance, recovers its state, and runs {@code OnStart}, or {@code PostRestart} after a restart. */
+    static void start(Cell cell, Supervisor.@Nullable Restart restart) {
+        cell.enter(CellState.STARTING);
+        try {
+            var reactivation = cell.hasCold() ? cell.cold().reactivation : null;
+            if (reactivation != null && reactivation.staysDormant(cell.persistence())) {
+                cell.enter(CellState.RUNNING);
+                Dormancy.start(cell);
+                return;
+            }
+            var instance = cell.factory().create(cell.environment().provisions());
+            recover(cell, instance);
+            // Only now, so that no hook can save or send the fields of an instance whose recovery failed.
+            cell.instance(instance);
+            runAndCommit(cell, instance, () -> {
+                if (restart == null) {
+                    cell.type().start(instance, cell.context());
+                } else {
+                    cell.type().postRestart(instance, restart.failure().cause(), cell.context());
+                }
+            });
+        } catch (Throwable e) {
+            Supervisor.fail(cell, e);
+            return;
+        }
+        cell.enter(CellState.RUNNING);
+        cell.environment().listeners().actorStarted(cell);
+        if (cell.hasCold()) {
+            var cold = cell.cold();
+            if (cold.passivation != null) {
+                cold.passivation.startTimer();
+            }
+            Supervisor.clearFailure(cell);
+            CellEffects.start(cell);
+        }
+        if (restart != null) {
+            var cause = restart.failure().cause();
+            Flight.restarted(cell.path(), cause);
+            cell.publish(new SystemEvent.ActorRestarted(cell.path(), cause, restart.count()));
+        }
+    }
+
+    private static void recover(Cell cell, Object instance) {
+        var persistence = cell.persistence();
+        if (persistence != null) {
+            for (var each : persistence.recover(instance)) {
+                cell.behaviorStack(BehaviorStack.push(each.behavior(), each.handlers(), cell.behaviorStack()));
+            }
+            StoredSpecs.update(cell, persistence);
+        }
+    }
+
+    /** Fails the actor if another node has taken it over, for example during a pause. Its messages belong there. */
+    static void checkOwnership(Cell cell) {
+        var persistence = cell.persistence();
+        var lost = persistence == null ? null : persistence.lost();
+        if (lost != null) {
+            cell.enterHook();
+            Supervisor.fail(cell, lost);
+            cell.leaveHook();
+        }
+    }
+
+    // ---- running user code
+
+    /** Runs user code and, if the actor is durable, commits the changes that it makes to the instance. */
+    static void runAndCommit(Cell cell, Object instance, Hook body) throws Throwable {
+        var persistence = cell.persistence();
+        if (persistence == null) {
+            body.run();
+        } else {
+            persistence.begin();
+            body.run();
+            persistence.end(instance);
+        }
+    }
+
+    /** Runs a hook whose failure is only reported. A {@link VirtualMachineError} is rethrown as well. */
+    static void runHook(Cell cell, String hook, Object instance, Hook body) {
+        try {
+            runAndCommit(cell, instance, body);
+        } catch (Throwable e) {
+            rollBack(cell, e);
+            cell.publish(new SystemEvent.HookFailed(cell.path(), hook, e));
+            if (e instanceof VirtualMachineError error) {
+                throw error;
+            }
+        }
+    }
+
+    /** Discards the changes and effects of a failed handler or hook, if the actor is durable. */
+    static void rollBack(Cell cell, Throwable cause) {
+        var persistence = cell.persistence();
+        if (persistence != null) {
+            persistence.fail(cause);
+        }
+    }
+
+    /** Merges a diverged version of the state into the current instance. An exception fails the actor. */
+    static void mergeState(Cell cell, Reconciliation versions) {
+        cell.enterHook();
+        try {
+            var instance = cell.instance();
+            runAndCommit(cell, instance, () -> {
+                boolean isMerged =
+                        versions.run(instance, restore(cell, versions.base()), restore(cell, versions.theirs()));
+                var persistence = cell.persistence();
+                if (isMerged && persistence != null) {
+                    CellEffects.close(cell, false); // the channels are rebuilt from the merged outbox
+                    persistence.state().mergeParts(versions.base(), versions.theirs());
+                }
+            });
+            versions.done(null);
+            CellEffects.start(cell);
+        } catch (Throwable e) {
+            versions.done(e);
+            Supervisor.fail(cell, e);
+        } finally {
+            cell.leaveHook();
+        }
+    }
+
+    private static Object restore(Cell cell, List<Entry> state) throws Throwable {
+        var instance = cell.factory().create(cell.environment().provisions());
+        var persistence = cell.persistence();
+        if (persistence != null) {
+            persistence.state().restore(instance, state);
+        }
+        return instance;
+    }
+
+    // ---- stopping
+
+    /** Begins the stop. Must not be called while a handler is running. */
+    static void stop(Cell cell) {
+        if (cell.isStopping()) {
+            return;
+        }
+        cell.enter(CellState.STOPPING);
+        Supervisor.cancelRestart(cell);
+        if (Children.stopAll(cell)) {
+            stopInstance(cell);
+        }
+    }
+
+    static void retire(Cell cell, ForwardingAddress forwarding) {
+        if (!cell.isStopped()) {
+            cell.cold().forwarding = forwarding;
+            if (forwarding instanceof Dormancy.Replacement) {
+                cell.cold().passivated = true;
+            }
+            stop(cell);
+        }
+    }
+
+    /** Continues a stop or a restart once the last child has stopped. */
+    static void childStopped(Cell cell, Cell child) {
+        var children = Children.of(cell);
+        children.remove(child);
+        if (children.isEmpty() && cell.is(CellState.RESTARTING)) {
+            Supervisor.of(cell).discardInstance();
+        } else if (children.isEmpty() && cell.is(CellState.STOPPING)) {
+            stopInstance(cell);
+        }
+    }
+
+    /** Runs {@code OnStop} for a stop or a passivation. The actor has no children at this point. */
+    static void stopInstance(Cell cell) {
+        var instance = cell.instanceIfAny();
+        try {
+            boolean hadEffects = cell.hasCold() && cell.cold().effects != null;
+            if (hadEffects) {
+                var cold = cell.cold();
+                CellEffects.close(cell, cold.forwarding != null && !cold.passivated && !cell.is(CellState.PASSIVATING));
+            }
+            if (instance != null) {
+                runHook(cell, "@OnStop", instance, () -> cell.type().stop(instance, cell.context()));
+            }
+            if (hadEffects) {
+                // Commits the last delivery confirmations.
+                Objects.requireNonNull(cell.persistence(), "persistence").commit(null, null);
+            }
+        } finally {
+            cell.instance(null); // so that the hook runs only once if a passivating actor is also stopped
+            var persistence = cell.persistence();
+            if (persistence == null || persistence.isSettled()) {
+                terminateUnlessPassivating(cell);
+            } else {
+                persistence.setAwaitedByStop(true);
+            }
+        }
+    }
+
+    /** Processes the results of journal writes, and completes a stop that was waiting for them. */
+    static void journalSettled(Cell cell) {
+        var persistence = cell.persistence();
+        if (persistence == null) {
+            return;
+        }
+        cell.refused(persistence.settle());
+        if (persistence.isAwaitedByStop() && persistence.isSettled()) {
+            persistence.setAwaitedByStop(false);
+            terminateUnlessPassivating(cell);
+        }
+    }
+
+    /** Passivation is completed at the end of the turn instead. */
+    private static void terminateUnlessPassivating(Cell cell) {
+        if (!cell.is(CellState.PASSIVATING)) {
+            terminate(cell);
+        }
+    }
+
+    /** Enters {@code STOPPED}, notifies the parent and the watchers, and launches the successor. */
+    static void terminate(Cell cell) {
+        cell.instance(null);
+        reset(cell);
+        cell.enter(CellState.STOPPED);
+        cell.environment().listeners().actorStopped(cell, cell.hasPassivated());
+        var persistence = cell.persistence();
+        if (persistence != null) {
+            cell.refused(persistence.stopped());
+        }
+        var parent = cell.parent();
+        if (parent == null) {
+            cell.environment().stopped(cell);
+        } else {
+            parent.tellSystem(new SystemMessage.ChildStopped(cell));
+        }
+        var cold = cell.coldIfAny();
+        if (cold == null) {
+            return;
+        }
+        // After the parent, so that a parent that watches its child has removed it before the notification arrives.
+        DeathWatch.terminate(cell);
+        if (cold.passivation != null) {
+            cold.passivation.cancelTimer();
+        }
+        var successor = cold.successor;
+        if (successor != null) {
+            cold.successor = null; // otherwise an old ref would retain every later incarnation
+            successor.launch();
+        }
+    }
+
+    static void launchAfterStop(Cell cell, Cell successor) {
+        if (cell.isStopped()) {
+            successor.launch();
+        } else {
+            cell.cold().successor = successor;
+        }
+    }
+
+    /** Clears the behaviors, unstashes all messages and cancels the timers of an ended instance. Watches remain. */
+    static void reset(Cell cell) {
+        cell.behaviorStack(null);
+        var cold = cell.coldIfAny();
+        if (cold == null) {
+            return;
+        }
+        if (cold.stash != null) {
+            cold.stash.dropInstanceMessages();
+            cold.stash.unstashAll();
+        }
+        if (cold.effects != null) {
+            cold.effects.restarted();
+        }
+        if (cold.transientReceiver != null) {
+            cold.transientReceiver.instanceEnded();
+        }
+        if (cold.timers != null) {
+            cold.timers.cancelAll();
+        }
+        cancelReceiveTimeout(cold);
+    }
+
+    static void cancelReceiveTimeout(@Nullable ColdFields cold) {
+        if (cold != null && cold.receiveTimeout != null) {
+            cold.receiveTimeout.cancel();
+            cold.receiveTimeout = null;
+        }
+    }
+}

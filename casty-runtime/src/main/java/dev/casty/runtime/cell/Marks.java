@@ -1,0 +1,20 @@
+package dev.casty.runtime.cell;
+
+import dev.casty.runtime.effects.EffectMessage;
+
+/** Bit flags that describe the message that an actor is currently handling. Most messages have none. */
+final class Marks {
+    /** A hook is running, so the element at the queue's head is not the current message. */
+    static final int IN_HOOK = 1;
+
+    static final int ANSWERED = 1 << 1;
+    static final int STASHED = 1 << 2;
+    /** The message came from a timer of this instance, and must not reach the next instance. */
+    static final int FROM_TIMER = 1 << 3;
+    /** The element is an {@link EffectMessage}: a delivery, a reply or a reminder of a durable actor. */
+    static final int EFFECT = 1 << 4;
+    /** The actor stops when the handler returns. */
+    static final int STOPS = 1 << 5;
+
+    private Marks() {}
+}

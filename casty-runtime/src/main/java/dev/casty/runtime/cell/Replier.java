@@ -1,0 +1,234 @@
+package dev.casty.runtime.cell;
+
+import dev.casty.NoReplyException;
+import dev.casty.ReplyTo;
+import dev.casty.SystemEvent;
+import dev.casty.UnhandledMessageException;
+import dev.casty.runtime.ask.Answer;
+import dev.casty.runtime.ask.Ask;
+import dev.casty.runtime.ask.Deferral;
+import dev.casty.runtime.ask.DeliveredMessage;
+import dev.casty.runtime.ask.Rejection;
+import dev.casty.runtime.ask.Unanswered;
+import dev.casty.runtime.event.EventBus;
+import dev.casty.runtime.host.Failure;
+import dev.casty.runtime.host.Wording;
+import dev.casty.spi.Handlers;
+import dev.casty.spi.Outcome;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends an actor's replies to its askers, either immediately or after the handler has returned. A durable actor's
+ * replies are held back until its changes are committed.
+ */
+final class Replier {
+    private Replier() {}
+
+    /** Replies with a handler's result, or fails the ask if there is no handler or no reply. */
+    static void replyWithOutcome(
+            Cell cell, @Nullable Object outcome, Handlers<?> handlers, Object message, @Nullable Ask ask) {
+        // Error texts are built here, because the asker's thread, which creates the exception, must not read the actor.
+        if (outcome == Outcome.UNHANDLED) {
+            cell.publish(new SystemEvent.Unhandled(cell.path(), message));
+            if (ask != null) {
+                failUnhandled(cell, ask, unhandledText(cell, handlers, message));
+            }
+        } else if (outcome == Outcome.SILENT) {
+            if (ask != null && !cell.isMarked(Marks.ANSWERED)) {
+                failUnanswered(cell, ask, handlers, message);
+            }
+        } else if (outcome != Outcome.LATER && ask != null) {
+            answer(cell, ask, outcome);
+        }
+    }
+
+    static void answer(Cell cell, Ask ask, @Nullable Object reply) {
+        if (cell.isHolding()) {
+            cell.hold(ask.toAnswer(reply));
+        } else {
+            ask.answer(reply);
+        }
+    }
+
+    static void fail(Cell cell, Ask ask, Failure failure) {
+        if (cell.persistence() == null) {
+            ask.fail(failure);
+        } else {
+            cell.whenSafe(new Unanswered(ask, failure));
+        }
+    }
+
+    private static void failUnhandled(Cell cell, Ask ask, String text) {
+        fail(cell, ask, () -> new UnhandledMessageException(text));
+    }
+
+    static String unhandledText(Cell cell, Handlers<?> handlers, Object message) {
+        return cell.path() + " does not handle " + Wording.name(message) + " now: " + handlers.name()
+                + " has no @On method for it";
+    }
+
+    private static void failUnanswered(Cell cell, Ask ask, Handlers<?> handlers, Object message) {
+        int index = handlers.numberOf(message);
+        var text = cell.path() + " did not answer " + Wording.name(message) + ": " + handlers.name() + "."
+                + handlers.handlerOf(index)
+                + " is void, so it must call ctx.reply(...) or ctx.refuse(...) for a message whose reply type is "
+                + cell.type().messages().replyOf(index).getSimpleName();
+        fail(cell, ask, () -> new NoReplyException(text));
+    }
+
+    // ---- ctx.reply and ctx.refuse
+
+    static void reply(Cell cell, @Nullable Object reply) {
+        checkReplyType(cell, unansweredMessage(cell, "reply"), reply);
+        cell.mark(Marks.ANSWERED);
+        var ask = cell.currentAsk();
+        if (ask != null) {
+            answer(cell, ask, reply);
+        }
+    }
+
+    static void refuse(Cell cell, Throwable cause) {
+        var message = unansweredMessage(cell, "refuse");
+        cell.mark(Marks.ANSWERED);
+        var ask = cell.currentAsk();
+        if (ask instanceof DeliveredMessage delivered) {
+            delivered.markRefused();
+        }
+        if (ask != null) {
+            ask.fail(cause);
+        } else if (cell.isMarked(Marks.EFFECT)) {
+            Objects.requireNonNull(cell.cold().effects, "effects").refused(message, cause);
+        }
+    }
+
+    private static Object unansweredMessage(Cell cell, String operation) {
+        var message = cell.currentMessage(operation);
+        if (cell.isMarked(Marks.ANSWERED)) {
+            throw new IllegalStateException(cell.path() + " has already answered " + Wording.name(message));
+        }
+        return message;
+    }
+
+    private static void checkReplyType(Cell cell, Object message, @Nullable Object reply) {
+        var messages = cell.type().messages();
+        var expected = messages.replyOf(messages.indexOf(message.getClass()));
+        if (reply != null && !expected.isInstance(reply)) {
+            throw new IllegalArgumentException(cell.path() + " can't answer " + Wording.name(message) + " with a "
+                    + reply.getClass().getName() + ": "
+                    + (expected == void.class
+                            ? "the message is only acknowledged, because none of its handlers returns a value"
+                            : "the reply must be a " + expected.getName()));
+        }
+    }
+
+    // ---- deferred replies
+
+    @SuppressWarnings("unchecked") // the processor has checked the handler's reply type
+    static <R extends @Nullable Object> ReplyTo<R> replyTo(Cell cell) {
+        var ask = cell.currentAsk();
+        if (ask == null) {
+            var message = cell.currentMessage("replyTo");
+            return new DeadLetterReplyTo<>(cell.path(), message, cell.environment().eventBus());
+        }
+        if (ask instanceof DeliveredMessage delivered) {
+            Objects.requireNonNull(cell.cold().transientReceiver, "transientReceiver")
+                    .defersReply(delivered);
+        }
+        defer(cell, ask);
+        return (ReplyTo<R>) (ReplyTo<?>) ask;
+    }
+
+    static void replyWhenDone(Cell cell, @Nullable CompletionStage<?> stage) {
+        var message = cell.currentMessage("a CompletionStage");
+        if (stage == null) {
+            throw new NullPointerException(
+                    "the handler of " + Wording.name(message) + " returned null instead of a CompletionStage");
+        }
+        if (cell.isMarked(Marks.STASHED)) {
+            return;
+        } else if (cell.isMarked(Marks.EFFECT)) {
+            throwIfFailed(cell, stage, message);
+            return;
+        }
+        var ask = cell.currentAsk();
+        if (ask != null) {
+            defer(cell, ask);
+        }
+        stage.whenComplete((reply, failure) -> {
+            if (failure != null) {
+                stageFailed(cell, ask, message, unwrap(failure));
+            } else if (ask != null) {
+                cell.whenSafe(new Answer(ask, reply));
+            }
+        });
+    }
+
+    /**
+     * In a durable actor, a stage that has already failed fails the handler of an effect. A later failure can only be
+     * reported: the handler's change is committed by then, and a retry would apply it twice.
+     */
+    private static void throwIfFailed(Cell cell, CompletionStage<?> stage, Object message) {
+        var early = new CompletableFuture<@Nullable Void>();
+        stage.whenComplete((result, failure) -> {
+            if (failure != null && !early.completeExceptionally(unwrap(failure))) {
+                stageFailed(cell, null, message, unwrap(failure));
+            }
+        });
+        early.complete(null);
+        early.join();
+    }
+
+    /** A failed stage fails the ask rather than the actor. Without an ask, it is reported as an event. */
+    private static void stageFailed(Cell cell, @Nullable Ask ask, Object message, Throwable failure) {
+        var name = Wording.name(message);
+        if (ask == null) {
+            cell.publish(new SystemEvent.HookFailed(cell.path(), "the CompletionStage for " + name, failure));
+        } else {
+            var text = cell.path() + " failed to answer " + name + ": " + Wording.describe(failure);
+            cell.whenSafe(new Rejection(ask, text, failure));
+        }
+    }
+
+    static Throwable unwrap(Throwable failure) {
+        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+    }
+
+    private static void defer(Cell cell, Ask ask) {
+        ask.defer();
+        if (cell.isReplaceable()) {
+            var cold = cell.cold();
+            if (cold.owedReplies == null) {
+                cold.owedReplies = new OwedReplies();
+            }
+            cold.owedReplies.add(ask);
+        }
+        if (cell.isHolding()) {
+            cell.hold(new Deferral(ask));
+        }
+    }
+
+    /** The reply handle for a message that was sent rather than asked. Replies become dead letters. */
+    private record DeadLetterReplyTo<R extends @Nullable Object>(String path, Object message, EventBus events)
+            implements ReplyTo<R> {
+        @Override
+        public void send(R reply) {
+            if (reply != null) {
+                drop(reply);
+            }
+        }
+
+        @Override
+        public void fail(Throwable cause) {
+            drop(Objects.requireNonNull(cause, "cause"));
+        }
+
+        private void drop(Object reply) {
+            events.publish(new SystemEvent.DeadLetter(
+                    path, reply, "a reply to " + Wording.name(message) + ", which was sent, not asked"));
+        }
+    }
+}

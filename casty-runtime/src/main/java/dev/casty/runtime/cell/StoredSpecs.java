@@ -1,0 +1,78 @@
+package dev.casty.runtime.cell;
+
+import dev.casty.codec.CodecException;
+import dev.casty.runtime.durable.Persistence;
+import dev.casty.runtime.host.WrittenSpec;
+import dev.casty.runtime.spawn.WritableFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Encodes the spec that is stored so that an actor can be reactivated later. It is the spec of the actor's top-level
+ * ancestor, because the runtime reactivates a child by creating that ancestor.
+ */
+final class StoredSpecs {
+    private StoredSpecs() {}
+
+    /** Returns the top-level ancestor, which is the actor itself if it has no parent. */
+    static Cell rootOf(Cell actor) {
+        var parent = actor.parent();
+        return parent == null ? actor : rootOf(parent);
+    }
+
+    /**
+     * Returns the spec that an actor stores for its own reactivation. It is null if the cluster knows the spec, or if
+     * the ancestor is not durable and is therefore left to the application.
+     *
+     * @throws CodecException if a constructor argument can't be encoded
+     */
+    static byte @Nullable [] own(Cell actor) {
+        var root = rootOf(actor);
+        return root.plan().durable() ? encode(root, actor) : null;
+    }
+
+    static byte @Nullable [] ownIfEncodable(Cell actor) {
+        try {
+            return own(actor);
+        } catch (CodecException unencodable) {
+            return null;
+        }
+    }
+
+    /** Returns the spec that senders store for a receiver. A top-level receiver need not be durable. */
+    static byte @Nullable [] forSenders(Cell receiver) {
+        try {
+            return receiver.parent() == null ? encode(receiver, receiver) : own(receiver);
+        } catch (CodecException unencodable) {
+            return null;
+        }
+    }
+
+    /** Has a passivating actor's spec written with its first change, and replaces a spec that a spawn has changed. */
+    static void update(Cell actor, Persistence persistence) {
+        var passivation = actor.cold().passivation;
+        var parts = persistence.state().partsIfAny();
+        boolean passivates = passivation != null && passivation.isLocal();
+        boolean isStored = parts != null && parts.recipe().bytes() != null && !parts.isDeleted();
+        var current = passivates || isStored ? ownIfEncodable(actor) : null;
+        if (current != null) {
+            var stored = persistence.state().parts().recipe();
+            stored.set(current);
+            if (passivates) {
+                stored.keep();
+            }
+            if (isStored) {
+                stored.writeSoon();
+            }
+        }
+    }
+
+    private static byte @Nullable [] encode(Cell root, Cell reader) {
+        if (root.isClustered() || !root.hasLastingPath() || root.isPlaceholder()) {
+            return null;
+        }
+        var passivation = root.cold().passivation;
+        long idleNanos = passivation == null ? 0 : passivation.idleNanos();
+        return WrittenSpec.write(
+                root.plan(), WritableFactory.argumentsOf(root.factory()), idleNanos, reader.surroundings());
+    }
+}

@@ -1,0 +1,301 @@
+package dev.casty.runtime.cell;
+
+import dev.casty.Directive;
+import dev.casty.Supervision;
+import dev.casty.SystemEvent;
+import dev.casty.annotation.MultiChildStrategy;
+import dev.casty.journal.JournalException;
+import dev.casty.journal.JournalFullException;
+import dev.casty.journal.JournalUnavailableException;
+import dev.casty.runtime.host.StateLostException;
+import dev.casty.runtime.supervision.Decision;
+import dev.casty.runtime.supervision.FailureHistory;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies the supervision policy when an actor fails: it restarts the actor, stops it, or escalates the failure.
+ *
+ * <p>The actor's own policy normally decides. If the parent has an {@code @OnChildFailure} hook or restarts siblings
+ * together, or if the policy escalates, the actor waits in {@code FAILED} for the parent's verdict. A parent that takes
+ * no part in the decision therefore never delays a restart, even while it is blocked.
+ */
+final class Supervisor {
+    /** Paces the unlimited restarts while the journal is blocked, since the start hook itself may write. */
+    private static final long BLOCKED_JOURNAL_DELAY_NANOS = 100_000_000;
+
+    private final Cell cell;
+    private final FailureHistory history = new FailureHistory();
+    private @Nullable Restart restart;
+    /** The failure that the actor has not recovered from. Also read by threads that ask the stopped actor. */
+    private volatile @Nullable ActorFailure lastFailure;
+
+    /**
+     * A restart in progress.
+     *
+     * @param count the number of recent restarts, or 0 if this restart doesn't count toward the limit
+     */
+    record Restart(ActorFailure failure, long delayNanos, int count) {}
+
+    private Supervisor(Cell cell) {
+        this.cell = cell;
+    }
+
+    /** Returns the cell's supervisor, creating it on first use. */
+    static Supervisor of(Cell cell) {
+        var supervisor = ifAny(cell);
+        if (supervisor == null) {
+            supervisor = new Supervisor(cell);
+            cell.cold().supervisor = supervisor;
+        }
+        return supervisor;
+    }
+
+    private static @Nullable Supervisor ifAny(Cell cell) {
+        var cold = cell.coldIfAny();
+        return cold == null ? null : cold.supervisor;
+    }
+
+    /** Thread-safe. */
+    static @Nullable ActorFailure lastFailure(Cell cell) {
+        var supervisor = ifAny(cell);
+        return supervisor == null ? null : supervisor.lastFailure;
+    }
+
+    static void clearFailure(Cell cell) {
+        var supervisor = ifAny(cell);
+        if (supervisor != null) {
+            supervisor.lastFailure = null;
+        }
+    }
+
+    // ---- failures
+
+    /** Handles a failure that occurred outside a message handler. */
+    static void fail(Cell cell, Throwable cause) {
+        of(cell).fail(new ActorFailure(cause, null, false));
+    }
+
+    /** Handles a failure. A {@link VirtualMachineError} is rethrown afterward, for the thread's handler. */
+    void fail(ActorFailure failure) {
+        var cause = failure.cause();
+        lastFailure = failure;
+        Lifecycle.rollBack(cell, cause);
+        cell.enter(CellState.FAILED);
+        if (cause instanceof StateLostException) {
+            stateLost(failure);
+            return;
+        }
+        cell.publish(new SystemEvent.ActorFailed(cell.path(), cause, failure.message()));
+        decide(failure);
+        if (cause instanceof VirtualMachineError error) {
+            throw error;
+        }
+    }
+
+    /**
+     * Another version has replaced the state that the actor read. Only its parent can create a child on another node,
+     * so a child keeps its messages and restarts to read again. If that fails too, the parent's state is also lost.
+     */
+    private void stateLost(ActorFailure failure) {
+        CellEffects.close(cell, true);
+        if (cell.parent() != null && cell.instanceIfAny() != null) {
+            beginRestart(new Restart(failure, 0, 0));
+        } else {
+            cell.environment().lost(cell);
+        }
+    }
+
+    /**
+     * Handles a change that the journal did not write. An actor that isn't running will recover or stop anyway, but the
+     * event is still published, because nothing else reports the loss of a message that was sent rather than asked.
+     */
+    static void writeFailed(Cell cell, JournalException cause) {
+        var reported = lastFailure(cell);
+        if (cell.isRunning()) {
+            fail(cell, cause);
+        } else if (!(cause instanceof StateLostException) && (reported == null || reported.cause() != cause)) {
+            cell.publish(new SystemEvent.ActorFailed(cell.path(), cause, null));
+        }
+    }
+
+    // ---- the actor's own decision
+
+    private void decide(ActorFailure failure) {
+        var environment = cell.environment();
+        var own = stopIfUnreadable(history.decide(policy(failure), now(), environment.random()));
+        var parent = cell.parent();
+        if (parent != null && !cell.isPlaceholder() && (decidesForChildren(parent) || own instanceof Decision.Escalate)) {
+            var ifRestarted = stopIfUnreadable(history.restart(policy(failure), now(), environment.random()));
+            parent.tellSystem(new SystemMessage.ChildFailed(cell, failure, own, ifRestarted));
+        } else {
+            apply(failure, own);
+        }
+    }
+
+    private static boolean decidesForChildren(Cell parent) {
+        return parent.type().decidesChildFailures()
+                || parent.plan().supervision().children() != MultiChildStrategy.ONE_FOR_ONE;
+    }
+
+    /** The restart limit applies neither to a blocked journal nor to messages that have their own retry limit. */
+    private Supervision policy(ActorFailure failure) {
+        var declared = cell.plan().supervision();
+        return isJournalBlocked(failure) || failure.isRetried() ? declared.maxRestarts(Integer.MAX_VALUE) : declared;
+    }
+
+    private static boolean isJournalBlocked(ActorFailure failure) {
+        return failure.cause() instanceof JournalFullException
+                || failure.cause() instanceof JournalUnavailableException;
+    }
+
+    private Decision stopIfUnreadable(Decision decision) {
+        var persistence = cell.persistence();
+        return decision instanceof Decision.Restart && persistence != null && persistence.isUnreadable()
+                ? new Decision.Stop("its state can't be read, and a restart would not change that")
+                : decision;
+    }
+
+    private long now() {
+        return cell.environment().clock().nanoTime();
+    }
+
+    /** Carries out a decision, unless the failure that it concerns has been superseded. */
+    void apply(ActorFailure failure, Decision decision) {
+        if (!cell.is(CellState.FAILED) || lastFailure != failure) {
+            return;
+        }
+        switch (decision) {
+            case Decision.Restart(long delayNanos) -> beginRestart(countRestart(failure, delayNanos));
+            case Decision.Stop(String reason) -> giveUp(failure, reason);
+            case Decision.Escalate() -> giveUp(failure, "its failure was escalated, but it has no parent");
+        }
+    }
+
+    private void giveUp(ActorFailure failure, String reason) {
+        cell.publish(new SystemEvent.ActorGaveUp(cell.path(), failure.cause(), reason));
+        Lifecycle.stop(cell);
+    }
+
+    // ---- a parent's decision for its child
+
+    /** Decides on the parent's thread, and sends the verdict to the affected children. */
+    static void childFailed(Cell parent, SystemMessage.ChildFailed report) {
+        var child = report.child();
+        var cause = report.failure().cause();
+        // If the parent isn't running, its own stop or failure stops the children.
+        if (!parent.is(CellState.RUNNING) || !Children.of(parent).contains(child)) {
+            return;
+        }
+        Directive directive;
+        try {
+            directive = runChildFailureHook(parent, child, cause);
+        } catch (Throwable e) {
+            fail(parent, e);
+            return;
+        }
+        var decision = switch (directive) {
+            case null -> report.own();
+            case RESTART -> report.ifRestarted();
+            case STOP -> new Decision.Stop("its parent decided to stop it");
+            case ESCALATE -> new Decision.Escalate();
+        };
+        var verdict = new SystemMessage.Verdict(report.failure(), decision);
+        switch (decision) {
+            case Decision.Restart(long delayNanos) -> {
+                var strategy = parent.plan().supervision().children();
+                for (var each : Children.of(parent).affectedBy(child, strategy)) {
+                    each.tellSystem(each == child ? verdict : new SystemMessage.RestartWithSibling(cause, delayNanos));
+                }
+            }
+            case Decision.Stop stop -> child.tellSystem(verdict);
+            case Decision.Escalate() -> fail(parent, cause);
+        }
+    }
+
+    /** Returns null if the parent leaves the decision to the child's own policy. */
+    private static @Nullable Directive runChildFailureHook(Cell parent, Cell child, Throwable cause) throws Throwable {
+        var instance = parent.instance();
+        var directive = new AtomicReference<@Nullable Directive>();
+        Lifecycle.runAndCommit(
+                parent,
+                instance,
+                () -> directive.set(parent.type().childFailed(instance, child.ref(), cause, parent.context())));
+        return directive.get();
+    }
+
+    // ---- restarting
+
+    private Restart countRestart(ActorFailure failure, long delayNanos) {
+        if (isJournalBlocked(failure)) {
+            // Not counted, or no restarts would be left when the journal recovers.
+            return new Restart(failure, Math.max(delayNanos, BLOCKED_JOURNAL_DELAY_NANOS), 0);
+        }
+        int count = failure.isRetried() ? 0 : history.restarted(policy(failure), now(), delayNanos);
+        return new Restart(failure, delayNanos, count);
+    }
+
+    void restartWithSibling(SystemMessage.RestartWithSibling order) {
+        if (cell.isRunning() || cell.is(CellState.FAILED)) {
+            beginRestart(new Restart(new ActorFailure(order.cause(), null, false), order.delayNanos(), 0));
+        }
+    }
+
+    private void beginRestart(Restart next) {
+        cell.enter(CellState.RESTARTING);
+        restart = next;
+        // The next instance must not be notified about the children of this one.
+        Children.list(cell).forEach(child -> DeathWatch.forget(cell, child));
+        if (Children.stopAll(cell)) {
+            discardInstance();
+        }
+    }
+
+    /** Runs {@code PreRestart} and begins the backoff. The actor has no children at this point. */
+    void discardInstance() {
+        var current = Objects.requireNonNull(restart, "restart");
+        var failure = current.failure();
+        var instance = cell.instanceIfAny();
+        try {
+            if (instance != null) {
+                Lifecycle.runHook(
+                        cell,
+                        "@PreRestart",
+                        instance,
+                        () -> cell.type().preRestart(instance, failure.cause(), failure.message(), cell.context()));
+            }
+        } finally {
+            backOff(current);
+        }
+    }
+
+    private void backOff(Restart current) {
+        cell.instance(null);
+        Lifecycle.reset(cell);
+        cell.enter(CellState.BACKING_OFF);
+        var over = new SystemMessage.BackoffOver(current.failure());
+        if (current.delayNanos() > 0) {
+            cell.environment().scheduler().schedule(current.delayNanos(), () -> cell.tellSystem(over));
+        } else {
+            // Not a direct call: a constructor that always throws would overflow the stack and monopolize the worker.
+            cell.tellSystem(over);
+        }
+    }
+
+    static void backoffOver(Cell cell, ActorFailure failure) {
+        var supervisor = of(cell);
+        var current = supervisor.restart;
+        if (cell.is(CellState.BACKING_OFF) && current != null && current.failure() == failure) {
+            supervisor.restart = null;
+            Lifecycle.start(cell, current);
+        }
+    }
+
+    static void cancelRestart(Cell cell) {
+        var supervisor = ifAny(cell);
+        if (supervisor != null) {
+            supervisor.restart = null;
+        }
+    }
+}

@@ -1,0 +1,13 @@
+package dev.casty.runtime.send;
+
+import dev.casty.runtime.ask.AskerSystem;
+import dev.casty.runtime.telemetry.Listeners;
+import java.time.Duration;
+
+/** The services of an actor system that are needed to send a message. */
+public interface SenderSystem extends AskerSystem {
+    Listeners listeners();
+
+    /** Returns the timeout for asks that don't specify one. */
+    Duration askTimeout();
+}
