@@ -159,7 +159,8 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
             case SystemMessage.Unwatch(var watcher) -> DeathWatch.removeWatcher(this, watcher);
             case SystemMessage.WatchedStopped(var watched) -> DeathWatch.watchedStopped(this, watched);
             case SystemMessage.ChildFailed report -> Supervisor.childFailed(this, report);
-            case SystemMessage.Verdict(var failure, var decision) -> Supervisor.of(this).apply(failure, decision);
+            case SystemMessage.Verdict(var failure, var decision) ->
+                Supervisor.of(this).apply(failure, decision);
             case SystemMessage.RestartWithSibling order -> Supervisor.of(this).restartWithSibling(order);
             case SystemMessage.BackoffOver(var failure) -> Supervisor.backoffOver(this, failure);
         }

@@ -78,7 +78,8 @@ final class CellEffects implements EffectHost {
         if (persistence == null || !cell.plan().durable()) {
             throw new IllegalStateException(cell.path()
                     + (cell.type().durable()
-                            ? " was spawned with durable(false), so it can't persist " + feature + ": remove that option"
+                            ? " was spawned with durable(false), so it can't persist " + feature
+                                    + ": remove that option"
                             : " is not durable, so it can't persist " + feature + ": annotate "
                                     + cell.type().name() + " with @Durable")
                     + ", or " + alternative + " if losing it is acceptable");

@@ -42,7 +42,8 @@ public record CellInspection(
         try {
             return read(actor);
         } catch (RuntimeException | StackOverflowError e) { // from application code that encodes the state
-            return new CellInspection(List.of(), 0, List.of(), List.of(), "the state can't be shown: " + Wording.describe(e));
+            return new CellInspection(
+                    List.of(), 0, List.of(), List.of(), "the state can't be shown: " + Wording.describe(e));
         }
     }
 

@@ -60,7 +60,7 @@ final class DeathWatch {
         }
     }
 
-    /** Resolves a path to its current cell. The path would also equal the next incarnation, which needs its own watch. */
+    /** Resolves a path to its cell, since the path would also equal the next incarnation, which needs a new watch. */
     private static Watchable incarnation(Watchable target) {
         var cell = target instanceof PathTarget path ? path.cell() : null;
         return cell == null ? target : cell;

@@ -132,7 +132,8 @@ final class Replier {
         var ask = cell.currentAsk();
         if (ask == null) {
             var message = cell.currentMessage("replyTo");
-            return new DeadLetterReplyTo<>(cell.path(), message, cell.environment().eventBus());
+            return new DeadLetterReplyTo<>(
+                    cell.path(), message, cell.environment().eventBus());
         }
         if (ask instanceof DeliveredMessage delivered) {
             Objects.requireNonNull(cell.cold().transientReceiver, "transientReceiver")

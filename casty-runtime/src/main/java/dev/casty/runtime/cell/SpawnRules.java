@@ -37,7 +37,8 @@ public final class SpawnRules {
                     "an actor's name must have at most " + MAX_NAME_LENGTH + " characters, but had " + name.length());
         }
         if (name.charAt(0) == '$' || name.indexOf('/') >= 0) {
-            throw new IllegalArgumentException("an actor's name must not contain '/', which separates the names in a" + " path, or start with '$', which is reserved for generated names, but was '" + name + "'");
+            throw new IllegalArgumentException("an actor's name must not contain '/', which separates the names in a"
+                    + " path, or start with '$', which is reserved for generated names, but was '" + name + "'");
         }
         checkSurrogates(name);
     }
@@ -47,7 +48,8 @@ public final class SpawnRules {
         for (int at = 0; at < name.length(); ) {
             int character = name.codePointAt(at);
             if (Character.getType(character) == Character.SURROGATE) {
-                throw new IllegalArgumentException("an actor's name must be valid Unicode, but '" + name + "' has an unpaired surrogate at index " + at + ". Was the string truncated there?");
+                throw new IllegalArgumentException("an actor's name must be valid Unicode, but '" + name
+                        + "' has an unpaired surrogate at index " + at + ". Was the string truncated there?");
             }
             at += Character.charCount(character);
         }
@@ -69,7 +71,9 @@ public final class SpawnRules {
     /** Rejects a spec that requires a cluster. */
     public static void checkLocal(ActorSpec<?> spec) {
         if (Objects.requireNonNull(spec, "spec").scope() != null) {
-            throw new IllegalStateException("the spec of " + spec.type().name() + " has the scope " + spec.scope() + ", but this system is not part of a cluster: start a ClusterSystem, and spawn the actor with" + " its actor(name, spec)");
+            throw new IllegalStateException("the spec of " + spec.type().name() + " has the scope " + spec.scope()
+                    + ", but this system is not part of a cluster: start a ClusterSystem, and spawn the actor with"
+                    + " its actor(name, spec)");
         }
     }
 
@@ -87,10 +91,15 @@ public final class SpawnRules {
         }
         var name = spec.type().name();
         if (resources.journal(path) == null) {
-            throw new IllegalStateException(name + " is @Durable, but the system has no journal: configure one with" + " ActorSystem.builder().journal(FileJournal.at(path)) or, for a cluster node, with" + " ClusterConfig.lan().journal(FileJournal.at(path)), or spawn the actor with" + " .durable(false). A shared journal only stores actors with a ClusterScope, and their" + " descendants");
+            throw new IllegalStateException(name + " is @Durable, but the system has no journal: configure one with"
+                    + " ActorSystem.builder().journal(FileJournal.at(path)) or, for a cluster node, with"
+                    + " ClusterConfig.lan().journal(FileJournal.at(path)), or spawn the actor with"
+                    + " .durable(false). A shared journal only stores actors with a ClusterScope, and their"
+                    + " descendants");
         }
         if (!named) {
-            throw new IllegalArgumentException(name + " is @Durable, and its state is stored under its path: spawn it" + " and all its ancestors with actor(name, spec), or spawn it with .durable(false)");
+            throw new IllegalArgumentException(name + " is @Durable, and its state is stored under its path: spawn it"
+                    + " and all its ancestors with actor(name, spec), or spawn it with .durable(false)");
         }
     }
 
@@ -104,8 +113,9 @@ public final class SpawnRules {
 
     private static void checkNotPassivating(ActorSpec<?> spec) {
         if (spec.passivateAfter().isPresent()) {
-            throw new IllegalArgumentException(spec.type().name()
-                    + " is not durable, so passivation would lose its state: annotate the class with" + " @Durable, or remove passivateAfter");
+            throw new IllegalArgumentException(
+                    spec.type().name() + " is not durable, so passivation would lose its state: annotate the class with"
+                            + " @Durable, or remove passivateAfter");
         }
     }
 
@@ -113,7 +123,9 @@ public final class SpawnRules {
     public static void checkClass(HostedActor existing, ActorSpec<?> spec) {
         var wanted = spec.type();
         if (existing.actorType().standsFor() != wanted.standsFor()) {
-            throw new IllegalArgumentException(existing.path() + " is a " + existing.actorType().name() + ", not a " + wanted.name() + ": two actors can't have the same name; choose another");
+            throw new IllegalArgumentException(
+                    existing.path() + " is a " + existing.actorType().name() + ", not a " + wanted.name()
+                            + ": two actors can't have the same name; choose another");
         }
     }
 }

@@ -126,7 +126,9 @@ final class Supervisor {
         var environment = cell.environment();
         var own = stopIfUnreadable(history.decide(policy(failure), now(), environment.random()));
         var parent = cell.parent();
-        if (parent != null && !cell.isPlaceholder() && (decidesForChildren(parent) || own instanceof Decision.Escalate)) {
+        if (parent != null
+                && !cell.isPlaceholder()
+                && (decidesForChildren(parent) || own instanceof Decision.Escalate)) {
             var ifRestarted = stopIfUnreadable(history.restart(policy(failure), now(), environment.random()));
             parent.tellSystem(new SystemMessage.ChildFailed(cell, failure, own, ifRestarted));
         } else {

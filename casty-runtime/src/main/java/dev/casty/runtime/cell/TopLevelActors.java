@@ -150,7 +150,9 @@ public final class TopLevelActors {
             if (!named.remove(cell.name(), cell)) {
                 named.computeIfPresent(
                         cell.name(),
-                        (name, entry) -> entry instanceof PassivatedActor passivated && passivated.refersTo(cell) ? null : entry);
+                        (name, entry) -> entry instanceof PassivatedActor passivated && passivated.refersTo(cell)
+                                ? null
+                                : entry);
             }
             return;
         }

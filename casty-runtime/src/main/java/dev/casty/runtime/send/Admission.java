@@ -52,7 +52,7 @@ public final class Admission {
         };
     }
 
-    /** A delivery never blocks its sender, and never evicts another delivery, which might be the one it has to follow. */
+    /** A delivery never blocks its sender, and never evicts another delivery, which might be its predecessor. */
     private boolean offerDelivery(DeliveredMessage delivery) {
         if (whenFull == Mailbox.WhenFull.BLOCK) {
             return queue.offerOrWait(delivery, () -> cell.deliver(delivery));
@@ -134,7 +134,8 @@ public final class Admission {
 
     private String fullMessage(Object element) {
         var message = element instanceof Envelope envelope ? envelope.message() : element;
-        return cell.path() + " can't accept " + Wording.name(message) + ": its mailbox is full (capacity " + queue.capacity() + ")";
+        return cell.path() + " can't accept " + Wording.name(message) + ": its mailbox is full with " + queue.capacity()
+                + " messages";
     }
 
     /** The callback that unparks a blocked sender. */

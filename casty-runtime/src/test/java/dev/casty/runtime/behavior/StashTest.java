@@ -7,18 +7,18 @@ import java.util.ArrayDeque;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** A stash moves messages as little as it can; they come back as if it moved them each time. */
+/** Checks the stash, which avoids moving messages, against a simple model that moves them every time. */
 class StashTest {
     private static final int SEEDS = 2_000;
     private static final int STEPS = 60;
 
     private final Stash stash = new Stash(Integer.MAX_VALUE);
-    private final ArrayDeque<Object> aside = new ArrayDeque<>();
-    private final ArrayDeque<Object> again = new ArrayDeque<>();
-    private final ArrayDeque<Object> back = new ArrayDeque<>();
+    private final ArrayDeque<Object> stashed = new ArrayDeque<>();
+    private final ArrayDeque<Object> restashed = new ArrayDeque<>();
+    private final ArrayDeque<Object> unstashed = new ArrayDeque<>();
 
     @Test
-    void messagesComeBackInTheOrderOfThreePlainQueues() {
+    void messagesAreUnstashedInTheSameOrderAsWithThreePlainQueues() {
         Seeds.forEach(SEEDS, seed -> {
             var random = new Random(seed);
             var one = new StashTest();
@@ -26,14 +26,15 @@ class StashTest {
                 one.step(random, step);
                 assertThat(one.stash.hasUnstashed())
                         .as("seed %d, step %d", seed, step)
-                        .isEqualTo(!one.back.isEmpty());
-                assertThat(one.stash.size()).isEqualTo(one.aside.size() + one.again.size() + one.back.size());
+                        .isEqualTo(!one.unstashed.isEmpty());
+                assertThat(one.stash.size())
+                        .isEqualTo(one.stashed.size() + one.restashed.size() + one.unstashed.size());
             }
         });
     }
 
     @Test
-    void aMessageThatWasBroughtBackLeavesRoomForAnother() {
+    void unstashingAMessageFreesCapacity() {
         var full = new Stash(1);
         full.add("first", false);
         assertThat(full.isFull()).isTrue();
@@ -47,7 +48,7 @@ class StashTest {
         switch (random.nextInt(6)) {
             case 0, 1 -> {
                 stash.add(number, false);
-                aside.addLast(number);
+                stashed.addLast(number);
             }
             case 2 -> {
                 stash.unstashOne();
@@ -55,40 +56,40 @@ class StashTest {
             }
             case 3 -> {
                 stash.unstashAll();
-                bringBackAll();
+                unstashAll();
             }
             default -> handleNext(random.nextBoolean());
         }
     }
 
-    private void handleNext(boolean putAsideAgain) {
+    private void handleNext(boolean restash) {
         var next = stash.hasUnstashed() ? stash.pollUnstashed() : null;
-        assertThat(next).isEqualTo(back.pollFirst());
-        if (next != null && putAsideAgain) {
+        assertThat(next).isEqualTo(unstashed.pollFirst());
+        if (next != null && restash) {
             stash.add(next, true);
-            again.addLast(next);
+            restashed.addLast(next);
         }
     }
 
     private void unstashOne() {
-        if (back.isEmpty()) {
-            moveAgainBefore(aside);
+        if (unstashed.isEmpty()) {
+            prependRestashed(stashed);
         }
-        var oldest = again.isEmpty() ? aside.pollFirst() : again.pollFirst();
+        var oldest = restashed.isEmpty() ? stashed.pollFirst() : restashed.pollFirst();
         if (oldest != null) {
-            back.addLast(oldest);
+            unstashed.addLast(oldest);
         }
     }
 
-    private void bringBackAll() {
-        moveAgainBefore(back);
-        back.addAll(aside);
-        aside.clear();
+    private void unstashAll() {
+        prependRestashed(unstashed);
+        unstashed.addAll(stashed);
+        stashed.clear();
     }
 
-    private void moveAgainBefore(ArrayDeque<Object> younger) {
-        while (!again.isEmpty()) {
-            younger.addFirst(again.removeLast());
+    private void prependRestashed(ArrayDeque<Object> newer) {
+        while (!restashed.isEmpty()) {
+            newer.addFirst(restashed.removeLast());
         }
     }
 }

@@ -13,12 +13,15 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The JIT compiler inlines calls that lie so deep in each other, and no deeper. What lies deeper is a real call for each message of each actor. */
+/**
+ * Checks that the calls between two turns stay within the JIT compiler's inlining depth. A deeper call would be a real
+ * call for every message of every actor.
+ */
 class CallDepthTest {
     /** {@code -XX:MaxInlineLevel}. */
-    private static final int MOST_INLINED = 15;
-    /** The calls by which a dispatcher finds the worker of the current thread. */
-    private static final int FINDING_THE_WORKER = 3;
+    private static final int MAX_INLINE_LEVEL = 15;
+    /** The number of calls that a dispatcher needs to find the current thread's worker. */
+    private static final int WORKER_LOOKUP_DEPTH = 3;
 
     private final ManualTime time = new ManualTime();
     private final ManualDispatcher dispatcher = new ManualDispatcher();
@@ -27,7 +30,7 @@ class CallDepthTest {
             new Seams(time, time, dispatcher, Runnable::run, () -> 1));
 
     @Test
-    void allThatHappensBetweenTheTurnsOfTwoActorsCanBeInlined() {
+    void theCallsBetweenTwoTurnsCanAllBeInlined() {
         var next = system.actor(Script.spec(Script::new));
         var first = system.actor(Script.spec(Script::new));
         dispatcher.runAll();
@@ -42,10 +45,10 @@ class CallDepthTest {
 
         assertThat(calls)
                 .singleElement()
-                .satisfies(all -> assertThat(all).hasSizeLessThanOrEqualTo(MOST_INLINED - FINDING_THE_WORKER));
+                .satisfies(all -> assertThat(all).hasSizeLessThanOrEqualTo(MAX_INLINE_LEVEL - WORKER_LOOKUP_DEPTH));
     }
 
-    /** Those from the turn to the dispatcher's method, the innermost first. */
+    /** Returns the frames between the turn and the dispatcher's method, innermost first. */
     private static List<String> callsOfTurn() {
         return StackWalker.getInstance()
                 .walk(frames -> frames.dropWhile(

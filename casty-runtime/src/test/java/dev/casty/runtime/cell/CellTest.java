@@ -35,7 +35,7 @@ import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Whole cells, on a dispatcher that runs when the test says so. */
+/** Tests complete cells on a manually driven dispatcher. */
 class CellTest {
     private final ManualTime time = new ManualTime();
     private final ManualDispatcher dispatcher = new ManualDispatcher();
@@ -50,12 +50,12 @@ class CellTest {
     // ---- turns
 
     @Test
-    void messagesAreHandledInTheOrderSentAlsoOverTurns() {
+    void messagesAreHandledInSendOrderAcrossTurns() {
         dispatcher.batch(2);
         var actor = spawn("a", Script.spec(() -> new Script(log)));
 
         for (int i = 0; i < 5; i++) {
-            actor.run(noting(i));
+            actor.run(logging(i));
         }
         run();
 
@@ -63,12 +63,12 @@ class CellTest {
     }
 
     @Test
-    void aTurnEndsAfterAMessageWhereTheWorkerGivesWay() {
+    void aTurnEndsAfterOneMessageIfTheWorkerYields() {
         var actor = spawn("a", Script.spec(() -> new Script(log)));
         dispatcher.givesWay(true);
 
-        actor.run(noting(1));
-        actor.run(noting(2));
+        actor.run(logging(1));
+        actor.run(logging(2));
         dispatcher.runOne();
 
         assertThat(log).containsExactly(1);
@@ -81,16 +81,16 @@ class CellTest {
         run();
 
         for (int i = 0; i < 5; i++) {
-            actor.run(noting(i));
+            actor.run(logging(i));
         }
 
         assertThat(dispatcher.waiting()).isOne();
     }
 
-    // ---- errors of the machine
+    // ---- virtual machine errors
 
     @Test
-    void anErrorInOnStopDoesNotKeepTheActorFromStopping() {
+    void anErrorInOnStopDoesNotPreventTheStop() {
         var actor = spawn("a", Script.spec(() -> {
             var script = new Script(log);
             script.onStop = () -> overflow();
@@ -107,14 +107,14 @@ class CellTest {
     }
 
     @Test
-    void anErrorInPreRestartDoesNotKeepTheActorFromItsRestart() {
+    void anErrorInPreRestartDoesNotPreventTheRestart() {
         var actor = spawn("a", Script.spec(() -> {
             var script = new Script(log);
             script.preRestart = () -> overflow();
             return script;
         }));
         actor.run(failing());
-        actor.run(noting("after"));
+        actor.run(logging("after"));
 
         assertThatExceptionOfType(StackOverflowError.class).isThrownBy(this::run);
         run();
@@ -123,10 +123,10 @@ class CellTest {
     }
 
     @Test
-    void anErrorInAHandlerIsAFailureAndGoesOnToTheThread() {
+    void anErrorInAHandlerFailsTheActorAndIsRethrown() {
         var actor = spawn("a", Script.spec(() -> new Script(log)));
         actor.run((self, context) -> overflow());
-        actor.run(noting("after"));
+        actor.run(logging("after"));
 
         assertThatExceptionOfType(StackOverflowError.class).isThrownBy(this::run);
         run();
@@ -152,8 +152,8 @@ class CellTest {
         run();
 
         child.get().run(failing());
-        dispatcher.runOne(); // the child fails; its parent, which will stop, has mail when it is told
-        parent.run(noting("too late"));
+        dispatcher.runOne(); // the child fails; its parent, which will stop, has a message when it is notified
+        parent.run(logging("too late"));
         run();
 
         assertThat(log).isEmpty();
@@ -162,26 +162,26 @@ class CellTest {
     }
 
     @Test
-    void whatWaitsWhenAnActorStopsIsToldAsksAndMessagesAlike() {
+    void aStopFailsPendingAsksAndDeadLettersPendingMessages() {
         var actor = spawn("a", Script.spec(() -> new Script(log)));
         run();
         actor.cell().requestStop();
-        actor.run(noting(1));
-        CompletableFuture<Object> asked = actor.cell().askAsync(new Script.Run(noting(2)), null);
+        actor.run(logging(1));
+        CompletableFuture<Object> asked = actor.cell().askAsync(new Script.Run(logging(2)), null);
         run();
 
         assertThat(of(SystemEvent.DeadLetter.class)).hasSize(1);
         assertThat(asked).isCompletedExceptionally();
-        actor.run(noting(3));
+        actor.run(logging(3));
         assertThat(of(SystemEvent.DeadLetter.class)).hasSize(2);
         assertThat(log).isEmpty();
         assertThatExceptionOfType(ActorStoppedException.class)
-                .isThrownBy(() -> actor.cell().ask(new Script.Run(noting(4)), null));
+                .isThrownBy(() -> actor.cell().ask(new Script.Run(logging(4)), null));
         assertThat(time.pending()).isZero();
     }
 
     @Test
-    void aSuccessorBeginsWhenTheActorBeforeItHasEnded() {
+    void aSuccessorStartsAfterItsPredecessorHasStopped() {
         var first = spawn("a", Script.spec(() -> {
             var script = new Script(log);
             script.onStop = () -> log.add("stopped");
@@ -199,10 +199,10 @@ class CellTest {
         assertThat(log).containsExactly("stopped", "made");
     }
 
-    // ---- what is kept
+    // ---- memory retention
 
     @Test
-    void aRefOfTheFirstIncarnationDoesNotKeepTheLaterOnes() {
+    void aRefToTheFirstIncarnationDoesNotRetainLaterOnes() {
         var first = spawn("a", Script.spec(Script::new));
         run();
         var later = new WeakReference<>(replace(first.cell()));
@@ -214,7 +214,7 @@ class CellTest {
         assertThat(last.isStopped()).isFalse();
     }
 
-    /** Its successor comes while it waits for its child to stop. */
+    /** Creates the successor while the predecessor is still waiting for its child to stop. */
     private Cell replace(Cell before) {
         Script.Type.PLAIN.ref(before).run((self, context) -> context.actor(Script.spec(Script::new)));
         run();
@@ -230,7 +230,7 @@ class CellTest {
     }
 
     @Test
-    void whoIsWatchedForgetsAWatcherThatHasStopped() {
+    void aWatchedActorDoesNotRetainAStoppedWatcher() {
         var watched = spawn("watched", Script.spec(Script::new));
         var watcher = new WeakReference<>(watchAndStop(watched));
 
@@ -241,7 +241,7 @@ class CellTest {
     private Cell watchAndStop(Script.Ref watched) {
         var watcher = spawn("watcher", Script.spec(Script::new));
         watcher.run((self, context) -> {
-            context.watch(watched, noting("gone"));
+            context.watch(watched, logging("gone"));
             return null;
         });
         run();
@@ -262,12 +262,12 @@ class CellTest {
     // ---- watching
 
     @Test
-    void theMessageComesOnceWhenTheWatchedActorHasStopped() {
+    void aWatcherIsNotifiedOnceWhenTheWatchedActorStops() {
         var watched = spawn("watched", Script.spec(() -> new Script(log)));
         var watcher = spawn("watcher", Script.spec(() -> new Script(log)));
         watcher.run((self, context) -> {
-            context.watch(watched, noting("first"));
-            context.watch(watched, noting("gone"));
+            context.watch(watched, logging("first"));
+            context.watch(watched, logging("gone"));
             return null;
         });
         run();
@@ -276,7 +276,7 @@ class CellTest {
 
         assertThat(log).containsExactly("gone");
         watcher.run((self, context) -> {
-            context.watch(watched, noting("long gone"));
+            context.watch(watched, logging("long gone"));
             return null;
         });
         run();
@@ -290,7 +290,7 @@ class CellTest {
         var other = spawn("other", Script.spec(() -> new Script(log)));
         for (var one : List.of(watcher, other)) {
             one.run((self, context) -> {
-                context.watch(watched, noting(one.path()));
+                context.watch(watched, logging(one.path()));
                 return null;
             });
         }
@@ -309,25 +309,25 @@ class CellTest {
     // ---- stash
 
     @Test
-    void stashedMessagesComeBackInOrderAndBeforeAllOthers() {
+    void unstashedMessagesAreHandledInOrderAndBeforeTheMailbox() {
         var actor = spawn("a", Script.spec(() -> new Script(log)));
-        actor.run(stashingUnlessNoted("open", 1));
-        actor.run(stashingUnlessNoted("open", 2));
+        actor.run(stashingUntilLogged("open", 1));
+        actor.run(stashingUntilLogged("open", 2));
         actor.run((self, context) -> {
             log.add("open");
             context.unstashAll();
             return null;
         });
-        actor.run(noting(3));
+        actor.run(logging(3));
         run();
 
         assertThat(log).containsExactly("open", 1, 2, 3);
     }
 
     @Test
-    void aHandlerThatStashesBringsBackAndThenFailsHasItsMessageOnceAndFailed() {
+    void aMessageWhoseHandlerStashesUnstashesAndThrowsFailsOnceAndIsNotRetried() {
         var actor = spawn("a", Script.spec(() -> new Script(log)));
-        actor.run(stashingUnlessNoted("open", 1));
+        actor.run(stashingUntilLogged("open", 1));
         CompletableFuture<Object> asked = actor.cell()
                 .askAsync(
                         new Script.Run((self, context) -> {
@@ -353,7 +353,7 @@ class CellTest {
         assertThat(of(SystemEvent.ActorRestarted.class)).hasSize(1);
     }
 
-    private Body stashingUnlessNoted(Object condition, Object note) {
+    private Body stashingUntilLogged(Object condition, Object note) {
         return (self, context) -> {
             if (log.contains(condition)) {
                 log.add(note);
@@ -367,12 +367,12 @@ class CellTest {
     // ---- bounds
 
     @Test
-    void aMailboxThatDropsItsOldestTellsWhatWasDropped() {
+    void aDropOldestMailboxReportsTheDroppedMessages() {
         var actor = spawn(
                 "a", Script.spec(() -> new Script(log)).mailbox(Mailbox.bounded(1, Mailbox.WhenFull.DROP_OLDEST)));
-        CompletableFuture<Object> asked = actor.cell().askAsync(new Script.Run(noting(1)), null);
-        actor.run(noting(2));
-        actor.run(noting(3));
+        CompletableFuture<Object> asked = actor.cell().askAsync(new Script.Run(logging(1)), null);
+        actor.run(logging(2));
+        actor.run(logging(3));
         run();
 
         assertThat(log).containsExactly(3);
@@ -385,12 +385,12 @@ class CellTest {
     }
 
     @Test
-    void aNoticeIsNotPushedOutOfAFullMailbox() {
+    void aDeathWatchNoticeIsNotEvictedFromAFullMailbox() {
         var watched = spawn("watched", Script.spec(() -> new Script(log)));
         var actor = spawn(
                 "a", Script.spec(() -> new Script(log)).mailbox(Mailbox.bounded(2, Mailbox.WhenFull.DROP_OLDEST)));
         actor.run((self, context) -> {
-            context.watch(watched, noting("gone"));
+            context.watch(watched, logging("gone"));
             return null;
         });
         run();
@@ -400,7 +400,7 @@ class CellTest {
             dispatcher.runOne();
         }
         for (int i = 0; i < 50; i++) {
-            actor.run(noting(i));
+            actor.run(logging(i));
         }
         dispatcher.batch(64);
         run();
@@ -409,15 +409,15 @@ class CellTest {
     }
 
     @Test
-    void aSenderThatWaitsForRoomIsToldWhenTheActorStops() {
+    void aBlockedSenderIsReleasedWhenTheActorStops() {
         var actor = spawn("a", Script.spec(() -> new Script(log)).mailbox(Mailbox.bounded(1, Mailbox.WhenFull.BLOCK)));
-        actor.run(noting(1));
+        actor.run(logging(1));
         dispatcher.onPark(nanos -> {
             actor.cell().requestStop();
             run();
         });
 
-        actor.run(noting(2));
+        actor.run(logging(2));
 
         assertThat(actor.cell().isStopped()).isTrue();
         assertThat(of(SystemEvent.DeadLetter.class)).hasSize(2);
@@ -426,10 +426,10 @@ class CellTest {
     // ---- time
 
     @Test
-    void aTickComesAtAFixedRateAndAtMostOnceIntoTheMailbox() {
+    void ticksFireAtAFixedRateAndDoNotAccumulateInTheMailbox() {
         var actor = spawn("a", Script.spec(() -> new Script(log)));
         actor.run((self, context) -> {
-            context.tick(Duration.ofSeconds(1), noting("tick"));
+            context.tick(Duration.ofSeconds(1), logging("tick"));
             return null;
         });
         run();
@@ -446,11 +446,11 @@ class CellTest {
     }
 
     @Test
-    void aTimerOfBeforeARestartIsSilentEvenIfItsMessageWaits() {
+    void aRestartCancelsTimersEvenIfTheirMessagesAreEnqueued() {
         var actor = spawn("a", Script.spec(() -> new Script(log)));
         actor.run((self, context) -> {
-            context.schedule(Duration.ofSeconds(1), noting("too late"));
-            context.tick(Duration.ofSeconds(1), noting("too late"));
+            context.schedule(Duration.ofSeconds(1), logging("too late"));
+            context.tick(Duration.ofSeconds(1), logging("too late"));
             return null;
         });
         run();
@@ -463,16 +463,16 @@ class CellTest {
     }
 
     @Test
-    void theReceiveTimeoutComesWhenNoMessageHasForAWhile() {
+    void theReceiveTimeoutFiresOnlyAfterAPeriodWithoutMessages() {
         var actor = spawn("a", Script.spec(() -> new Script(log)));
         actor.run((self, context) -> {
-            context.receiveTimeout(Duration.ofSeconds(10), noting("quiet"));
+            context.receiveTimeout(Duration.ofSeconds(10), logging("quiet"));
             return null;
         });
         run();
         for (int i = 0; i < 3; i++) {
             time.advance(Duration.ofSeconds(9));
-            actor.run(noting(i));
+            actor.run(logging(i));
             run();
         }
         assertThat(log).containsExactly(0, 1, 2);
@@ -483,17 +483,17 @@ class CellTest {
     }
 
     @Test
-    void aBackoffKeepsMailAndEndsWithAStop() {
-        var made = new AtomicInteger();
+    void aBackoffRetainsMessagesAndIsCancelledByAStop() {
+        var created = new AtomicInteger();
         var actor = spawn(
                 "a",
                 Script.spec(() -> {
-                            made.incrementAndGet();
+                            created.incrementAndGet();
                             return new Script(log);
                         })
                         .supervision(Supervision.restart().backoff(Duration.ofSeconds(1), Duration.ofSeconds(9), 2)));
         actor.run(failing());
-        actor.run(noting("kept"));
+        actor.run(logging("kept"));
         run();
         assertThat(log).isEmpty();
         time.advance(Duration.ofSeconds(1));
@@ -507,13 +507,13 @@ class CellTest {
         time.advance(Duration.ofMinutes(1));
         run();
         assertThat(actor.cell().isStopped()).isTrue();
-        assertThat(made).hasValue(2);
+        assertThat(created).hasValue(2);
     }
 
     // ---- threads
 
     @Test
-    void offItsThreadAContextOnlyKnowsItselfAndItsSystem() {
+    void onlySelfAndSystemWorkOnAnotherThread() {
         var leaked = new AtomicReference<Script.Context>();
         var actor = spawn("a", Script.spec(() -> new Script(log)));
         actor.run((self, context) -> {
@@ -533,15 +533,15 @@ class CellTest {
                 () -> leaked.get().reply(1),
                 () -> leaked.get().cancelReceiveTimeout(),
                 () -> leaked.get().unwatch(actor),
-                () -> leaked.get().watch(actor, noting(1)),
-                () -> leaked.get().tick(Duration.ofSeconds(1), noting(1)),
-                () -> leaked.get().schedule(Duration.ofSeconds(1), noting(1)),
+                () -> leaked.get().watch(actor, logging(1)),
+                () -> leaked.get().tick(Duration.ofSeconds(1), logging(1)),
+                () -> leaked.get().schedule(Duration.ofSeconds(1), logging(1)),
                 () -> leaked.get().actor(Script.spec(Script::new)))) {
             assertThatIllegalStateException().isThrownBy(call::run);
         }
     }
 
-    // ---- means
+    // ---- fixtures
 
     private Script.Ref spawn(String name, ActorSpec<Script.Ref> spec) {
         var cell = Cell.topLevel(environment, name, spec);
@@ -553,7 +553,7 @@ class CellTest {
         dispatcher.runAll();
     }
 
-    private static Body noting(Object note) {
+    private static Body logging(Object note) {
         return (self, context) -> {
             self.log.add(note);
             return null;

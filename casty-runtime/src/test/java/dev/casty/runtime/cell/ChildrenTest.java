@@ -9,14 +9,14 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 class ChildrenTest {
-    private final Cell parent = IdleCells.nameless();
+    private final Cell parent = IdleCells.anonymous();
     private final Children children = Children.of(parent);
-    private final Cell a = IdleCells.nameless();
-    private final Cell b = IdleCells.nameless();
-    private final Cell c = IdleCells.nameless();
+    private final Cell a = IdleCells.anonymous();
+    private final Cell b = IdleCells.anonymous();
+    private final Cell c = IdleCells.anonymous();
 
     @Test
-    void theyAreInTheOrderInWhichTheyWereAdded() {
+    void childrenAreListedInInsertionOrder() {
         assertThat(Children.list(parent)).isEmpty();
         assertThat(children.isEmpty()).isTrue();
 
@@ -27,7 +27,7 @@ class ChildrenTest {
     }
 
     @Test
-    void theFirstMayLeave() {
+    void theFirstChildCanBeRemoved() {
         addAll();
 
         children.remove(a);
@@ -38,7 +38,7 @@ class ChildrenTest {
     }
 
     @Test
-    void theLastMayLeaveAndTheNextIsAddedBehindTheOneBeforeIt() {
+    void aChildCanBeAppendedAfterTheLastOneWasRemoved() {
         addAll();
 
         children.remove(c);
@@ -49,7 +49,7 @@ class ChildrenTest {
     }
 
     @Test
-    void oneInTheMiddleMayLeaveAndComeBackAsTheLast() {
+    void aMiddleChildCanBeRemovedAndAppendedAgain() {
         addAll();
 
         children.remove(b);
@@ -61,7 +61,7 @@ class ChildrenTest {
     }
 
     @Test
-    void theOnlyOneMayLeave() {
+    void theOnlyChildCanBeRemoved() {
         children.add(a);
         assertThat(children.contains(a)).isTrue();
 
@@ -74,7 +74,7 @@ class ChildrenTest {
     }
 
     @Test
-    void fromOneOnAreThatOneAndThoseAddedAfterIt() {
+    void restForOneAffectsTheFailedChildAndItsYoungerSiblings() {
         addAll();
 
         assertThat(restFrom(a)).containsExactly(a, b, c);
@@ -85,7 +85,7 @@ class ChildrenTest {
     }
 
     @Test
-    void whoHasLeftHoldsNoOther() {
+    void aRemovedChildDoesNotRetainItsSiblings() {
         addAll();
 
         children.remove(b);
@@ -95,12 +95,12 @@ class ChildrenTest {
     }
 
     @Test
-    void anyMixOfComingAndGoingKeepsTheOrder() {
+    void randomAdditionsAndRemovalsPreserveTheOrder() {
         var random = new SplittableRandom(11);
         var expected = new ArrayList<Cell>();
         for (int i = 0; i < 5_000; i++) {
             if (expected.isEmpty() || random.nextInt(100) < 51) {
-                var cell = IdleCells.nameless();
+                var cell = IdleCells.anonymous();
                 children.add(cell);
                 expected.add(cell);
             } else {

@@ -9,7 +9,7 @@ import dev.casty.runtime.system.LocalSystem;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Cells that nobody starts, for those who only keep them. Any thread may make some. */
+/** Creates cells that are never started, for testing the collections that hold them. Thread-safe. */
 final class IdleCells {
     private static final ManualTime TIME = new ManualTime();
     private static final Environment ENVIRONMENT = LocalSystem.start(
@@ -25,7 +25,7 @@ final class IdleCells {
 
     private IdleCells() {}
 
-    static Cell nameless() {
+    static Cell anonymous() {
         return Cell.topLevel(ENVIRONMENT, null, SPEC);
     }
 

@@ -18,9 +18,9 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** An actor that does what its messages say, with the classes that the processor would write for it, by hand. */
+/** A test actor that runs the code in its messages, with handwritten versions of the generated classes. */
 class Script {
-    /** What is told to the actor as a message. A result of null is an acknowledgement. */
+    /** The actor's only message. A null result is an acknowledgement. */
     record Run(Body body) {}
 
     interface Body {
@@ -52,7 +52,7 @@ class Script {
         return ActorSpec.of(Type.PLAIN, factory::get);
     }
 
-    /** Of a class with an {@code @OnChildFailure} hook. */
+    /** Returns the spec of an actor with an {@code @OnChildFailure} hook. */
     static ActorSpec<Ref> parentSpec(Supplier<Script> factory) {
         return ActorSpec.of(Type.PARENT, factory::get);
     }

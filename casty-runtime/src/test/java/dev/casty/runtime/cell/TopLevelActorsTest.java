@@ -17,123 +17,123 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class TopLevelActorsTest {
-    /** How many slots the first table has: what is beyond it has a larger place. */
+    /** The number of slots in the first table. */
     private static final int FIRST_TABLE = 1 << 10;
 
     private static final int THREADS = 3;
 
-    private final TopLevelActors roster = new TopLevelActors();
+    private final TopLevelActors registry = new TopLevelActors();
 
     // ---- named
 
     @Test
-    void aNameBelongsToOneUntilItIsRemoved() {
+    void aNameStaysTakenUntilItsActorIsRemoved() {
         var first = IdleCells.named("a");
         var second = IdleCells.named("a");
 
-        assertThat(roster.addIfFree(first)).isTrue();
-        assertThat(roster.addIfFree(second)).isFalse();
-        assertThat(roster.get("a")).isSameAs(first);
-        roster.remove(first);
+        assertThat(registry.addIfFree(first)).isTrue();
+        assertThat(registry.addIfFree(second)).isFalse();
+        assertThat(registry.get("a")).isSameAs(first);
+        registry.remove(first);
 
-        assertThat(roster.get("a")).isNull();
-        assertThat(roster.addIfFree(second)).isTrue();
+        assertThat(registry.get("a")).isNull();
+        assertThat(registry.addIfFree(second)).isTrue();
     }
 
     @Test
     void aSuccessorReplacesThePredecessorAndOutlivesItsRemoval() {
         var first = IdleCells.named("a");
         var second = IdleCells.named("a");
-        roster.addIfFree(first);
+        registry.addIfFree(first);
 
-        assertThat(roster.replace(first, second)).isTrue();
-        assertThat(roster.replace(first, IdleCells.named("a"))).isFalse();
-        roster.remove(first);
+        assertThat(registry.replace(first, second)).isTrue();
+        assertThat(registry.replace(first, IdleCells.named("a"))).isFalse();
+        registry.remove(first);
 
-        assertThat(roster.get("a")).isSameAs(second);
+        assertThat(registry.get("a")).isSameAs(second);
     }
 
     @Test
-    void anActorThatHasLeftMemoryIsRemovedLikeOthers() {
+    void aPassivatedActorCanBeRemoved() {
         var cell = IdleCells.named("a");
-        roster.addIfFree(cell);
-        roster.letSleep(cell);
-        assertThat(roster.get("a")).isSameAs(cell);
+        registry.addIfFree(cell);
+        registry.letSleep(cell);
+        assertThat(registry.get("a")).isSameAs(cell);
 
-        roster.remove(cell);
+        registry.remove(cell);
 
-        assertThat(roster.isEmpty())
-                .as("so a system that closes waits for nobody")
+        assertThat(registry.isEmpty())
+                .as("a closing system must not wait for it")
                 .isTrue();
     }
 
     // ---- both
 
     @Test
-    void allAreThoseWithANameAndThoseWithout() {
+    void allReturnsNamedAndAnonymousActors() {
         var named = IdleCells.named("a");
-        var nameless = IdleCells.nameless();
-        var other = IdleCells.nameless();
-        roster.addIfFree(named);
-        roster.addNameless(nameless);
-        roster.addNameless(other);
+        var anonymous = IdleCells.anonymous();
+        var other = IdleCells.anonymous();
+        registry.addIfFree(named);
+        registry.addNameless(anonymous);
+        registry.addNameless(other);
 
-        assertThat(roster.all()).containsExactlyInAnyOrder(named, nameless, other);
-        roster.remove(nameless);
-        assertThat(roster.all()).containsExactlyInAnyOrder(named, other);
+        assertThat(registry.all()).containsExactlyInAnyOrder(named, anonymous, other);
+        registry.remove(anonymous);
+        assertThat(registry.all()).containsExactlyInAnyOrder(named, other);
     }
 
     @Test
-    void itIsEmptyWhenNobodyIsThereWithANameOrWithout() {
+    void theRegistryIsEmptyOnlyWithoutNamedAndAnonymousActors() {
         var named = IdleCells.named("a");
-        var nameless = IdleCells.nameless();
+        var anonymous = IdleCells.anonymous();
 
-        assertThat(roster.isEmpty()).isTrue();
-        roster.addNameless(nameless);
-        assertThat(roster.isEmpty()).isFalse();
-        roster.addIfFree(named);
-        roster.remove(nameless);
-        assertThat(roster.isEmpty()).isFalse();
-        roster.remove(named);
-        assertThat(roster.isEmpty()).isTrue();
-        assertThat(roster.all()).isEmpty();
+        assertThat(registry.isEmpty()).isTrue();
+        registry.addNameless(anonymous);
+        assertThat(registry.isEmpty()).isFalse();
+        registry.addIfFree(named);
+        registry.remove(anonymous);
+        assertThat(registry.isEmpty()).isFalse();
+        registry.remove(named);
+        assertThat(registry.isEmpty()).isTrue();
+        assertThat(registry.all()).isEmpty();
     }
 
     @Test
-    void anActorWhoseNameWasAskedForHasNoNameInTheRoster() {
-        var nameless = IdleCells.nameless();
-        roster.addNameless(nameless);
+    void anAnonymousActorIsNotFoundByItsGeneratedName() {
+        var anonymous = IdleCells.anonymous();
+        registry.addNameless(anonymous);
 
-        var name = nameless.name();
+        var name = anonymous.name();
 
-        assertThat(roster.get(name)).isNull();
-        roster.remove(nameless);
-        assertThat(roster.isEmpty()).isTrue();
+        assertThat(registry.get(name)).isNull();
+        registry.remove(anonymous);
+        assertThat(registry.isEmpty()).isTrue();
     }
 
     // ---- slots
 
     @Test
-    void thereIsRoomForMoreThanTheFirstTableHasSlots() {
+    void theRegistryGrowsBeyondTheFirstTable() {
         var cells = add(20 * FIRST_TABLE);
 
         assertHas(cells);
         for (var cell : cells.subList(0, 10 * FIRST_TABLE)) {
-            roster.remove(cell);
+            registry.remove(cell);
         }
         assertHas(cells.subList(10 * FIRST_TABLE, cells.size()));
-        cells.subList(10 * FIRST_TABLE, cells.size()).forEach(roster::remove);
-        assertThat(roster.isEmpty()).isTrue();
+        cells.subList(10 * FIRST_TABLE, cells.size()).forEach(registry::remove);
+        assertThat(registry.isEmpty()).isTrue();
     }
 
     @Test
-    void slotsAreUsedAgainInTheOrderInWhichTheyBecomeFree() {
+    void slotsAreReusedWhenFreedInOrder() {
         var alive = new ArrayDeque<>(add(FIRST_TABLE / 4));
         int largest = 0;
         for (int i = 0; i < 200 * FIRST_TABLE; i++) {
-            roster.remove(alive.remove());
-            var cell = IdleCells.nameless();
-            roster.addNameless(cell);
+            registry.remove(alive.remove());
+            var cell = IdleCells.anonymous();
+            registry.addNameless(cell);
             alive.add(cell);
             largest = Math.max(largest, cell.slotId);
         }
@@ -143,43 +143,43 @@ class TopLevelActorsTest {
     }
 
     @Test
-    void slotsAreUsedAgainWhateverTheOrderInWhichTheyBecomeFree() {
+    void slotsAreReusedWhenFreedInRandomOrder() {
         var random = new SplittableRandom(5);
         var alive = add(10 * FIRST_TABLE);
         int largest = 0;
         for (int i = 0; i < 200 * FIRST_TABLE; i++) {
             int place = random.nextInt(alive.size());
-            roster.remove(alive.get(place));
-            var cell = IdleCells.nameless();
-            roster.addNameless(cell);
+            registry.remove(alive.get(place));
+            var cell = IdleCells.anonymous();
+            registry.addNameless(cell);
             alive.set(place, cell);
             largest = Math.max(largest, cell.slotId);
         }
 
-        // Four times the slots that as many actors need.
+        // Allows four times as many slots as this number of actors needs.
         assertThat(largest).isLessThan(64 * FIRST_TABLE);
         assertHas(alive);
     }
 
     @Test
-    void crowdsThatComeAndGoTogetherAmongOthersThatStayNotAMomentNeedNoMoreAndMoreSlots() {
+    void burstsOfActorsAmongShortLivedOnesDoNotGrowTheTablesWithoutBound() {
         int largest = 0;
-        for (int crowds = 0; crowds < 10; crowds++) {
-            var crowd = add(2 * FIRST_TABLE);
+        for (int bursts = 0; bursts < 10; bursts++) {
+            var burst = add(2 * FIRST_TABLE);
             for (int i = 0; i < 400 * FIRST_TABLE; i++) {
-                var cell = IdleCells.nameless();
-                roster.addNameless(cell);
-                roster.remove(cell);
+                var cell = IdleCells.anonymous();
+                registry.addNameless(cell);
+                registry.remove(cell);
                 largest = Math.max(largest, cell.slotId);
             }
-            crowd.forEach(roster::remove);
+            burst.forEach(registry::remove);
         }
 
         assertThat(largest).isLessThan(32 * FIRST_TABLE);
     }
 
     @Test
-    void noneIsLostWhereSeveralThreadsAddAndRemove() throws InterruptedException {
+    void concurrentAdditionsAndRemovalsLoseNoActor() throws InterruptedException {
         var start = new CountDownLatch(1);
         var stayed = new ArrayList<List<Cell>>();
         var threads = new ArrayList<Thread>();
@@ -187,7 +187,7 @@ class TopLevelActorsTest {
             var mine = new ArrayList<Cell>();
             stayed.add(mine);
             int seed = i;
-            threads.add(Thread.ofPlatform().start(() -> comeAndGo(start, mine, seed)));
+            threads.add(Thread.ofPlatform().start(() -> addAndRemove(start, mine, seed)));
         }
         start.countDown();
         for (var thread : threads) {
@@ -196,16 +196,16 @@ class TopLevelActorsTest {
 
         var all = stayed.stream().flatMap(List::stream).toList();
         assertHas(all);
-        all.forEach(roster::remove);
-        assertThat(roster.isEmpty()).isTrue();
+        all.forEach(registry::remove);
+        assertThat(registry.isEmpty()).isTrue();
     }
 
     @Test
-    void noTwoThatComeAtOnceGetTheSameSlot() throws Exception {
+    void concurrentlyAddedActorsGetDifferentSlots() throws Exception {
         var barrier = new CyclicBarrier(THREADS);
         var tasks = new ArrayList<FutureTask<@Nullable Void>>();
         for (int i = 0; i < THREADS; i++) {
-            var task = new FutureTask<@Nullable Void>(() -> comeAtOnce(barrier));
+            var task = new FutureTask<@Nullable Void>(() -> addConcurrently(barrier));
             tasks.add(task);
             Thread.ofPlatform().start(task);
         }
@@ -213,28 +213,28 @@ class TopLevelActorsTest {
             task.get(60, TimeUnit.SECONDS);
         }
 
-        assertThat(roster.isEmpty()).isTrue();
+        assertThat(registry.isEmpty()).isTrue();
     }
 
-    private @Nullable Void comeAtOnce(CyclicBarrier barrier) throws Exception {
-        // Enough that all are at it at the same time.
+    private @Nullable Void addConcurrently(CyclicBarrier barrier) throws Exception {
+        // Large enough for the threads to overlap.
         int count = 8 * FIRST_TABLE;
         var mine = new ArrayList<Cell>();
         for (int i = 0; i < count; i++) {
-            mine.add(IdleCells.nameless());
+            mine.add(IdleCells.anonymous());
         }
         for (int round = 0; round < Depth.scaled(60); round++) {
             barrier.await(1, TimeUnit.MINUTES);
-            mine.forEach(roster::addNameless);
+            mine.forEach(registry::addNameless);
             barrier.await(1, TimeUnit.MINUTES);
-            assertThat(roster.all()).hasSize(THREADS * count);
+            assertThat(registry.all()).hasSize(THREADS * count);
             barrier.await(1, TimeUnit.MINUTES);
-            mine.forEach(roster::remove);
+            mine.forEach(registry::remove);
         }
         return null;
     }
 
-    private void comeAndGo(CountDownLatch start, List<Cell> mine, int seed) {
+    private void addAndRemove(CountDownLatch start, List<Cell> mine, int seed) {
         var random = new SplittableRandom(seed);
         try {
             start.await();
@@ -243,29 +243,29 @@ class TopLevelActorsTest {
         }
         for (int i = 0; i < 50 * FIRST_TABLE; i++) {
             if (mine.isEmpty() || random.nextInt(100) < 52) {
-                var cell = i % 5 == 0 ? IdleCells.named(seed + "-" + i) : IdleCells.nameless();
+                var cell = i % 5 == 0 ? IdleCells.named(seed + "-" + i) : IdleCells.anonymous();
                 if (cell.isNamed()) {
-                    roster.addIfFree(cell);
+                    registry.addIfFree(cell);
                 } else {
-                    roster.addNameless(cell);
+                    registry.addNameless(cell);
                 }
                 mine.add(cell);
             } else {
-                roster.remove(mine.remove(mine.size() - 1));
+                registry.remove(mine.remove(mine.size() - 1));
             }
         }
     }
 
     private void assertHas(Collection<Cell> expected) {
-        assertThat(roster.all()).hasSize(expected.size());
-        assertThat(Set.copyOf(roster.all())).isEqualTo(Set.copyOf(expected));
+        assertThat(registry.all()).hasSize(expected.size());
+        assertThat(Set.copyOf(registry.all())).isEqualTo(Set.copyOf(expected));
     }
 
     private List<Cell> add(int count) {
         var cells = new ArrayList<Cell>();
         for (int i = 0; i < count; i++) {
-            var cell = IdleCells.nameless();
-            roster.addNameless(cell);
+            var cell = IdleCells.anonymous();
+            registry.addNameless(cell);
             cells.add(cell);
         }
         return cells;

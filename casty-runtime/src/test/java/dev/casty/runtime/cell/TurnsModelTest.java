@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Every interleaving, up to a bound, of senders with the turns of a cell and with its stop: whoever sends and whoever ends a
- * turn, one of the two must submit the cell, and never both; and what a stopped one is sent must be refused by somebody.
- * Public because Lincheck makes instances.
+ * Model-checks the interleavings of senders with a cell's turns and its stop. Either the sender or the ending turn must
+ * submit the cell, but never both, and every message to a stopped cell must be rejected. Public because Lincheck
+ * instantiates it.
  */
 @Param(name = "message", gen = IntGen.class, conf = "1:9")
 public class TurnsModelTest {
@@ -49,7 +49,7 @@ public class TurnsModelTest {
         cell.tellSystem(SystemMessage.Stop.INSTANCE);
     }
 
-    /** A dispatcher's thread: any number of them, as if they stole from each other. */
+    /** Simulates a worker. Any number may run at once, as with work stealing. */
     @Operation
     public void runTurn() {
         turns.runOne();
@@ -62,17 +62,17 @@ public class TurnsModelTest {
     }
 
     @Validate
-    public void nothingWaitsInACellThatNobodyWillRun() {
+    public void noMessageWaitsInAnUnscheduledCell() {
         while (turns.runOne()) {
-            // the next
+            // until no task is left
         }
         if (cell.hasMail()) {
-            throw new IllegalStateException("the cell has mail, and nobody has submitted it");
+            throw new IllegalStateException("the cell has messages, but was not submitted");
         }
     }
 
     @Test
-    void noMailIsForgottenAndNoTwoTurnsOverlap() {
+    void noWakeUpIsLostAndTurnsNeverOverlap() {
         new ModelCheckingOptions()
                 .iterations(8)
                 .invocationsPerIteration(Depth.scaled(100))
@@ -153,7 +153,7 @@ public class TurnsModelTest {
         void leaveHook() {}
     }
 
-    /** What was submitted, and nothing else of a system. */
+    /** A minimal environment and dispatcher that only queues the submitted tasks. */
     private static final class Turns implements Environment, Dispatcher {
         private final Listeners listeners = new Listeners(() -> 0, List.of());
         private final ConcurrentLinkedQueue<Task> tasks = new ConcurrentLinkedQueue<>();

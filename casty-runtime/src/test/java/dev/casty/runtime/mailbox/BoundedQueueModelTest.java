@@ -9,7 +9,7 @@ import org.jetbrains.lincheck.datastructures.Param;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Every interleaving, up to a bound, of senders and a consumer. Public because Lincheck makes instances. */
+/** Model-checks the interleavings of senders and a consumer. Public because Lincheck instantiates it. */
 @Param(name = "value", gen = IntGen.class, conf = "1:3")
 public class BoundedQueueModelTest {
     private static final int CAPACITY = 2;
@@ -47,7 +47,7 @@ public class BoundedQueueModelTest {
                 .check(BoundedQueueModelTest.class);
     }
 
-    /** What the queue must look like from outside. */
+    /** The sequential specification. */
     public static class Fifo {
         private final ArrayDeque<Integer> messages = new ArrayDeque<>();
 

@@ -13,7 +13,7 @@ class BoundedQueueTest {
 
     private final BoundedQueue queue = new BoundedQueue(2);
 
-    private static final class Own extends Envelope {
+    private static final class Internal extends Envelope {
         @Override
         public Object message() {
             return "own";
@@ -21,7 +21,7 @@ class BoundedQueueTest {
     }
 
     @Test
-    void whatDoesNotFitIsRefused() {
+    void aFullQueueRefusesAnOffer() {
         assertThat(queue.offer("a")).isTrue();
         assertThat(queue.offer("b")).isTrue();
         assertThat(queue.offer("c")).isFalse();
@@ -40,7 +40,7 @@ class BoundedQueueTest {
     }
 
     @Test
-    void aNewMessagePushesTheOldestOut() {
+    void aNewMessageEvictsTheOldest() {
         assertThat(queue.pushEvicting("a", PLAIN)).isNull();
         assertThat(queue.pushEvicting("b", PLAIN)).isNull();
         assertThat(queue.pushEvicting("c", PLAIN)).isEqualTo("a");
@@ -49,8 +49,8 @@ class BoundedQueueTest {
     }
 
     @Test
-    void whatMayNotGoKeepsItsPlaceWhenNewerMessagesPushOthersOut() {
-        var own = new Own();
+    void aNonEvictableMessageKeepsItsPositionWhileOthersAreEvicted() {
+        var own = new Internal();
         queue.push(own);
         queue.pushEvicting("a", PLAIN);
 
@@ -63,9 +63,9 @@ class BoundedQueueTest {
     }
 
     @Test
-    void whereNothingMayGoTheNewMessageIsTakenAndGoesNext() {
-        queue.push(new Own());
-        queue.push(new Own());
+    void ifNothingIsEvictableTheNewMessageIsAcceptedAndEvictedNext() {
+        queue.push(new Internal());
+        queue.push(new Internal());
 
         assertThat(queue.pushEvicting("a", PLAIN)).isNull();
         assertThat(queue.pushEvicting("b", PLAIN)).isEqualTo("a");
@@ -81,17 +81,17 @@ class BoundedQueueTest {
     }
 
     /**
-     * Each operation is one step under the lock, so the orders of steps are all there is: all of them are tried. A sender
-     * tries until it succeeds, or gives up while it waits; the consumer takes a message at any time.
+     * Every operation is atomic under the lock, so trying all orders of operations is exhaustive. A sender retries
+     * until it succeeds or gives up waiting; the consumer may take a message at any time.
      */
     @Test
-    void noSenderWaitsWhileThereIsRoomWhateverTheOrder() {
+    void noSenderWaitsWhileThereIsSpaceInAnyInterleaving() {
         var explored = new Explorer(4, 5).explore();
 
         assertThat(explored).isGreaterThan(10_000);
     }
 
-    /** Senders that may give up, a queue of one place that is full at first, and a consumer. */
+    /** Explores all interleavings of the senders and one consumer on an initially full queue of capacity 1. */
     private static final class Explorer {
         private final int senders;
         private final int polls;
@@ -132,7 +132,7 @@ class BoundedQueueTest {
             DONE
         }
 
-        /** One run. Steps: 0 the consumer takes one; 1 to n a sender tries; n + 1 to 2n a sender gives up. */
+        /** One run. Step 0 polls, steps 1 to n are a sender's attempt, and in steps n + 1 to 2n a sender gives up. */
         private final class World {
             private final BoundedQueue queue = new BoundedQueue(1);
             private final Sender[] state = new Sender[senders];
@@ -174,7 +174,7 @@ class BoundedQueueTest {
                 }
             }
 
-            /** Called or not: the interrupt may come between the call and the next attempt. */
+            /** Applies to signaled senders too, because an interrupt may arrive before the next attempt. */
             private void giveUp(int sender) {
                 var waiter = waiters[sender];
                 waiters[sender] = null;
@@ -190,9 +190,9 @@ class BoundedQueueTest {
                     waiting += one == Sender.WAITS ? 1 : 0;
                     trying += one == Sender.TRIES ? 1 : 0;
                 }
-                int room = 1 - queue.count(1);
-                assertThat(waiting == 0 || room <= trying)
-                        .as("%s: somebody waits, there is room, and nobody was told", steps)
+                int space = 1 - queue.count(1);
+                assertThat(waiting == 0 || space <= trying)
+                        .as("%s: a sender waits unsignaled although there is space", steps)
                         .isTrue();
             }
 

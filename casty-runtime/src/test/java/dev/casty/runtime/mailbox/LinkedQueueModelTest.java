@@ -9,7 +9,7 @@ import org.jetbrains.lincheck.datastructures.Param;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Every interleaving, up to a bound, of several producers and one consumer. Public because Lincheck makes instances. */
+/** Model-checks the interleavings of producers and one consumer. Public because Lincheck instantiates it. */
 @Param(name = "value", gen = IntGen.class, conf = "1:3")
 public class LinkedQueueModelTest {
     private final PlainQueue queue = new PlainQueue();
@@ -40,7 +40,7 @@ public class LinkedQueueModelTest {
                 .check(LinkedQueueModelTest.class);
     }
 
-    /** What the queue must look like from outside. */
+    /** The sequential specification. */
     public static class Fifo {
         private final ArrayDeque<Integer> messages = new ArrayDeque<>();
 

@@ -21,7 +21,7 @@ class LinkedQueueTest {
     private record Numbered(int producer, int number) {}
 
     @Test
-    void messagesComeOutInTheOrderInWhichTheyWentIn() {
+    void messagesAreDequeuedInFifoOrder() {
         queue.push("a");
         queue.push("b");
 
@@ -33,7 +33,7 @@ class LinkedQueueTest {
     }
 
     @Test
-    void itIsEmptyUntilThereIsAMessageAndAgainWhenItWasTaken() {
+    void theQueueIsEmptyBeforeAPushAndAfterThePoll() {
         assertThat(queue.isEmpty()).isTrue();
         queue.push("a");
         assertThat(queue.isEmpty()).isFalse();
@@ -42,7 +42,7 @@ class LinkedQueueTest {
     }
 
     @Test
-    void theCountGoesNoFurtherThanItsLimit() {
+    void theCountIsCappedAtItsLimit() {
         for (int i = 0; i < 5; i++) {
             queue.push(i);
         }
@@ -54,7 +54,7 @@ class LinkedQueueTest {
     }
 
     @Test
-    void whatIsAtHandStaysUntilItIsRemoved() {
+    void theCurrentMessageStaysUntilItIsRemoved() {
         queue.push("a");
         queue.push("b");
         assertThat(queue.peek()).isEqualTo("a");
@@ -83,7 +83,7 @@ class LinkedQueueTest {
 
     // ---- envelopes
 
-    private static final class Letter extends Envelope {
+    private static final class TestEnvelope extends Envelope {
         @Override
         public Object message() {
             return "inside";
@@ -91,39 +91,39 @@ class LinkedQueueTest {
     }
 
     @Test
-    void anEnvelopeMayGoToAnotherQueueWhileTheFirstKeepsItAsHandledLast() {
+    void anEnvelopeCanEnterAnotherQueueWhileTheFirstRetainsItAsItsHead() {
         var other = new PlainQueue();
-        var letter = new Letter();
-        queue.push(letter);
-        assertThat(queue.poll()).isSameAs(letter);
+        var envelope = new TestEnvelope();
+        queue.push(envelope);
+        assertThat(queue.poll()).isSameAs(envelope);
 
-        other.push(letter);
+        other.push(envelope);
         other.push("b");
         queue.push("a");
 
         assertThat(queue.poll()).isEqualTo("a");
         assertThat(queue.poll()).isNull();
-        assertThat(other.poll()).isSameAs(letter);
+        assertThat(other.poll()).isSameAs(envelope);
         assertThat(other.poll()).isEqualTo("b");
         assertThat(other.poll()).isNull();
     }
 
     @Test
-    void anEnvelopeMayWaitInOneQueueTwice() {
-        var letter = new Letter();
-        queue.push(letter);
-        queue.push(letter);
+    void anEnvelopeCanBeInOneQueueTwice() {
+        var envelope = new TestEnvelope();
+        queue.push(envelope);
+        queue.push(envelope);
         queue.push("a");
 
-        assertThat(queue.poll()).isSameAs(letter);
-        assertThat(queue.poll()).isSameAs(letter);
+        assertThat(queue.poll()).isSameAs(envelope);
+        assertThat(queue.poll()).isSameAs(envelope);
         assertThat(queue.poll()).isEqualTo("a");
     }
 
-    // ---- rest
+    // ---- idle state
 
     @Test
-    void aNewQueuesConsumerIsAwakeAndNobodyIsToldToWakeIt() {
+    void aNewQueueIsAwakeAndNeedsNoWakeUp() {
         assertThat(queue.isIdle()).isFalse();
         assertThat(queue.tryWake()).isFalse();
         assertThat(queue.push("a")).isFalse();
@@ -131,7 +131,7 @@ class LinkedQueueTest {
     }
 
     @Test
-    void theFirstPushOfARestIsToldAndNoOther() {
+    void onlyTheFirstPushWakesAnIdleQueue() {
         assertThat(queue.tryIdle()).isTrue();
         assertThat(queue.isIdle()).isTrue();
 
@@ -145,7 +145,7 @@ class LinkedQueueTest {
     }
 
     @Test
-    void theFirstRouseOfARestIsToldAndNoOther() {
+    void onlyTheFirstTryWakeWakesAnIdleQueue() {
         queue.tryIdle();
 
         assertThat(queue.tryWake()).isTrue();
@@ -157,7 +157,7 @@ class LinkedQueueTest {
     }
 
     @Test
-    void itRestsNeitherWhileAMessageWaitsNorWhileOneIsAtHand() {
+    void theQueueCannotBecomeIdleWithAWaitingOrCurrentMessage() {
         queue.push("a");
         assertThat(queue.tryIdle()).isFalse();
         queue.peek();
@@ -170,7 +170,7 @@ class LinkedQueueTest {
     }
 
     @Test
-    void afterAVainRestTheMessagesAreStillThere() {
+    void aFailedAttemptToBecomeIdleLosesNoMessage() {
         queue.push("a");
         queue.poll();
         queue.push("b");
@@ -183,7 +183,7 @@ class LinkedQueueTest {
     }
 
     @Test
-    void aRestingQueueIsEmpty() {
+    void anIdleQueueIsEmpty() {
         queue.tryIdle();
 
         assertThat(queue.isEmpty()).isTrue();
@@ -196,7 +196,7 @@ class LinkedQueueTest {
     }
 
     @Test
-    void itRestsAgainAfterEachMessageAndEachRouse() {
+    void theQueueCanBecomeIdleAgainAfterEveryWakeUp() {
         for (int round = 0; round < 10; round++) {
             assertThat(queue.tryIdle()).isTrue();
             assertThat(queue.push(round)).isTrue();
@@ -229,9 +229,9 @@ class LinkedQueueTest {
 
     // ---- under load
 
-    /** The consumer is whoever was told last: the producers themselves, in turn. */
+    /** The producer that wakes the queue acts as its consumer. */
     @Test
-    void whoeverIsToldIsTheOnlyConsumerAndNothingWaitsWhileItRests() throws InterruptedException {
+    void theWakingProducerIsTheOnlyConsumerAndAnIdleQueueHoldsNoMessages() throws InterruptedException {
         var seen = new Drained();
         queue.tryIdle();
         var start = new CountDownLatch(1);
@@ -250,7 +250,7 @@ class LinkedQueueTest {
         assertThat(queue.isIdle()).isTrue();
     }
 
-    /** What a consumer notes without any protection: that there is one at a time must be enough. */
+    /** The consumer's state. It is unsynchronized, because the queue's hand-over must be sufficient. */
     private static final class Drained {
         private final int[] next = new int[PRODUCERS];
         private final AtomicBoolean busy = new AtomicBoolean();
@@ -274,8 +274,8 @@ class LinkedQueueTest {
             return;
         }
         for (int number = 0; number < PER_PRODUCER; number++) {
-            boolean told = queue.push(new Numbered(producer, number)) || number % 4 == 0 && queue.tryWake();
-            if (told) {
+            boolean woke = queue.push(new Numbered(producer, number)) || number % 4 == 0 && queue.tryWake();
+            if (woke) {
                 do {
                     for (var message = queue.peek(); message != null; message = queue.peek()) {
                         seen.take(message);
@@ -287,7 +287,7 @@ class LinkedQueueTest {
     }
 
     @RepeatedTest(5)
-    void nothingIsLostOrDoubledAndEachProducersOrderStaysUnderLoad() throws InterruptedException {
+    void underLoadNoMessageIsLostOrDuplicatedAndEachProducersOrderIsPreserved() throws InterruptedException {
         var start = new CountDownLatch(1);
         var threads = new ArrayList<Thread>();
         for (int producer = 0; producer < PRODUCERS; producer++) {

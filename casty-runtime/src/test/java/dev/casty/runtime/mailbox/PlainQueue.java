@@ -2,11 +2,11 @@ package dev.casty.runtime.mailbox;
 
 import org.jspecify.annotations.Nullable;
 
-/** A queue and nothing more. */
+/** A minimal concrete queue. */
 final class PlainQueue extends LinkedQueue {
     private @Nullable QueueNode head;
 
-    /** Whether nothing waits. By the consumer. */
+    /** Must be called by the consumer. */
     boolean isEmpty() {
         return peek() == null;
     }
