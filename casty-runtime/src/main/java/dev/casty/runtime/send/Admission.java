@@ -134,8 +134,8 @@ public final class Admission {
 
     private String fullMessage(Object element) {
         var message = element instanceof Envelope envelope ? envelope.message() : element;
-        return cell.path() + " can't accept " + Wording.name(message) + ": its mailbox is full with " + queue.capacity()
-                + " messages";
+        return cell.path() + " can't accept " + Wording.name(message) + ": its mailbox is full (capacity "
+                + queue.capacity() + ")";
     }
 
     /** The callback that unparks a blocked sender. */
