@@ -10,13 +10,13 @@
  * Asking                  makes the ask: a BlockingAsk, or a FutureAsk whose reply arrives in a future
  * LocalDeadlockDetector   refuses it if the one who is asked waits for the asker, who is an actor, over however many others
  *   |
- * MailboxCell             the cell of the one who is asked: puts the ask into its mailbox, and wakes the cell if it rests
+ * ScheduledCell           the cell of the one who is asked: puts the ask into its mailbox, and wakes the cell if it rests
  * LinkedQueue             the mailbox, in which the ask is its own place; one with a bound is a BoundedQueue behind an Admission
  * Dispatcher              gives the cell a turn on a worker
  *   |
- * HandlingCell            takes the message out of the ask, and looks up who handles it now
+ * HandlerInvoker          takes the message out of the ask, and looks up who handles it now
  * Handlers                the generated table; calls the method with @On, and gives back what that returns
- * ReplyingCell            makes the reply of it: at once, or later if the handler has a ReplyTo or a CompletionStage
+ * Replier                 makes the reply of it: at once, or later if the handler has a ReplyTo or a CompletionStage
  *   |
  * Persistence             of a durable actor: appends what the handler has changed to the journal
  * Outbox                  holds the ask, which has its reply by now, until the journal says that the changes are safe

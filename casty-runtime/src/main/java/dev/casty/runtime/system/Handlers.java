@@ -115,7 +115,7 @@ record Handlers(Map<Cell, Occupation> running, Map<String, Ask> asks) {
         return thread == null
                 ? List.of()
                 : List.of(thread.getStackTrace()).stream()
-                        .takeWhile(each -> !each.getClassName().startsWith(OUTSIDE + "HandlingCell"))
+                        .takeWhile(each -> !each.getClassName().startsWith(OUTSIDE + "HandlerInvoker"))
                         .map(StackTraceElement::toString)
                         .toList();
     }

@@ -132,11 +132,11 @@ class AskAsyncTest {
             for (var bad : new Duration[] {Duration.ZERO, Duration.ofNanos(-1), Duration.ofSeconds(Long.MIN_VALUE)}) {
                 assertThatThrownBy(() -> puppet.ask(new Puppet.Note("n"), bad))
                         .isInstanceOf(IllegalArgumentException.class)
-                        .hasMessageContaining("longer than zero")
+                        .hasMessageContaining("must be positive")
                         .hasMessageContaining(bad.toString());
                 assertThatThrownBy(() -> puppet.askAsync(new Puppet.Note("n"), bad))
                         .isInstanceOf(IllegalArgumentException.class)
-                        .hasMessageContaining("longer than zero");
+                        .hasMessageContaining("must be positive");
             }
         });
     }

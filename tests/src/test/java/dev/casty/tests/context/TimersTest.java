@@ -197,11 +197,11 @@ class TimersTest {
             var note = new Puppet.Note("never");
             record Bad(String expected, Puppet.Action action) {}
             for (var bad : new Bad[] {
-                new Bad("in the past", ctx -> ctx.schedule(Duration.ofMillis(-1), note)),
-                new Bad("longer than zero", ctx -> ctx.tick(Duration.ZERO, note)),
-                new Bad("longer than zero", ctx -> ctx.tick(Duration.ofSeconds(-5), note)),
-                new Bad("longer than zero", ctx -> ctx.receiveTimeout(Duration.ZERO, note)),
-                new Bad("longer than zero", ctx -> ctx.receiveTimeout(Duration.ofNanos(-1), note))
+                new Bad("must not be negative", ctx -> ctx.schedule(Duration.ofMillis(-1), note)),
+                new Bad("must be positive", ctx -> ctx.tick(Duration.ZERO, note)),
+                new Bad("must be positive", ctx -> ctx.tick(Duration.ofSeconds(-5), note)),
+                new Bad("must be positive", ctx -> ctx.receiveTimeout(Duration.ZERO, note)),
+                new Bad("must be positive", ctx -> ctx.receiveTimeout(Duration.ofNanos(-1), note))
             }) {
                 puppet.ask(act(ctx -> {
                     try {

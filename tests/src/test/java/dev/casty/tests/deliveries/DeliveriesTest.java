@@ -246,7 +246,7 @@ class DeliveriesTest {
             var bank = simulation.system().actor("bank", BankRef.spec());
             var buyer = simulation.system().actor("buyer", BuyerRef.spec(bank).durable(false));
             assertThatThrownBy(() -> buyer.ask(new Buyer.Order(1)))
-                    .hasMessageContaining("was spawned with durable(false), so nothing keeps its deliveries");
+                    .hasMessageContaining("was spawned with durable(false), so it can't persist its deliveries");
         });
     }
 

@@ -46,7 +46,7 @@ class DurableErrorsTest extends DurableFixture {
 
         assertThatThrownBy(() -> parent.ask(new Guardian.Act(ctx -> ctx.actor("account", AccountRef.spec()))))
                 .hasRootCauseInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("each actor above it");
+                .hasMessageContaining("all its ancestors");
     }
 
     @Test

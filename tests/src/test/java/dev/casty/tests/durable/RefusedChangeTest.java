@@ -184,7 +184,7 @@ class RefusedChangeTest extends DurableFixture {
 
         assertThat(account().ask(new Balance())).isEqualTo(3);
         await().atMost(Duration.ofMinutes(1)).until(() -> !letters.isEmpty());
-        assertThat(letters.get(0).reason()).contains("no room");
+        assertThat(letters.get(0).reason()).contains("mailbox was full");
         until.countDown();
     }
 }

@@ -102,7 +102,7 @@ class InspectorTest {
                 .extracting(RunningHandler::message, RunningHandler::type)
                 .containsExactly("Clerk.Work", "Clerk");
         assertThat(report.stack()).anyMatch(each -> each.contains("Clerk.work"));
-        assertThat(report.stack()).noneMatch(each -> each.contains("HandlingCell"));
+        assertThat(report.stack()).noneMatch(each -> each.contains("HandlerInvoker"));
         assertThat(inspector.handlers()).extracting(RunningHandler::path).containsExactly("/busy");
     }
 

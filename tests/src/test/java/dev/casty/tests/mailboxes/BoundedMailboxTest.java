@@ -49,7 +49,7 @@ class BoundedMailboxTest {
                         .isInstanceOf(MailboxFullException.class)
                         .hasMessageContaining("/puppet")
                         .hasMessageContaining("Puppet.Note")
-                        .hasMessageContaining("2 messages");
+                        .hasMessageContaining("capacity 2");
             }
             assertThat(puppet.askAsync(new Puppet.Note("3")))
                     .satisfies(future -> sim.runUntilIdle())

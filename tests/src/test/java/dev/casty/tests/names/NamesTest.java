@@ -104,7 +104,7 @@ class NamesTest {
             for (var half : List.of(smile.substring(0, 1), "ada " + smile.substring(1))) {
                 assertThatThrownBy(() -> sim.system().actor(half, PuppetRef.spec(new Script())))
                         .isInstanceOf(IllegalArgumentException.class)
-                        .hasMessageContaining("only half");
+                        .hasMessageContaining("unpaired surrogate");
             }
             assertThat(sim.system().actor(smile, PuppetRef.spec(new Script())).path())
                     .isEqualTo("/" + smile);

@@ -78,7 +78,7 @@ class RefsInStateTest {
             system.actor("contacts", ContactsRef.spec()).ask(new Contacts.Tell("hello"));
             await().atMost(PATIENCE).until(() -> !letters.isEmpty());
             assertThat(letters.element().path()).isEqualTo("/ear");
-            assertThat(letters.element().reason()).contains("nobody has that path", "spawned again");
+            assertThat(letters.element().reason()).contains("no actor has that path", "spawned again");
         }
     }
 
@@ -155,7 +155,7 @@ class RefsInStateTest {
             }));
             var stranger = sim.system().actor("stranger", PuppetRef.spec(new Script()));
             assertThatThrownBy(() -> stranger.ask(new Puppet.Act(ctx -> ctx.stop(known))))
-                    .hasMessageContaining("Ear(/ear/inner) is no child of /stranger");
+                    .hasMessageContaining("Ear(/ear/inner) is not a child of /stranger");
         });
     }
 

@@ -162,7 +162,7 @@ class RemindersTest {
             var ada = simulation.system().actor("ada", DiaryRef.spec("Ada").durable(false));
             assertThatThrownBy(() -> ada.ask(new Later("tea", Duration.ofHours(1), "tea")))
                     .hasRootCauseInstanceOf(IllegalStateException.class)
-                    .hasMessageContaining("was spawned with durable(false), so nothing keeps its reminders");
+                    .hasMessageContaining("was spawned with durable(false), so it can't persist its reminders");
         });
     }
 }

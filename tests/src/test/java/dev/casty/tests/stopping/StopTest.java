@@ -104,7 +104,7 @@ class StopTest {
             assertThat(thrown.get())
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageContaining("/other")
-                    .hasMessageContaining("no child of /puppet");
+                    .hasMessageContaining("not a child of /puppet");
             other.ask(new Puppet.Note("alive"));
         });
     }
@@ -199,7 +199,7 @@ class StopTest {
             assertThat(refused)
                     .hasSize(6)
                     .allMatch(e ->
-                            e instanceof IllegalStateException && e.getMessage().contains("on its way down"));
+                            e instanceof IllegalStateException && e.getMessage().contains("is stopping or restarting"));
         });
     }
 

@@ -198,7 +198,7 @@ class CombinationsTest {
             assertThat(gaveUp.path()).endsWith("/b");
             assertThat(gaveUp.cause()).hasMessage(each.firstCause());
             assertThat(gaveUp.reason())
-                    .containsAnyOf("its strategy is STOP", "its parent decided so", "it has no parent");
+                    .containsAnyOf("its strategy is STOP", "its parent decided to stop it", "it has no parent");
         });
         assertThat(catchThrowable(() -> puppet.ask(new Puppet.Note("alive?"))))
                 .isInstanceOf(ActorStoppedException.class)
