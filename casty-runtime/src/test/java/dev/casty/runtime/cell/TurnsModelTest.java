@@ -1,6 +1,5 @@
 package dev.casty.runtime.cell;
 
-import dev.casty.ActorStoppedException;
 import dev.casty.ActorSystem;
 import dev.casty.codec.Surroundings;
 import dev.casty.depth.Depth;
@@ -9,7 +8,7 @@ import dev.casty.runtime.dispatch.Dispatcher;
 import dev.casty.runtime.dispatch.Task;
 import dev.casty.runtime.effects.SystemEffects;
 import dev.casty.runtime.event.EventBus;
-import dev.casty.runtime.mailbox.Node;
+import dev.casty.runtime.mailbox.QueueNode;
 import dev.casty.runtime.telemetry.Listeners;
 import dev.casty.runtime.time.Clock;
 import dev.casty.runtime.time.Scheduler;
@@ -27,9 +26,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Every interleaving, up to a bound, of senders with the turns of a cell and with its stop: whoever sends and whoever ends a
- * turn, one of the two must submit the cell, and never both; and what a stopped one is sent must be refused by somebody.
- * Public because Lincheck makes instances.
+ * Model-checks the interleavings of senders with a cell's turns and its stop. Either the sender or the ending turn must
+ * submit the cell, but never both, and every message to a stopped cell must be rejected. Public because Lincheck
+ * instantiates it.
  */
 @Param(name = "message", gen = IntGen.class, conf = "1:9")
 public class TurnsModelTest {
@@ -50,7 +49,7 @@ public class TurnsModelTest {
         cell.tellSystem(SystemMessage.Stop.INSTANCE);
     }
 
-    /** A dispatcher's thread: any number of them, as if they stole from each other. */
+    /** Simulates a worker. Any number may run at once, as with work stealing. */
     @Operation
     public void runTurn() {
         turns.runOne();
@@ -63,17 +62,17 @@ public class TurnsModelTest {
     }
 
     @Validate
-    public void nothingWaitsInACellThatNobodyWillRun() {
+    public void noMessageWaitsInAnUnscheduledCell() {
         while (turns.runOne()) {
-            // the next
+            // until no task is left
         }
         if (cell.hasMail()) {
-            throw new IllegalStateException("the cell has mail, and nobody has submitted it");
+            throw new IllegalStateException("the cell has messages, but was not submitted");
         }
     }
 
     @Test
-    void noMailIsForgottenAndNoTwoTurnsOverlap() {
+    void noWakeUpIsLostAndTurnsNeverOverlap() {
         new ModelCheckingOptions()
                 .iterations(8)
                 .invocationsPerIteration(Depth.scaled(100))
@@ -86,22 +85,22 @@ public class TurnsModelTest {
 
     /** A cell without an actor. */
     private static final class CountingCell extends ScheduledCell {
-        private @Nullable Node head;
+        private @Nullable QueueNode head;
         private int handled;
         private volatile boolean handling;
-        private volatile boolean stopped;
 
         CountingCell(Environment environment) {
             super(environment, null, "a", Script.spec(Script::new));
+            enter(CellState.RUNNING);
         }
 
         @Override
-        protected @Nullable Node head() {
+        protected @Nullable QueueNode head() {
             return head;
         }
 
         @Override
-        protected void head(@Nullable Node head) {
+        protected void head(@Nullable QueueNode head) {
             this.head = head;
         }
 
@@ -119,11 +118,11 @@ public class TurnsModelTest {
         @Override
         void handleSystem(SystemMessage message) {
             count();
-            stopped = true;
+            enter(CellState.STOPPED);
         }
 
         @Override
-        void refuse(Object element) {
+        public void reject(Object element) {
             count();
         }
 
@@ -137,65 +136,24 @@ public class TurnsModelTest {
         }
 
         @Override
-        boolean isLeaving() {
-            return false;
-        }
+        void completePassivation() {}
 
         @Override
-        void left() {}
-
-        @Override
-        boolean isAsleep() {
-            return false;
-        }
-
-        @Override
-        boolean wakeUp() {
+        boolean reactivate() {
             throw new UnsupportedOperationException();
         }
 
         @Override
-        void beforeMail() {}
+        void beginTurn() {}
 
         @Override
         void enterHook() {}
 
         @Override
         void leaveHook() {}
-
-        @Override
-        boolean acceptsMail() {
-            return !stopped;
-        }
-
-        @Override
-        boolean isStopped() {
-            return stopped;
-        }
-
-        @Override
-        boolean hasUnstashed() {
-            return false;
-        }
-
-        @Override
-        @Nullable
-        Object pollUnstashed() {
-            return null;
-        }
-
-        @Override
-        ActorStoppedException stoppedException(Object message) {
-            return new ActorStoppedException("stopped", null);
-        }
-
-        @Override
-        public ActorSystem system() {
-            throw new UnsupportedOperationException();
-        }
     }
 
-    /** What was submitted, and nothing else of a system. */
+    /** A minimal environment and dispatcher that only queues the submitted tasks. */
     private static final class Turns implements Environment, Dispatcher {
         private final Listeners listeners = new Listeners(() -> 0, List.of());
         private final ConcurrentLinkedQueue<Task> tasks = new ConcurrentLinkedQueue<>();

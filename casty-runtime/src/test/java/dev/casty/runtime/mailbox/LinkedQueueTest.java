@@ -21,7 +21,7 @@ class LinkedQueueTest {
     private record Numbered(int producer, int number) {}
 
     @Test
-    void messagesComeOutInTheOrderInWhichTheyWentIn() {
+    void messagesAreDequeuedInFifoOrder() {
         queue.push("a");
         queue.push("b");
 
@@ -33,7 +33,7 @@ class LinkedQueueTest {
     }
 
     @Test
-    void itIsEmptyUntilThereIsAMessageAndAgainWhenItWasTaken() {
+    void theQueueIsEmptyBeforeAPushAndAfterThePoll() {
         assertThat(queue.isEmpty()).isTrue();
         queue.push("a");
         assertThat(queue.isEmpty()).isFalse();
@@ -42,7 +42,7 @@ class LinkedQueueTest {
     }
 
     @Test
-    void theCountGoesNoFurtherThanItsLimit() {
+    void theCountIsCappedAtItsLimit() {
         for (int i = 0; i < 5; i++) {
             queue.push(i);
         }
@@ -54,17 +54,17 @@ class LinkedQueueTest {
     }
 
     @Test
-    void whatIsAtHandStaysUntilItIsRemoved() {
+    void theCurrentMessageStaysUntilItIsRemoved() {
         queue.push("a");
         queue.push("b");
         assertThat(queue.peek()).isEqualTo("a");
 
         assertThat(queue.peek()).isEqualTo("a");
-        assertThat(queue.atHand()).isEqualTo("a");
+        assertThat(queue.currentElement()).isEqualTo("a");
         assertThat(queue.count(10)).isEqualTo(2);
         assertThat(queue.isEmpty()).isFalse();
         queue.remove();
-        assertThat(queue.atHand()).isNull();
+        assertThat(queue.currentElement()).isNull();
         assertThat(queue.count(10)).isOne();
         assertThat(queue.peek()).isEqualTo("b");
     }
@@ -83,7 +83,7 @@ class LinkedQueueTest {
 
     // ---- envelopes
 
-    private static final class Letter extends Envelope {
+    private static final class TestEnvelope extends Envelope {
         @Override
         public Object message() {
             return "inside";
@@ -91,91 +91,91 @@ class LinkedQueueTest {
     }
 
     @Test
-    void anEnvelopeMayGoToAnotherQueueWhileTheFirstKeepsItAsHandledLast() {
+    void anEnvelopeCanEnterAnotherQueueWhileTheFirstRetainsItAsItsHead() {
         var other = new PlainQueue();
-        var letter = new Letter();
-        queue.push(letter);
-        assertThat(queue.poll()).isSameAs(letter);
+        var envelope = new TestEnvelope();
+        queue.push(envelope);
+        assertThat(queue.poll()).isSameAs(envelope);
 
-        other.push(letter);
+        other.push(envelope);
         other.push("b");
         queue.push("a");
 
         assertThat(queue.poll()).isEqualTo("a");
         assertThat(queue.poll()).isNull();
-        assertThat(other.poll()).isSameAs(letter);
+        assertThat(other.poll()).isSameAs(envelope);
         assertThat(other.poll()).isEqualTo("b");
         assertThat(other.poll()).isNull();
     }
 
     @Test
-    void anEnvelopeMayWaitInOneQueueTwice() {
-        var letter = new Letter();
-        queue.push(letter);
-        queue.push(letter);
+    void anEnvelopeCanBeInOneQueueTwice() {
+        var envelope = new TestEnvelope();
+        queue.push(envelope);
+        queue.push(envelope);
         queue.push("a");
 
-        assertThat(queue.poll()).isSameAs(letter);
-        assertThat(queue.poll()).isSameAs(letter);
+        assertThat(queue.poll()).isSameAs(envelope);
+        assertThat(queue.poll()).isSameAs(envelope);
         assertThat(queue.poll()).isEqualTo("a");
     }
 
-    // ---- rest
+    // ---- idle state
 
     @Test
-    void aNewQueuesConsumerIsAwakeAndNobodyIsToldToWakeIt() {
-        assertThat(queue.isResting()).isFalse();
-        assertThat(queue.rouse()).isFalse();
+    void aNewQueueIsAwakeAndNeedsNoWakeUp() {
+        assertThat(queue.isIdle()).isFalse();
+        assertThat(queue.tryWake()).isFalse();
         assertThat(queue.push("a")).isFalse();
         assertThat(queue.poll()).isEqualTo("a");
     }
 
     @Test
-    void theFirstPushOfARestIsToldAndNoOther() {
-        assertThat(queue.rest()).isTrue();
-        assertThat(queue.isResting()).isTrue();
+    void onlyTheFirstPushWakesAnIdleQueue() {
+        assertThat(queue.tryIdle()).isTrue();
+        assertThat(queue.isIdle()).isTrue();
 
         assertThat(queue.push("a")).isTrue();
 
-        assertThat(queue.isResting()).isFalse();
+        assertThat(queue.isIdle()).isFalse();
         assertThat(queue.push("b")).isFalse();
-        assertThat(queue.rouse()).isFalse();
+        assertThat(queue.tryWake()).isFalse();
         assertThat(queue.poll()).isEqualTo("a");
         assertThat(queue.poll()).isEqualTo("b");
     }
 
     @Test
-    void theFirstRouseOfARestIsToldAndNoOther() {
-        queue.rest();
+    void onlyTheFirstTryWakeWakesAnIdleQueue() {
+        queue.tryIdle();
 
-        assertThat(queue.rouse()).isTrue();
+        assertThat(queue.tryWake()).isTrue();
 
-        assertThat(queue.isResting()).isFalse();
-        assertThat(queue.rouse()).isFalse();
+        assertThat(queue.isIdle()).isFalse();
+        assertThat(queue.tryWake()).isFalse();
         assertThat(queue.push("a")).isFalse();
         assertThat(queue.poll()).isEqualTo("a");
     }
 
     @Test
-    void itRestsNeitherWhileAMessageWaitsNorWhileOneIsAtHand() {
+    void theQueueCannotBecomeIdleWithAWaitingOrCurrentMessage() {
         queue.push("a");
-        assertThat(queue.rest()).isFalse();
+        assertThat(queue.tryIdle()).isFalse();
         queue.peek();
-        assertThat(queue.rest()).isFalse();
-        assertThat(queue.isResting()).isFalse();
+        assertThat(queue.tryIdle()).isFalse();
+        assertThat(queue.isIdle()).isFalse();
 
         queue.remove();
 
-        assertThat(queue.rest()).isTrue();
+        assertThat(queue.tryIdle()).isTrue();
     }
 
     @Test
-    void afterAVainRestTheMessagesAreStillThere() {
+    void aFailedAttemptToBecomeIdleLosesNoMessage() {
         queue.push("a");
         queue.poll();
         queue.push("b");
 
-        assertThat(queue.rest()).isFalse();
+        assertThat(queue.tryIdle()).isFalse();
 
         assertThat(queue.push("c")).isFalse();
         assertThat(queue.poll()).isEqualTo("b");
@@ -183,27 +183,27 @@ class LinkedQueueTest {
     }
 
     @Test
-    void aRestingQueueIsEmpty() {
-        queue.rest();
+    void anIdleQueueIsEmpty() {
+        queue.tryIdle();
 
         assertThat(queue.isEmpty()).isTrue();
         assertThat(queue.count(10)).isZero();
         assertThat(queue.peek()).isNull();
-        assertThat(queue.atHand()).isNull();
+        assertThat(queue.currentElement()).isNull();
         queue.remove();
-        assertThat(queue.rest()).isTrue();
-        assertThat(queue.isResting()).isTrue();
+        assertThat(queue.tryIdle()).isTrue();
+        assertThat(queue.isIdle()).isTrue();
     }
 
     @Test
-    void itRestsAgainAfterEachMessageAndEachRouse() {
+    void theQueueCanBecomeIdleAgainAfterEveryWakeUp() {
         for (int round = 0; round < 10; round++) {
-            assertThat(queue.rest()).isTrue();
+            assertThat(queue.tryIdle()).isTrue();
             assertThat(queue.push(round)).isTrue();
             assertThat(queue.poll()).isEqualTo(round);
             assertThat(queue.poll()).isNull();
-            assertThat(queue.rest()).isTrue();
-            assertThat(queue.rouse()).isTrue();
+            assertThat(queue.tryIdle()).isTrue();
+            assertThat(queue.tryWake()).isTrue();
             assertThat(queue.poll()).isNull();
         }
     }
@@ -229,11 +229,11 @@ class LinkedQueueTest {
 
     // ---- under load
 
-    /** The consumer is whoever was told last: the producers themselves, in turn. */
+    /** The producer that wakes the queue acts as its consumer. */
     @Test
-    void whoeverIsToldIsTheOnlyConsumerAndNothingWaitsWhileItRests() throws InterruptedException {
+    void theWakingProducerIsTheOnlyConsumerAndAnIdleQueueHoldsNoMessages() throws InterruptedException {
         var seen = new Drained();
-        queue.rest();
+        queue.tryIdle();
         var start = new CountDownLatch(1);
         var threads = new ArrayList<Thread>();
         for (int producer = 0; producer < PRODUCERS; producer++) {
@@ -247,10 +247,10 @@ class LinkedQueueTest {
 
         assertThat(seen.overlaps).isZero();
         assertThat(seen.next).containsOnly(PER_PRODUCER);
-        assertThat(queue.isResting()).isTrue();
+        assertThat(queue.isIdle()).isTrue();
     }
 
-    /** What a consumer notes without any protection: that there is one at a time must be enough. */
+    /** The consumer's state. It is unsynchronized, because the queue's hand-over must be sufficient. */
     private static final class Drained {
         private final int[] next = new int[PRODUCERS];
         private final AtomicBoolean busy = new AtomicBoolean();
@@ -274,20 +274,20 @@ class LinkedQueueTest {
             return;
         }
         for (int number = 0; number < PER_PRODUCER; number++) {
-            boolean told = queue.push(new Numbered(producer, number)) || number % 4 == 0 && queue.rouse();
-            if (told) {
+            boolean woke = queue.push(new Numbered(producer, number)) || number % 4 == 0 && queue.tryWake();
+            if (woke) {
                 do {
                     for (var message = queue.peek(); message != null; message = queue.peek()) {
                         seen.take(message);
                         queue.remove();
                     }
-                } while (!queue.rest());
+                } while (!queue.tryIdle());
             }
         }
     }
 
     @RepeatedTest(5)
-    void nothingIsLostOrDoubledAndEachProducersOrderStaysUnderLoad() throws InterruptedException {
+    void underLoadNoMessageIsLostOrDuplicatedAndEachProducersOrderIsPreserved() throws InterruptedException {
         var start = new CountDownLatch(1);
         var threads = new ArrayList<Thread>();
         for (int producer = 0; producer < PRODUCERS; producer++) {

@@ -2,22 +2,22 @@ package dev.casty.runtime.mailbox;
 
 import org.jspecify.annotations.Nullable;
 
-/** A queue and nothing more. */
+/** A minimal concrete queue. */
 final class PlainQueue extends LinkedQueue {
-    private @Nullable Node head;
+    private @Nullable QueueNode head;
 
-    /** Whether nothing waits. By the consumer. */
+    /** Must be called by the consumer. */
     boolean isEmpty() {
         return peek() == null;
     }
 
     @Override
-    protected @Nullable Node head() {
+    protected @Nullable QueueNode head() {
         return head;
     }
 
     @Override
-    protected void head(@Nullable Node head) {
+    protected void head(@Nullable QueueNode head) {
         this.head = head;
     }
 }
