@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
-/** Lets tests see and cause in a node what no user can, or only by chance. */
+/** Lets tests observe and trigger node internals that users can reach only by chance, if at all. */
 public final class Backstage {
     private static final int REFUSED = 2;
     private static final long CHECK_NANOS = 100_000;
@@ -29,14 +29,14 @@ public final class Backstage {
                 .join();
     }
 
-    /** Whether a replicated actor has left memory on this node, which begins it again. */
+    /** Whether a replicated actor is passivated on this node, which would reactivate it. */
     public static boolean sleeps(ClusterSystem system, String key) {
         return onLoop(system, () -> node(system).wiring().replication().asleep(key) != null);
     }
 
     /**
-     * Lets the lease of a node end between the moment in which an actor leaves memory and that in which the node hears of it. False if the actor does
-     * not run there, or stays.
+     * Expires a node's lease after an actor is passivated but before the node is notified. Returns false if the actor
+     * doesn't run there or isn't passivated.
      */
     public static boolean loseAllWhenItLeavesMemory(ClusterSystem system, String key) {
         return onLoop(system, () -> {
@@ -53,7 +53,7 @@ public final class Backstage {
         });
     }
 
-    /** Lets a node answer questions for the owners of actors that others were asked; these are counted from 1. */
+    /** Makes a node reject owner lookups that were sent to other nodes. Lookups are numbered from 1. */
     public static void refuseForOthers(ClusterSystem impostor, ClusterSystem asker, int questions) {
         var link = node(impostor).wiring().links().to(node(asker).self());
         for (int number = 1; number <= questions; number++) {

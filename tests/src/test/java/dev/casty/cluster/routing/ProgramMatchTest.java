@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A program says whether it can run what nodes with another version of it have made. */
+/** A node checks whether it can run the actors that other versions of the application have created. */
 class ProgramMatchTest {
     private static final Peer OTHER = new Peer(new NodeAddress("10.0.0.1", 7100), 1);
 
@@ -27,25 +27,25 @@ class ProgramMatchTest {
     }
 
     @Test
-    void itFitsWhereNothingHasChanged() {
+    void unchangedConstructorsAreCompatible() {
         assertThat(misfitWith("int litres")).isEmpty();
         assertThat(match.hasHeardFrom(List.of(OTHER))).isTrue();
     }
 
     @Test
-    void itSaysWhichConstructorOthersNeedHere() {
+    void aMismatchNamesTheConstructorToAdd() {
         assertThat(misfitWith("java.lang.String name"))
                 .hasValueSatisfying(text -> assertThat(text).contains("Trough(String name) { this(name, ...); }"));
     }
 
     @Test
-    void itSaysWhichArgumentsOthersNeedFromHere() {
+    void aMismatchNamesTheArgumentsThatPeersNeed() {
         assertThat(misfitWith("int litres, java.lang.String name"))
                 .hasValueSatisfying(text -> assertThat(text).contains("need", "java.lang.String name", "Trough"));
     }
 
     @Test
-    void anOlderNodeTellsNothing() {
+    void anOlderNodeThatSendsNoSignaturesIsCompatible() {
         match.heard(OTHER, Unpooled.EMPTY_BUFFER);
         assertThat(match.misfit()).isEmpty();
         assertThat(match.hasHeardFrom(List.of(OTHER))).isTrue();

@@ -3,7 +3,7 @@ package dev.casty.cluster.routing;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 
-/** Needs to know how large it is. */
+/** An actor with one constructor argument. */
 @Actor
 final class Trough {
     record Size() {}

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Another node, or a journal, asks for an actor by its name: it is found however the program was compiled and packed. */
+/** Actor classes are found by name, as peers and journals need, however the application was compiled and packaged. */
 class ActorsFoundByNameTest {
     private static final String ACTOR = """
         package shop;
@@ -45,7 +45,7 @@ class ActorsFoundByNameTest {
         compile(compiled, Map.of("shop/Cart.java", ACTOR.formatted("Cart"), "shop/Till.java", ACTOR.formatted("Till")));
     }
 
-    /** Each test changes them. */
+    /** Each test modifies its own copy of the classes. */
     @BeforeEach
     void theirClassesAreCopied() throws IOException {
         classes = folder.resolve("classes");
@@ -61,7 +61,7 @@ class ActorsFoundByNameTest {
         assertThat(compiled.succeeded()).as(compiled.output()).isTrue();
     }
 
-    /** Calls the action with what a node of this program knows. */
+    /** Runs the action with the type index that a node of this application would load. */
     private static void with(Path program, Consumer<TypeIndex> action) throws IOException {
         var thread = Thread.currentThread();
         var before = thread.getContextClassLoader();
@@ -74,7 +74,7 @@ class ActorsFoundByNameTest {
     }
 
     @Test
-    void theOthersStayWhenOneFileIsCompiledAlone() throws IOException {
+    void recompilingOneFileKeepsTheOtherActors() throws IOException {
         compile(classes, Map.of("shop/Till.java", ACTOR.formatted("Till")));
 
         with(classes, types -> {
@@ -84,7 +84,7 @@ class ActorsFoundByNameTest {
     }
 
     @Test
-    void modulesMayBePutTogetherInOneJar() throws IOException {
+    void modulesCanBeMergedIntoOneJar() throws IOException {
         var more = Files.createDirectory(folder.resolve("more"));
         compile(more, Map.of("desk/Desk.java", ACTOR.formatted("Desk").replace("shop", "desk")));
         var jar = folder.resolve("all.jar");
@@ -93,9 +93,9 @@ class ActorsFoundByNameTest {
         with(jar, types -> assertThat(types.all()).containsKeys("shop.Cart", "shop.Till", "desk.Desk"));
     }
 
-    /** Some tools that shrink jars leave them out. */
+    /** Some jar shrinkers omit directory entries. */
     @Test
-    void aJarNeedsNoEntriesForItsFolders() throws IOException {
+    void aJarNeedsNoDirectoryEntries() throws IOException {
         var jar = folder.resolve("small.jar");
         zip(jar, false, classes);
 
@@ -121,7 +121,7 @@ class ActorsFoundByNameTest {
     }
 
     @Test
-    void whatWasRemovedHidesNothing() throws IOException {
+    void aRemovedActorClassDoesNotHideOthers() throws IOException {
         Files.delete(classes.resolve("shop/Till.class"));
         Files.delete(classes.resolve("shop/TillDispatch.class"));
 
@@ -134,7 +134,7 @@ class ActorsFoundByNameTest {
         });
     }
 
-    /** Such as one that moves what the older version has written. */
+    /** For example, to migrate state that the older version has stored. */
     @Test
     void aProgramMayHaveAnOlderVersionOfAnActor() throws IOException {
         var old = ACTOR.formatted("OldCart").replace("@Actor", """
@@ -151,7 +151,7 @@ class ActorsFoundByNameTest {
     }
 
     @Test
-    void whatIsNotHereIsToBeDeployed() throws IOException {
+    void aMissingClassIsReportedWithAdviceToDeployIt() throws IOException {
         with(classes, types -> {
             assertThatThrownBy(() -> types.require("shop.Desk"))
                     .hasMessageStartingWith("there is no actor class shop.Desk here: deploy the program that has it");
@@ -161,7 +161,7 @@ class ActorsFoundByNameTest {
     }
 
     @Test
-    void whatIsHereAndNotListedIsSaidToBeSo() throws IOException {
+    void aClassThatIsPresentButNotIndexedIsReportedAsSuch() throws IOException {
         Files.delete(classes.resolve("META-INF/casty/actors/shop.Cart"));
         compile(classes, Map.of("shop/Plain.java", "package shop; final class Plain {}"));
 

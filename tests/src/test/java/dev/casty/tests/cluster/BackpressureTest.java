@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** An actor whose full mailbox lets senders wait, and senders on other nodes. */
+/** Backpressure from a full, blocking mailbox reaches senders on other nodes. */
 class BackpressureTest {
     private static final Duration LONG = Duration.ofHours(1);
     private static final int NOTES = 200;
@@ -34,10 +34,10 @@ class BackpressureTest {
     private final List<String> deadLetters = new ArrayList<>();
     private LatchRef latch;
     private SlowpokeRef slowpoke;
-    /** The same, as each node sees it. */
+    /** Each node's ref to the slow actor. */
     private final List<SlowpokeRef> refs = new ArrayList<>();
 
-    /** On node 0, and busy. */
+    /** Spawns the slow actor on node 0 and blocks it. */
     private void begin(ClusterSimulation cluster) {
         deadLetters.clear();
         for (int node = 0; node < cluster.size(); node++) {
@@ -64,7 +64,10 @@ class BackpressureTest {
         cluster.advance(Duration.ofSeconds(1));
     }
 
-    /** Lets actors on these nodes send their notes, a few at a time. Completes when the last ones are sent. */
+    /**
+     * Makes an actor on each of these nodes send its notes in small batches. Each future completes when a last batch is
+     * sent.
+     */
     private List<CompletableFuture<Integer>> send(ClusterSimulation cluster, int... nodes) {
         var noters = IntStream.of(nodes)
                 .mapToObj(node -> cluster.node(node).actor(NoterRef.spec()))
@@ -82,7 +85,7 @@ class BackpressureTest {
     }
 
     @Test
-    void sendersOnOtherNodesWaitAndNothingIsLostOrChangesPlaces() {
+    void remoteSendersBlockAndNothingIsLostOrReordered() {
         Seeds.forEach(SEEDS, seed -> {
             ClusterSimulation.run(seed, 3, cluster -> {
                 begin(cluster);
@@ -104,7 +107,7 @@ class BackpressureTest {
         });
     }
 
-    /** Breaks connections, for less time than it takes to be taken for gone. */
+    /** Breaks connections, too briefly for a node to be declared dead. */
     private static void disturb(ClusterSimulation cluster) {
         var random = new SplittableRandom(cluster.seed());
         cluster.loss(random.nextDouble(0.1));
@@ -117,7 +120,7 @@ class BackpressureTest {
     }
 
     @Test
-    void whatIsSentBeforeItIsKnownWhereTheActorIsWaitsForRoom() {
+    void messagesSentBeforeTheActorIsLocatedWaitForCapacity() {
         ClusterSimulation.run(1, 2, cluster -> {
             for (int node = 0; node < 2; node++) {
                 var bounded = SlowpokeRef.spec().mailbox(Mailbox.bounded(3, WhenFull.BLOCK));
@@ -134,7 +137,7 @@ class BackpressureTest {
     }
 
     @Test
-    void whoAsksWaitsNoLongerThanItWants() {
+    void aBlockedAskStillTimesOut() {
         ClusterSimulation.run(1, 2, cluster -> {
             begin(cluster);
             var sent = send(cluster, 1).getFirst();
@@ -147,7 +150,7 @@ class BackpressureTest {
     }
 
     @Test
-    void othersDoNotFeelIt() {
+    void otherActorsAreUnaffected() {
         ClusterSimulation.run(1, 2, cluster -> {
             begin(cluster);
             var sent = send(cluster, 1).getFirst();
@@ -167,7 +170,7 @@ class BackpressureTest {
     }
 
     @Test
-    void norDoTheyIfItIsKnownFromAState() {
+    void otherActorsAreUnaffectedIfTheRefWasRestoredFromState() {
         ClusterSimulation.run(1, 2, cluster -> {
             var node = cluster.node(0);
             var bounded = SlowpokeRef.spec().mailbox(Mailbox.bounded(3, WhenFull.BLOCK));
@@ -197,7 +200,7 @@ class BackpressureTest {
     }
 
     @Test
-    void aStoppedActorHasRoomForEverything() {
+    void stoppingTheActorUnblocksItsSenders() {
         ClusterSimulation.run(1, 2, cluster -> {
             begin(cluster);
             var sent = send(cluster, 1).getFirst();

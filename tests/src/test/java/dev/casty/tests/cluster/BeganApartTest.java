@@ -17,7 +17,7 @@ class BeganApartTest {
     private static final int SEEDS = Depth.scaled(10);
 
     @Test
-    void theyBecomeOneClusterInWhichEachNameHasOneActor() {
+    void theyMergeIntoOneClusterWithOneActorPerName() {
         Seeds.forEach(SEEDS, seed -> ClusterSimulation.runFromNothing(seed, 2, BeganApartTest::play));
     }
 

@@ -20,13 +20,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Durable actors whose state only one node has, when all nodes end and begin again. */
+/** Durable actors without replicas stay bound to the node that has their state, even across a full cluster restart. */
 class BoundTest {
     private static SafeRef safe(ClusterSystem node, String name) {
         return node.actor(name, SafeRef.spec().scope(ClusterScope.cluster()));
     }
 
-    /** The name of a safe that is on node 2. */
+    /** Returns the name of a safe that runs on node 2. */
     private static String onLastNode(ClusterSimulation cluster) {
         return IntStream.range(0, 100)
                 .mapToObj(i -> "safe-" + i)
@@ -44,7 +44,7 @@ class BoundTest {
     }
 
     @Test
-    void anActorWaitsForTheNodeWithItsStateAlsoWhenAllHaveEnded() {
+    void anActorWaitsForTheNodeWithItsStateAfterAFullRestart() {
         ClusterSimulation.run(1, 3, cluster -> {
             var name = onLastNode(cluster);
             safe(cluster.node(0), name).ask(new Safe.Put(7));
@@ -65,7 +65,7 @@ class BoundTest {
     }
 
     @Test
-    void whoHasDeletedItsStateIsBoundToNobody() {
+    void deletingTheStateUnbindsTheActor() {
         ClusterSimulation.run(1, 3, cluster -> {
             var name = onLastNode(cluster);
             safe(cluster.node(0), name).ask(new Safe.Put(7));
@@ -78,10 +78,10 @@ class BoundTest {
     }
 
     @Test
-    void aStateIsFoundWhereItsJournalIs() {
+    void stateFollowsItsJournalToANewAddress() {
         var journal = new MemoryJournal();
         for (int start = 1; start <= 3; start++) {
-            // Each time at another address.
+            // Each start gets a different address.
             try (var node =
                     ClusterSystem.start(PatientCluster.config().journal(journal).build())) {
                 assertThat(safe(node, "safe").ask(new Safe.Put(1))).isEqualTo(start);
@@ -96,13 +96,13 @@ class BoundTest {
     }
 
     @Test
-    void whoAsksIsToldThatANodeHasNoJournalForAState() {
+    void anAskReportsThatTheHostHasNoJournal() {
         try (var first = ClusterSystem.start(at(0).journal(new MemoryJournal()).build());
                 var other = ClusterSystem.start(at(0, first).build())) {
             var safes = IntStream.range(0, 100)
                     .mapToObj(i -> safe(first, "safe-" + i))
                     .toList();
-            // Most of these were refused before they are asked.
+            // Most of these spawns are rejected before the ask is sent.
             var refused = safes.stream()
                     .map(each -> catchThrowable(() -> each.ask(new Safe.Put(1))))
                     .filter(Objects::nonNull)
@@ -117,7 +117,7 @@ class BoundTest {
     }
 
     @Test
-    void whoAsksIsToldThatANodeHasComeBackWithoutItsJournal() {
+    void anAskReportsThatTheHostRestartedWithoutItsJournal() {
         try (var first = ClusterSystem.start(at(0).journal(new MemoryJournal()).build())) {
             int port = FreePorts.reserve();
             String name;

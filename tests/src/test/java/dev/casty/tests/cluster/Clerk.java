@@ -4,7 +4,7 @@ import dev.casty.ReplyTo;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 
-/** Answers other actors' askers: those with odd numbers are refused. */
+/** Replies to asks that another actor forwards, and fails those with odd numbers. */
 @Actor
 final class Clerk {
     record Answer(int number, ReplyTo<Integer> asker) {}

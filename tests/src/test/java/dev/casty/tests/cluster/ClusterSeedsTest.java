@@ -14,7 +14,7 @@ import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Whole clusters over a network that does what it may, in virtual time; each seed is another run. */
+/** Randomized simulations of whole clusters on an unreliable network. */
 class ClusterSeedsTest {
     private static final int SEEDS = Depth.of(2, 12, 1_200);
     private static final int NODES = 3;
@@ -57,7 +57,7 @@ class ClusterSeedsTest {
     }
 
     @Test
-    void whateverFaultsThereWereTheNodesAgreeWhenTheyEndAndNothingComesTwice() {
+    void nodesConvergeAfterAnyFaultsAndNothingIsDeliveredTwice() {
         Seeds.forEach(SEEDS, seed -> ClusterSimulation.run(seed, NODES, ClusterSeedsTest::disturb));
     }
 
@@ -96,7 +96,7 @@ class ClusterSeedsTest {
                 .isTrue();
         cluster.advance(Duration.ofSeconds(30));
         for (int actor = 0; actor < ACTORS; actor++) {
-            // Of what an actor that lives has there is nothing twice, and nothing overtaken.
+            // A surviving actor has received nothing twice or out of order.
             assertThat(notes(cluster, 0, actor)).isSorted().doesNotHaveDuplicates();
             assertThat(notes(cluster, 0, actor)).isEqualTo(notes(cluster, 1, actor));
         }

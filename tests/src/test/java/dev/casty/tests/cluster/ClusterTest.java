@@ -30,7 +30,7 @@ class ClusterTest {
         return node.actor(name, LedgerRef.spec(name).scope(ClusterScope.cluster()));
     }
 
-    /** A clustered ledger that lives on this node. */
+    /** Returns a clustered ledger that runs on the given node. */
     private static LedgerRef ledgerAt(ClusterSystem node) {
         return IntStream.range(0, 1000)
                 .mapToObj(i -> ledger(node, "ledger-" + i))
@@ -40,7 +40,7 @@ class ClusterTest {
     }
 
     @Test
-    void whoeverSpawnsItThereIsOne() {
+    void spawnsOnAllNodesCreateOneActor() {
         ClusterSimulation.run(1, 3, cluster -> {
             var places = nodes(cluster).stream()
                     .map(node -> ledger(node, "one").askAsync(new Ledger.Where()))
@@ -65,7 +65,7 @@ class ClusterTest {
     }
 
     @Test
-    void refsOfOrdinaryActorsWorkOnOtherNodesAndComeBackAsTheyWere() {
+    void refsOfLocalActorsWorkRemotelyAndSurviveARoundTrip() {
         ClusterSimulation.run(1, 2, cluster -> {
             var local = cluster.node(0).actor("local", LedgerRef.spec("local"));
             var remote = ledgerAt(cluster.node(1));
@@ -79,7 +79,7 @@ class ClusterTest {
     }
 
     @Test
-    void askersTravel() {
+    void aReplyToCanBeSentToAnotherNode() {
         ClusterSimulation.run(1, 2, cluster -> {
             var clerk = cluster.node(1)
                     .actor("clerk", ClerkRef.spec().scope(ClusterScope.cluster().onThisNode()));
@@ -97,7 +97,7 @@ class ClusterTest {
     }
 
     @Test
-    void failuresOfOtherNodesAreTold() {
+    void remoteFailuresReachTheCaller() {
         ClusterSimulation.run(1, 2, cluster -> {
             var there = ledgerAt(cluster.node(1));
             var name = there.path().substring(there.path().indexOf('/') + 1);
@@ -120,7 +120,7 @@ class ClusterTest {
     }
 
     @Test
-    void whoPinsAnActorToAnotherNodeIsToldOfItsFailuresByName() {
+    void failuresOfAnActorPinnedToAnotherNodeAreReportedByClassName() {
         ClusterSimulation.run(1, 2, cluster -> {
             var pinned = LedgerRef.spec("pinned").scope(ClusterScope.cluster().onThisNode());
             cluster.node(1).actor("pinned", pinned).ask(new Ledger.Later(1));
@@ -132,14 +132,15 @@ class ClusterTest {
     }
 
     @Test
-    void aCircleOfAsksOverSeveralNodesIsToldAtOnce() {
+    void anAskCycleAcrossNodesIsDetectedImmediately() {
         ClusterSimulation.run(1, 3, cluster -> {
             var node = cluster.node(0);
             var one = ledger(node, name(ledgerAt(cluster.node(1))));
             var two = ledger(node, name(ledgerAt(cluster.node(2))));
-            // No circle: it ends where nobody waits. First, because of a circle something may be left in mailboxes.
+            // Not a cycle, because the last actor isn't waiting. This goes first, since a cycle may leave messages in
+            // mailboxes.
             assertThat(one.ask(new Ledger.AskRound(two, one, 1))).isEqualTo("done");
-            // one asks two, who asks one.
+            // The first actor asks the second, which asks the first.
             assertThatThrownBy(() -> one.ask(new Ledger.AskRound(two, one, 2), Duration.ofSeconds(20)))
                     .isInstanceOf(ActorFailedException.class)
                     .hasMessageContaining("AskCycleException")
@@ -149,7 +150,7 @@ class ClusterTest {
     }
 
     @Test
-    void aStoppedActorIsStoppedForAllAndCanBeSpawnedAgain() {
+    void aStoppedActorIsStoppedOnAllNodesAndCanBeRespawned() {
         ClusterSimulation.run(1, 2, cluster -> {
             var there = ledgerAt(cluster.node(1));
             var name = there.path().substring(there.path().indexOf('/') + 1);
@@ -168,12 +169,12 @@ class ClusterTest {
     }
 
     @Test
-    void aWatcherIsToldOfTheEndOfAnActorAndOfItsNode() {
+    void aWatcherIsNotifiedWhenTheActorOrItsNodeTerminates() {
         ClusterSimulation.run(1, 3, cluster -> {
             var guard = cluster.node(0).actor(GuardRef.spec());
             var ended = ledgerAt(cluster.node(1));
             var killed = ledgerAt(cluster.node(2));
-            // Found before they end, or node 0 would have them made again.
+            // Resolve them before they stop, or node 0 would create them again.
             ledger(cluster.node(0), name(ended)).ask(new Ledger.Where());
             ledger(cluster.node(0), name(killed)).ask(new Ledger.Where());
             guard.ask(new Guard.Watch(ledger(cluster.node(0), name(ended)), "ended"));
@@ -190,7 +191,7 @@ class ClusterTest {
     }
 
     @Test
-    void anActorOfANodeThatIsKilledBeginsAnewElsewhere() {
+    void anActorOfAKilledNodeRestartsElsewhere() {
         ClusterSimulation.run(1, 3, cluster -> {
             var events = new ConcurrentLinkedQueue<MemberEvent>();
             cluster.node(0).onMemberEvent(events::add);
@@ -230,7 +231,7 @@ class ClusterTest {
     }
 
     @Test
-    void anActorOfThisNodeStaysHereAndGoesWithTheNode() {
+    void aPinnedActorStaysOnItsNodeAndTerminatesWithIt() {
         ClusterSimulation.run(1, 3, cluster -> {
             var pinned = ClusterScope.cluster().onThisNode();
             for (int i = 0; i < 30; i++) {
@@ -250,7 +251,7 @@ class ClusterTest {
     }
 
     @Test
-    void aNodeThatLeavesIsNotTakenForFailed() {
+    void aLeavingNodeIsNotReportedAsFailed() {
         ClusterSimulation.run(1, 3, cluster -> {
             var events = new ConcurrentLinkedQueue<MemberEvent>();
             cluster.node(0).onMemberEvent(events::add);
@@ -262,7 +263,7 @@ class ClusterTest {
     }
 
     @Test
-    void nodesThatWereCutOffFindEachOtherAgain() {
+    void partitionedNodesReconnect() {
         ClusterSimulation.run(1, 3, cluster -> {
             cluster.isolate(2);
             eventually(cluster, () -> assertThat(cluster.node(0).members()).hasSize(2));
@@ -292,7 +293,7 @@ class ClusterTest {
     }
 
     @Test
-    void aSpecThatCannotBeIsRefusedWithTheReason() {
+    void anInvalidSpecIsRejectedWithTheReason() {
         ClusterSimulation.run(1, 1, cluster -> {
             var node = cluster.node(0);
             var three = ClusterScope.replicas(3).consistency(Consistency.QUORUM);

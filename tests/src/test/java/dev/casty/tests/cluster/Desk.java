@@ -4,7 +4,7 @@ import dev.casty.ReplyTo;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 
-/** Hands its askers on to another actor, who answers them. */
+/** Forwards each ask to a {@link Clerk}, which replies to it. */
 @Actor
 final class Desk {
     record Question(int number) {}

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Two nodes don't reach each other, and a third one reaches both; each seed is another run. */
+/** Randomized simulations in which two nodes can reach each other only through a third. */
 class DetourTest {
     private static final int SEEDS = Depth.scaled(20);
     private static final int NODES = 3;
@@ -21,7 +21,7 @@ class DetourTest {
         return cluster.node(node).actor(name, LedgerRef.spec(name).scope(ClusterScope.cluster()));
     }
 
-    /** The name of an actor that is on node 1. */
+    /** Returns the name of an actor that runs on node 1. */
     private static String onSecondNode(ClusterSimulation cluster) {
         return IntStream.range(0, 100)
                 .mapToObj(i -> "ledger-" + i)
@@ -33,7 +33,7 @@ class DetourTest {
     }
 
     @Test
-    void messagesGoByWayOfTheThirdNodeInOrderAndOnce() {
+    void messagesAreRelayedInOrderAndOnce() {
         Seeds.forEach(SEEDS, DetourTest::run);
     }
 

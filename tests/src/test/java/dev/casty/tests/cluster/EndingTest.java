@@ -13,11 +13,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of those who wait for other nodes when their own one ends. */
+/** Sends and asks to other nodes that are pending when the local node shuts down. */
 class EndingTest {
     private static final int MEBIBYTE = 1024 * 1024;
 
-    /** Known to node 0, and on node 1. */
+    /** Returns node 0's ref to an actor that runs on node 1. */
     private static LedgerRef elsewhere(ClusterSimulation cluster) {
         return IntStream.range(0, 100)
                 .mapToObj(i -> ledger(cluster, "ledger-" + i))
@@ -37,7 +37,7 @@ class EndingTest {
     }
 
     @Test
-    void whoWaitsForRoomOnTheWayToAnotherNodeDoesNotHoldUpTheEnd() {
+    void aSenderBlockedByRemoteBackpressureDoesNotDelayShutdown() {
         ClusterSimulation.run(1, 2, cluster -> {
             var there = elsewhere(cluster);
             PourerRef pourer = cluster.node(0).actor(PourerRef.spec());
@@ -54,7 +54,7 @@ class EndingTest {
     }
 
     @Test
-    void whoWaitsForAnAnswerIsTold() {
+    void pendingAsksFail() {
         ClusterSimulation.run(1, 2, cluster -> {
             var there = elsewhere(cluster);
             cluster.isolate(1);
@@ -72,9 +72,9 @@ class EndingTest {
         });
     }
 
-    /** At an address of its own, where no other process takes a port in between. */
+    /** Uses a dedicated loopback address, so that no other process takes the port in between. */
     @Test
-    void theNextNodeMayHaveThePortAtOnce() {
+    void thePortCanBeReusedImmediately() {
         int port = 0;
         for (int i = 0; i < 20; i++) {
             try (var node = ClusterSystem.start(

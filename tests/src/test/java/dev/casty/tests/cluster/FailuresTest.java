@@ -15,9 +15,9 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What askers on the actor's node and on others find when it fails. */
+/** The exceptions that local and remote callers see when a clustered actor fails. */
 class FailuresTest {
-    /** Also who waits for a future, and who is told by way of {@code ReplyTo}. */
+    /** Also covers asynchronous asks, and failures reported through {@code ReplyTo}. */
     private static void eachAskerFinds(Till.Way way, Consumer<Throwable> expectation) {
         ClusterSimulation.run(1, 2, cluster -> {
             var tills = nodes(cluster).stream()
@@ -42,7 +42,7 @@ class FailuresTest {
     }
 
     @Test
-    void anExceptionOfTheJdk() {
+    void aJdkExceptionKeepsItsClass() {
         eachAskerFinds(
                 Till.Way.JDK,
                 cause -> assertThat(cause)
@@ -51,7 +51,7 @@ class FailuresTest {
     }
 
     @Test
-    void anExceptionWhoseConstructorTakesItsFields() {
+    void anExceptionIsRebuiltFromItsConstructor() {
         eachAskerFinds(
                 Till.Way.RECORD_LIKE,
                 cause -> assertThat(cause)
@@ -63,7 +63,7 @@ class FailuresTest {
     }
 
     @Test
-    void anExceptionWithACause() {
+    void anExceptionKeepsItsCause() {
         eachAskerFinds(
                 Till.Way.WITH_CAUSE,
                 cause -> assertThat(cause)
@@ -75,12 +75,12 @@ class FailuresTest {
     }
 
     @Test
-    void anExceptionWithACodec() {
+    void anExceptionIsRebuiltByItsCodec() {
         eachAskerFinds(Till.Way.BY_CODEC, cause -> assertThat(cause).isExactlyInstanceOf(Till.Jammed.class));
     }
 
     @Test
-    void anExceptionThatCannotBeMadeAgainIsNamed() {
+    void anExceptionThatCannotBeRebuiltIsReportedByClassName() {
         Stream.of(Till.Way.OTHER_MESSAGE, Till.Way.HIDDEN_FIELD)
                 .forEach(way -> eachAskerFinds(
                         way,
@@ -95,7 +95,7 @@ class FailuresTest {
     }
 
     @Test
-    void anActorWithoutAScopeIsAlwaysOnItsNode() {
+    void anActorWithoutAScopeReportsTheOriginalException() {
         ClusterSimulation.run(1, 2, cluster -> {
             var till = cluster.node(0).actor(TillRef.spec());
             assertThat(cause(() -> till.ask(new Till.Throw(Till.Way.HIDDEN_FIELD))))

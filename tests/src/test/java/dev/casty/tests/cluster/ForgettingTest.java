@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What a node keeps of processes that are gone. */
+/** A node discards what it knows about terminated processes and stopped actors. */
 class ForgettingTest {
     private static int acquaintances(ClusterSystem node) {
         return ((StartedNode) node).node().acquaintances();
@@ -26,7 +26,7 @@ class ForgettingTest {
     }
 
     @Test
-    void aNodeThatIsStartedAgainAndAgainLeavesNothingBehind() {
+    void aRepeatedlyRestartedNodeLeavesNothingBehind() {
         ClusterSimulation.run(1, 3, cluster -> {
             for (int restart = 0; restart < 10; restart++) {
                 cluster.kill(2);
@@ -62,7 +62,7 @@ class ForgettingTest {
     }
 
     @Test
-    void whoWasAwayForLongDoesNotBringBackWhatHasStoppedMeanwhile() {
+    void aNodeReturningFromALongAbsenceDoesNotResurrectStoppedActors() {
         ClusterSimulation.run(1, 3, cluster -> {
             var last = cluster.node(2).nodeId();
             var here = IntStream.range(0, 20)
@@ -83,7 +83,7 @@ class ForgettingTest {
     }
 
     @Test
-    void whoWasAwayForLongDoesNotStopWhatHasBegunAnewMeanwhile() {
+    void aNodeReturningFromALongAbsenceDoesNotStopRespawnedActors() {
         ClusterSimulation.run(1, 3, cluster -> {
             IntStream.range(0, 40).forEach(each -> ledger(cluster.node(0), each).ask(new Ledger.Notes("any")));
             cluster.advance(Duration.ofSeconds(10));
@@ -105,7 +105,7 @@ class ForgettingTest {
     }
 
     @Test
-    void whoStoodStillForLongerThanOthersRememberIsHeardAgain() {
+    void aNodeThatWasPausedUntilItsPeersForgotItReconnects() {
         ClusterSimulation.run(1, 2, cluster -> {
             greet(cluster, 0);
             greet(cluster, 1);

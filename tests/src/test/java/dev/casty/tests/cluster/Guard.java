@@ -5,7 +5,7 @@ import dev.casty.annotation.On;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Watches others. */
+/** Watches other actors and records their termination. */
 @Actor
 final class Guard {
     record Watch(LedgerRef who, String name) {}

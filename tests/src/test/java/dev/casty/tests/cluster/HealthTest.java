@@ -18,7 +18,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import org.junit.jupiter.api.Test;
 
-/** What a probe is told. */
+/** Readiness and liveness, as a health probe sees them. */
 class HealthTest {
     @Test
     void aSystemIsReadyUntilItIsClosed() {
@@ -31,7 +31,7 @@ class HealthTest {
     }
 
     @Test
-    void aProbeOverHttpTellsIt() throws IOException, InterruptedException {
+    void anHttpProbeReportsReadiness() throws IOException, InterruptedException {
         var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         var system = ActorSystem.create();
         Probe.serve(system, server);
@@ -51,7 +51,7 @@ class HealthTest {
     }
 
     @Test
-    void aNodeThatHearsNoMajorityOfTheFoundersIsAliveAndNotReady() {
+    void aNodeWithoutAQuorumOfFoundersIsLiveButNotReady() {
         ClusterSimulation.run(1, 3, cluster -> {
             nodes(cluster).forEach(each -> awaitReady(cluster, each.nodeId()));
 

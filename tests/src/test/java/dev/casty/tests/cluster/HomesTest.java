@@ -16,13 +16,13 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Which nodes know where an actor is, in a cluster of more than a few. */
+/** The distribution of directory entries in a larger cluster. */
 class HomesTest {
     private static final int NODES = 8;
     private static final int ACTORS = 40;
-    /** With fewer nodes none leaves. */
+    /** No node leaves a cluster that is smaller than this. */
     private static final int ENOUGH = 6;
-    /** Its homes, and its host. */
+    /** The number of nodes that know an actor: its directory owners and its host. */
     private static final int MOST = 4;
 
     private static LedgerRef ledger(ClusterSimulation cluster, int node, int actor) {
@@ -53,13 +53,13 @@ class HomesTest {
     }
 
     @Test
-    void whoHasAskedForAnActorIsToldWhenItEnds() {
+    void aNodeThatLookedUpAnActorIsNotifiedWhenItStops() {
         ClusterSimulation.run(1, NODES, cluster -> {
             for (int actor = 0; actor < ACTORS; actor++) {
                 ledger(cluster, actor % NODES, actor).ask(new Ledger.Note("any", 1));
                 ledger(cluster, (actor + 1) % NODES, actor).ask(new Ledger.End());
                 cluster.advance(Duration.ofSeconds(1));
-                // Else it would still send to the old one, and make none.
+                // Otherwise the node would still send to the stopped actor instead of creating a new one.
                 assertThat(ledger(cluster, actor % NODES, actor).ask(new Ledger.Notes("any")))
                         .as("of a new one")
                         .isEmpty();
@@ -67,7 +67,7 @@ class HomesTest {
         });
     }
 
-    /** One run: nodes come and go, and actors on those that stay go on. */
+    /** One run in which nodes join and leave, while the actors on the remaining nodes keep running. */
     private static final class Run {
         private final ClusterSimulation cluster;
         private final SplittableRandom random;
@@ -96,7 +96,7 @@ class HomesTest {
             }
         }
 
-        /** One of the last: the first are founders, and too few of them must not go. */
+        /** Picks one of the last nodes, because the first ones are founders, whose majority must survive. */
         private int some() {
             return live.remove(live.size() - 1 - random.nextInt(3));
         }
@@ -124,7 +124,7 @@ class HomesTest {
     }
 
     @Test
-    void whoeverComesAndGoesActorsOnOtherNodesAreFoundAndNoneIsMadeTwice() {
+    void actorsAreFoundAndNeverDuplicatedDuringMembershipChanges() {
         Seeds.forEach(
                 Depth.of(1, 5, 200), seed -> ClusterSimulation.run(seed, NODES, cluster -> new Run(cluster).go()));
     }

@@ -6,7 +6,7 @@ import dev.casty.annotation.On;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Answers who waits once it is opened. */
+/** Replies to all waiting callers when it is opened. */
 @Actor
 final class Latch {
     record Await() {}

@@ -11,7 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Notes what it is told, by whom, in order. */
+/** Records the numbers that it receives from each sender, in order. */
 @Actor
 final class Ledger {
     record Note(String from, long number) {}
@@ -73,7 +73,7 @@ final class Ledger {
         return msg.other().ask(msg.question());
     }
 
-    /** Lets the next one ask the one after it, and so on. */
+    /** Makes the next actor ask the one after it, and so on. */
     @On
     String askRound(AskRound msg) {
         return msg.rounds() == 0

@@ -8,12 +8,12 @@ import dev.casty.depth.Depth;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** As many nodes as one machine can have; a few in a quick build. */
+/** Starts as many nodes as one machine can run, or only a few in a quick build. */
 class ManyNodesTest {
     private static final int NODES = Math.min(100, 3 + Depth.scaled(57));
 
     @Test
-    void allOfThemFindEachOtherAndTheirActors() {
+    void allNodesFindEachOtherAndTheirActors() {
         try (var cluster = DevelopmentCluster.start(
                 NODES, config -> config.askTimeout(Duration.ofMinutes(1)).suspicionMultiplier(50))) {
             for (var node : cluster.nodes()) {

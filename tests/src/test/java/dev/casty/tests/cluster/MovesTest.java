@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** How often an actor moves because of one fault; each seed is another run. */
+/** Randomized simulations that count how often a single fault moves an actor. */
 class MovesTest {
     private static final int SEEDS = Depth.scaled(15);
     private static final int NODES = 3;
@@ -30,7 +30,7 @@ class MovesTest {
     }
 
     @Test
-    void ofTwoThatWereMadeOnBothSidesOfAPartitionNothingIsLeftOfTheOther() {
+    void aDuplicateCreatedDuringAPartitionIsDiscardedCompletely() {
         Seeds.forEach(SEEDS, seed -> ClusterSimulation.run(seed, 2, MovesTest::makeTwo));
     }
 
@@ -71,7 +71,7 @@ class MovesTest {
         greet(cluster, Duration.ofSeconds(30));
     }
 
-    /** From all nodes, again and again. */
+    /** Asks all actors from all nodes repeatedly. */
     private static void greet(ClusterSimulation cluster, Duration time) {
         var interval = Duration.ofMillis(50);
         for (long round = time.dividedBy(interval); round > 0; round--) {

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A program that is a named module, on a module path, in a JVM of its own. */
+/** Runs an application as a named module, on the module path of a separate JVM. */
 @Slow
 class NamedModuleTest {
     private static final List<String> NEEDED =
@@ -86,7 +86,7 @@ class NamedModuleTest {
                 .endsWith("exit status 0");
     }
 
-    /** Build tools put a module's tests into the module, which knows nothing of them. */
+    /** Build tools patch tests into the module, whose descriptor doesn't list their actors. */
     @Test
     void theActorsOfItsTestsAreFoundToo() throws Exception {
         source("src/module-info.java", MODULE);

@@ -19,7 +19,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the compiler has not seen together. */
+/** Name conflicts between jars that were compiled separately. */
 class NamesOfSeveralJarsTest {
     private static final String ACTOR = """
         package shop;
@@ -46,7 +46,7 @@ class NamesOfSeveralJarsTest {
         return classes.toUri().toURL();
     }
 
-    /** Runs what looks for the program's actors there. */
+    /** Runs the action with these jars on the context class loader. */
     private static void with(ThrowingCallable action, URL... jars) throws Throwable {
         var thread = Thread.currentThread();
         var before = thread.getContextClassLoader();
@@ -63,7 +63,7 @@ class NamesOfSeveralJarsTest {
     }
 
     @Test
-    void aProgramOfSeveralJarsIsANode() throws Throwable {
+    void aNodeStartsWithActorsFromSeveralJars() throws Throwable {
         with(
                 NamesOfSeveralJarsTest::start,
                 jar("Cart", "shop.Cart", "shop.Cart.Order"),
@@ -71,7 +71,7 @@ class NamesOfSeveralJarsTest {
     }
 
     @Test
-    void twoActorsOfOneNameAreNamedAtTheStart() throws Throwable {
+    void duplicateActorNamesAreReportedAtStartup() throws Throwable {
         var cart = jar("Cart", "shop.Cart", "shop.Cart.Order");
         var basket = jar("Basket", "shop.Cart", "shop.Basket.Order");
 
@@ -87,9 +87,9 @@ class NamesOfSeveralJarsTest {
                 basket);
     }
 
-    /** A system that is alone has no use for most names, and may have two versions of an actor. */
+    /** A standalone system resolves few names, and may contain two versions of an actor. */
     @Test
-    void withoutAClusterOnlyWhoAsksForSuchANameIsTold() throws Throwable {
+    void withoutAClusterOnlyResolvingTheDuplicateNameFails() throws Throwable {
         var cart = jar("Cart", "shop.Cart", "shop.Cart.Order");
         var basket = jar("Basket", "shop.Cart", "shop.Basket.Order");
         var till = jar("Till", "shop.Till", "shop.Till.Order");
@@ -108,7 +108,7 @@ class NamesOfSeveralJarsTest {
     }
 
     @Test
-    void twoMessagesOfOneNumberAreNamedAtTheStart() throws Throwable {
+    void collidingMessageIdsAreReportedAtStartup() throws Throwable {
         var cart = jar("Cart", "shop.Cart", "8yn0iYCKYHlIj4-BwPqk");
         var basket = jar("Basket", "shop.Basket", "GReLUrM4wMqfg9yzV3KQ");
 

@@ -3,7 +3,7 @@ package dev.casty.tests.cluster;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 
-/** Sends notes with these numbers, one after the other, and says when it has. */
+/** Sends a range of numbered notes in order, and replies when it is done. */
 @Actor
 final class Noter {
     record Send(SlowpokeRef to, String from, int first, int notes) {}

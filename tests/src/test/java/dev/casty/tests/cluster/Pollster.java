@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Asks some settlers again and again, and notes how that fails. */
+/** Polls some settlers and records the failures. */
 @Actor
 final class Pollster {
     private static final Duration INTERVAL = Duration.ofMillis(20);

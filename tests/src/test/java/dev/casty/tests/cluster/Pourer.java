@@ -3,7 +3,7 @@ package dev.casty.tests.cluster;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 
-/** Sends much, one after the other. */
+/** Sends a series of large messages. */
 @Actor
 final class Pourer {
     record Pour(LedgerRef to, int messages, int bytes) {}

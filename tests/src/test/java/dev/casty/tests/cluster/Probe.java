@@ -4,7 +4,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.casty.ActorSystem;
 import java.nio.charset.StandardCharsets;
 
-/** Serves a system's health, with the web server of the JDK. */
+/** Serves a system's health with the JDK's HTTP server. */
 final class Probe {
     private Probe() {}
 

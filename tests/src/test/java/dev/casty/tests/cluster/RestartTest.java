@@ -12,14 +12,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import org.junit.jupiter.api.Test;
 
-/** A node that is killed and started anew at once, under asks; each seed is another run. */
+/** Randomized simulations in which a node is killed and immediately restarted under load. */
 class RestartTest {
     private static final int SEEDS = Depth.scaled(6);
     private static final int NODES = 3;
     private static final int ACTORS = 12;
 
     @Test
-    void aNodeThatHasNotHeardOfAnActorYetDoesNotSayThatItHasStopped() {
+    void aNodeThatDoesNotKnowAnActorYetDoesNotReportItAsStopped() {
         Seeds.forEach(SEEDS, seed -> {
             ClusterSimulation.run(seed, NODES, cluster -> {
                 cluster.delay(Duration.ofMillis(20), Duration.ofMillis(80));
@@ -36,9 +36,12 @@ class RestartTest {
         });
     }
 
-    /** Others take it for gone meanwhile, and its predecessor at the same address for alive. It doesn't learn of that, and does not say again which journal it has. */
+    /**
+     * Meanwhile its peers declare it dead and consider its predecessor at the same address alive. The node doesn't
+     * learn of this, so it doesn't announce its journal again.
+     */
     @Test
-    void aNodeThatIsPausedAsSoonAsItIsThereHasItsPartAfterwards() {
+    void aNodeThatIsPausedRightAfterStartingParticipatesAfterwards() {
         Seeds.forEach(SEEDS, seed -> {
             ClusterSimulation.run(seed, NODES + 1, cluster -> {
                 cluster.kill(NODES);

@@ -5,7 +5,7 @@ import dev.casty.annotation.On;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Counts how many of its name have begun, in all nodes of a simulation. */
+/** Counts the activations of each name, across all nodes of a simulation. */
 @Actor
 final class Settler {
     static final Map<String, Integer> BEGUN = new ConcurrentHashMap<>();

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Takes nothing until it is let go: it waits in an ask for who answers then. */
+/** Blocks in an ask to a {@link Latch}, so that its mailbox fills up until the latch is opened. */
 @Actor
 final class Slowpoke {
     record WaitFor(LatchRef latch) {}

@@ -10,12 +10,12 @@ import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import java.io.IOException;
 
-/** Declines to be paid, in every way. */
+/** Fails payments with various kinds of exception. */
 @Actor
 @EncodedBy(Till.JammedCodec.class)
 @Supervised(maxRestarts = 1_000)
 final class Till {
-    /** How it declines. */
+    /** The kind of exception to fail with. */
     enum Way {
         JDK,
         RECORD_LIKE,
@@ -29,7 +29,7 @@ final class Till {
 
     record Fail(Way way) {}
 
-    /** Is made again by its constructor. */
+    /** Can be rebuilt through its constructor. */
     static final class Overdrawn extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -60,7 +60,7 @@ final class Till {
         }
     }
 
-    /** Has a codec that somebody has written. */
+    /** Has a custom codec. */
     static final class Jammed extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -81,7 +81,7 @@ final class Till {
         }
     }
 
-    /** Would have another message each time that it is made. */
+    /** Cannot be rebuilt, because its constructor would change the message. */
     static final class Polite extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -90,7 +90,7 @@ final class Till {
         }
     }
 
-    /** Nobody can tell what is in it. */
+    /** Cannot be rebuilt, because its field has no accessor. */
     static final class Secretive extends RuntimeException {
         private static final long serialVersionUID = 1;
 

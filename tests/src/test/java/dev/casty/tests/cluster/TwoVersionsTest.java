@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two nodes whose programs differ in the types of messages, as while one node after the other is replaced. */
+/** Two nodes whose applications differ in their message types, as during a rolling upgrade. */
 @Slow
 class TwoVersionsTest {
     private static final String SOURCE = """
@@ -152,7 +152,7 @@ class TwoVersionsTest {
     }
 
     @Test
-    void whatOnlyLooksAlikeIsRefusedByName() throws Exception {
+    void incompatibleTypesWithTheSameEncodingAreRejectedByName() throws Exception {
         start(SOURCE.formatted("LocalDateTime", "LocalDateTime", "MIN"), SOURCE.formatted("Instant", "Instant", "MIN"));
 
         for (int time = 0; time < 2; time++) {
@@ -167,9 +167,9 @@ class TwoVersionsTest {
         }
     }
 
-    /** Some of them are made on the other node. */
+    /** Some of the actors are created on the other node. */
     @Test
-    void argumentsAreToldApart() throws Exception {
+    void incompatibleConstructorArgumentsAreRejected() throws Exception {
         start(SOURCE.formatted("LocalDateTime", "LocalDateTime", "MIN"), SOURCE.formatted("Instant", "Instant", "MIN"));
 
         var right = "[Guest[name=Ada, until=" + Instant.MIN + "]]";
@@ -181,7 +181,7 @@ class TwoVersionsTest {
     }
 
     @Test
-    void whatMeansTheSameIsRead() throws Exception {
+    void compatibleTypesAreAccepted() throws Exception {
         start(SOURCE.formatted("Integer", "Integer", "MIN_VALUE"), SOURCE.formatted("Short", "Long", "MIN_VALUE"));
 
         assertThat(second.call("welcome")).isEqualTo("[Guest[name=Ada, until=-32768]]");

@@ -4,11 +4,11 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
 
-/** A durable actor that sends, and answers with, what can't be written. */
+/** A durable actor whose messages and replies may fail to serialize. */
 @Actor
 @Durable
 final class Typist {
-    /** A reply that can't be read if it says so. */
+    /** A reply whose accessor throws for certain texts. */
     record Page(String text) {
         @Override
         public String text() {

@@ -16,7 +16,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
-/** What durable actors send and answer is written when they have ended: nobody is there to catch it if that fails. */
+/**
+ * The messages and replies of a durable actor are serialized after its handler has returned, so the handler cannot
+ * catch a failure.
+ */
 class UnsendableTest {
     private static final int TOO_MANY_BYTES = 5 << 20;
 
@@ -32,7 +35,7 @@ class UnsendableTest {
     }
 
     @Test
-    void oneReplyThatCanNotBeWrittenConcernsItsAskerAlone() {
+    void anUnserializableReplyAffectsOnlyItsCaller() {
         ClusterSimulation.run(1, 2, cluster -> {
             typistOf(cluster.node(0), "answering");
             var typist = seenFrom(cluster.node(1), "answering");
@@ -53,7 +56,7 @@ class UnsendableTest {
     }
 
     @Test
-    void aMessageThatCanNotBeSentIsADeadLetterAndAllElseGoesOn() {
+    void anUnsendableMessageBecomesADeadLetterAndTheActorContinues() {
         ClusterSimulation.run(1, 2, cluster -> {
             var letters = new CopyOnWriteArrayList<SystemEvent.DeadLetter>();
             cluster.node(0).events().subscribe(SystemEvent.DeadLetter.class, letters::add);

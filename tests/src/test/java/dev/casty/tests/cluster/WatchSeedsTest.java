@@ -12,14 +12,17 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Who watches an actor of another node is told of its end, whatever the nodes think of each other meanwhile; each seed is another run. */
+/**
+ * Randomized simulations in which a remote watcher is notified of termination, whatever the failure detector reports
+ * meanwhile.
+ */
 class WatchSeedsTest {
     private static final int SEEDS = Depth.of(2, 20, 800);
     private static final int NODES = 3;
     private static final int ROUNDS = 40;
 
     @Test
-    void whoWatchesIsToldInTheEnd() {
+    void everyWatcherIsEventuallyNotified() {
         Seeds.forEach(SEEDS, seed -> ClusterSimulation.run(seed, NODES, WatchSeedsTest::watch));
     }
 
@@ -50,7 +53,7 @@ class WatchSeedsTest {
         }
         cluster.heal();
         cluster.advance(Duration.ofSeconds(60));
-        // What was to be stopped may have been out of reach.
+        // An actor may have been unreachable when it was first stopped.
         actors.forEach(each -> cluster.node(0).stop(each));
         cluster.advance(Duration.ofSeconds(20));
         for (int node = 0; node < NODES; node++) {

@@ -5,7 +5,7 @@ import dev.casty.annotation.On;
 import dev.casty.annotation.OnStart;
 import java.time.Duration;
 
-/** Asks stations from within an actor, one after the other. */
+/** Sends blocking asks to the stations from inside an actor. */
 @Actor
 final class Caller {
     record Call() {}

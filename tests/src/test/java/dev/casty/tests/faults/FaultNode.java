@@ -13,18 +13,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One process of a cluster that is disturbed. It writes a {@link NodeLog}, and reads what to do: {@code GO} to send, {@code HOLD round}
- * to stop that and say when nothing is on its way; at the end it leaves.
+ * The main class of a node in a fault injection run. It writes a {@link NodeLog} and reads commands: {@code GO} starts
+ * the load, and {@code HOLD round} stops it and reports when nothing is in flight. At the end of its input the node
+ * leaves.
  */
 final class FaultNode {
     static final int PORT = 7100;
 
-    /** What it does to members() is cheap. */
+    /** The interval is short because {@code members()} is cheap. */
     private static final long LOOK_NANOS = 20_000_000;
 
     private FaultNode() {}
 
-    /** With its name, its number, the {@link Pace}, and the hosts of all nodes. */
+    /** Takes the process name, the node number, the {@link Pace} and the hosts of all nodes. */
     public static void main(String[] args) throws IOException {
         int number = Integer.parseInt(args[1]);
         var hosts = List.of(args).subList(3, args.length);

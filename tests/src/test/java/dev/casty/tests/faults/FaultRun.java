@@ -12,12 +12,12 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
- * A cluster of real processes to which one fault after the other happens, under load. After each one it is held to what Casty
- * promises: {@link Stream} for messages, {@link History} for asks, {@link Judge} for members.
+ * Injects a series of faults into a cluster of real processes under load. After each fault, {@link Stream} checks the
+ * messages, {@link History} the asks and {@link Judge} the membership events.
  */
 final class FaultRun implements Faults.Cluster {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
-    /** So long dead letters may take to be written down. */
+    /** How long dead letters may take to appear in the logs. */
     private static final Duration WRITING = Duration.ofSeconds(10);
 
     private static final long LOOK_NANOS = 5_000_000;
@@ -34,9 +34,9 @@ final class FaultRun implements Faults.Cluster {
     private long asked;
 
     /**
-     * One where nothing runs yet.
+     * Creates a run without starting any process.
      *
-     * @param lab is closed with it
+     * @param lab is closed when this run is closed
      * @param logs an existing directory
      */
     FaultRun(Lab lab, Path logs, int nodes, Pace pace) {
@@ -47,7 +47,7 @@ final class FaultRun implements Faults.Cluster {
         judge = new Judge(nodes, pace, site::nameOf, this::address);
     }
 
-    /** How a {@link FaultNode} is started. */
+    /** The command line of a {@link FaultNode}. */
     private final class Program implements Site.Program {
         @Override
         public Class<?> main() {
@@ -72,7 +72,7 @@ final class FaultRun implements Faults.Cluster {
         await("the first process is ready", () -> history.isReady(site.nameOf(0)));
         IntStream.range(1, nodes).forEach(site::start);
         awaitAgreement();
-        // The actors are made before anything happens to them.
+        // Create the actors before the first fault.
         site.say("GO");
         hold(Duration.ofSeconds(1));
         awaitQuiet();
@@ -133,7 +133,7 @@ final class FaultRun implements Faults.Cluster {
         var all = IntStream.range(0, nodes).mapToObj(this::address).sorted().toList();
         await("all nodes are ready and have all members", () -> agree(all));
         agreedAt = System.nanoTime();
-        // Also when what was said meanwhile has been heard.
+        // The agreement must still hold once the gossip in flight has arrived.
         hold(pace.period().multipliedBy(2));
         await("all nodes still have all members", () -> agree(all));
     }
@@ -152,7 +152,7 @@ final class FaultRun implements Faults.Cluster {
                 () -> site.running().stream().map(site::nameOf).allMatch(each -> history.isQuiet(each, now)));
     }
 
-    /** The dead letters of a node are written down a little later. */
+    /** Nodes log their dead letters with a short delay. */
     private void awaitAccounts() {
         var unused = comes(WRITING, history::isAccountedFor);
     }

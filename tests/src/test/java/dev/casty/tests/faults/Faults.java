@@ -21,14 +21,14 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
- * A run of faults by chance, and what is told about it.
+ * Configures, runs and reports a series of random faults.
  *
- * @param seed decides which faults happen, in which order
- * @param nodes how many processes, 3 to 5
- * @param pace how fast they are to find failures
- * @param kinds which faults
- * @param length how long the run goes on; what has begun is ended
- * @param loopback whether the nodes are to be on the loopback address, also where there could be namespaces
+ * @param seed determines the faults and their order
+ * @param nodes the number of processes, 3 to 5
+ * @param pace the preset for failure detection
+ * @param kinds the kinds of fault to inject
+ * @param length the duration of the run; a step in progress is completed
+ * @param loopback whether to use loopback addresses even if network namespaces are available
  */
 public record Faults(long seed, int nodes, Pace pace, Set<Kind> kinds, Duration length, boolean loopback) {
     public Faults {
@@ -38,10 +38,10 @@ public record Faults(long seed, int nodes, Pace pace, Set<Kind> kinds, Duration 
     }
 
     /**
-     * As the properties {@code casty.seed} and {@code casty.faults.nodes}, {@code .pace}, {@code .kinds} (some of {@link Kind}, with
-     * commas), {@code .seconds} and {@code .loopback} say.
+     * Reads the system properties {@code casty.seed} and {@code casty.faults.nodes}, {@code .pace}, {@code .kinds} (a
+     * comma-separated list of {@link Kind}s), {@code .seconds} and {@code .loopback}.
      *
-     * @param usual the pace unless said otherwise
+     * @param usual the default pace
      */
     public static Faults ofProperties(Pace usual) {
         var kinds = new LinkedHashSet<Kind>();
@@ -62,7 +62,7 @@ public record Faults(long seed, int nodes, Pace pace, Set<Kind> kinds, Duration 
         return loopback ? Lab.loopback() : Lab.open(nodes);
     }
 
-    /** Those that a lab can do. */
+    /** Returns the selected kinds that the lab supports. */
     private List<Kind> kindsOf(Lab lab) {
         return kinds.stream()
                 .filter(each -> lab.losesPackets() || !each.isOfPackets())
@@ -70,18 +70,18 @@ public record Faults(long seed, int nodes, Pace pace, Set<Kind> kinds, Duration 
                 .toList();
     }
 
-    /** A cluster of processes to which faults happen. */
+    /** A cluster of processes into which faults are injected. */
     public interface Cluster extends AutoCloseable {
-        /** Starts the processes, and waits until they are a cluster. */
+        /** Starts the processes and waits until they have formed a cluster. */
         void start();
 
-        /** Lets a fault happen, and checks what came of it. */
+        /** Injects a fault and checks the result. */
         Outcome perform(Step step);
 
-        /** What was not as promised. */
+        /** Returns the violated guarantees. */
         List<String> violations();
 
-        /** What it has done, all in all. */
+        /** Returns a summary of the work done in the whole run. */
         String total();
 
         @Override
@@ -89,25 +89,25 @@ public record Faults(long seed, int nodes, Pace pace, Set<Kind> kinds, Duration 
     }
 
     /**
-     * Makes clusters.
+     * A factory for clusters.
      *
-     * @param <C> of this kind
+     * @param <C> the type of cluster
      */
     public interface Maker<C extends Cluster> {
         /**
-         * One where nothing runs yet.
+         * Creates a cluster without starting any process.
          *
-         * @param lab is closed with it
+         * @param lab is closed when the cluster is closed
          * @param logs an existing directory
          */
         C make(Lab lab, Path logs, int nodes, Pace pace);
     }
 
     /**
-     * How a step went.
+     * The result of a step.
      *
-     * @param healing how long it took after its end until all was well
-     * @param tally what happened meanwhile
+     * @param healing the time from the end of the fault until the cluster had recovered
+     * @param tally statistics of the step
      */
     public record Outcome(Step step, Duration healing, Object tally) {
         @Override
@@ -116,7 +116,7 @@ public record Faults(long seed, int nodes, Pace pace, Set<Kind> kinds, Duration 
         }
     }
 
-    /** Lets faults happen by chance, for its length. */
+    /** Injects random faults for the configured duration. */
     public void run(Maker<?> maker) throws IOException {
         play(maker, (lab, cluster) -> {
             if (kindsOf(lab).isEmpty()) {
@@ -132,12 +132,12 @@ public record Faults(long seed, int nodes, Pace pace, Set<Kind> kinds, Duration 
         });
     }
 
-    /** Goes through these steps, as far as the lab can. */
+    /** Runs the given steps, skipping those that the lab doesn't support. */
     public void run(Maker<?> maker, List<Step> steps) throws IOException {
         play(maker, (lab, cluster) -> perform(lab, cluster, steps));
     }
 
-    /** The same with a cluster that runs. */
+    /** Runs the given steps on a started cluster, skipping those that the lab doesn't support. */
     public static void perform(Lab lab, Cluster cluster, List<Step> steps) {
         var totals = new Totals();
         steps.stream()
@@ -146,7 +146,7 @@ public record Faults(long seed, int nodes, Pace pace, Set<Kind> kinds, Duration 
         System.out.println(totals);
     }
 
-    /** Does something with a cluster, and throws if anything was not as promised. */
+    /** Runs a scenario on a new cluster, and throws if a guarantee was violated. */
     public <C extends Cluster> void play(Maker<C> maker, BiConsumer<Lab, ? super C> play) throws IOException {
         var logs = Files.createTempDirectory(Files.createDirectories(Path.of("target", "faults")), "logs");
         try (var lab = lab()) {
@@ -176,7 +176,7 @@ public record Faults(long seed, int nodes, Pace pace, Set<Kind> kinds, Duration 
         }
     }
 
-    /** What has happened in a run, by kind. */
+    /** Statistics of a run, by kind of fault. */
     private static final class Totals {
         private final Map<Kind, Integer> count = new EnumMap<>(Kind.class);
         private final Map<Kind, Long> millis = new EnumMap<>(Kind.class);

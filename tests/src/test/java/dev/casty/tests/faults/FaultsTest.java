@@ -13,13 +13,13 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /**
- * A cluster of processes, and what can happen to it. {@code -Dcasty.faults.seconds=600} for a long run of all kinds of faults, of which
- * {@link Faults} names the other properties.
+ * Injects faults into a cluster of real processes. Set {@code -Dcasty.faults.seconds=600} for a long run with all kinds
+ * of fault; {@link Faults} lists the other properties.
  */
 @Slow
 class FaultsTest {
     @Test
-    void whateverHappensMessagesKeepTheirOrderAsksEndAndTheNodesAgreeInTheEnd() throws IOException {
+    void messagesStayOrderedAsksCompleteAndNodesConvergeUnderAnyFault() throws IOException {
         var faults = Faults.ofProperties(Pace.LAN);
         if (faults.length().isZero()) {
             faults.run(FaultRun::new, some(new SplittableRandom(faults.seed()), faults.nodes()));
@@ -28,7 +28,7 @@ class FaultsTest {
         }
     }
 
-    /** One of each that takes little time. */
+    /** Returns a few short faults of different kinds. */
     private static List<Step> some(SplittableRandom random, int nodes) {
         int one = random.nextInt(nodes);
         int other = (one + 1) % nodes;

@@ -12,14 +12,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
-/** What all processes have written down, and what of it must not be. See {@link NodeLog} for the words. */
+/** Collects the logs of all processes and checks them for violations. {@link NodeLog} describes the format. */
 final class History implements Site.Listener {
-    /** Those say that nobody has handled the message. */
+    /** Exceptions that guarantee that the message was not handled. */
     private static final Set<String> UNHANDLED =
             Set.of("OwnerUnavailableException", "NotSentException", "UnknownTypeException");
-    /** How much later than its time-out an ask may end, where processes share few cores. */
+    /** How far an ask may overrun its timeout when the processes share few cores. */
     private static final Duration SLACK = Duration.ofSeconds(3);
-    /** What was told so shortly before its process was killed may be lost with it. */
+    /** A message sent this shortly before its receiver was killed may be lost without a dead letter. */
     private static final Duration LOST_WITH = Duration.ofSeconds(2);
 
     private final List<Incident> incidents = new ArrayList<>();
@@ -51,7 +51,7 @@ final class History implements Site.Listener {
             case NodeLog.QUIET -> quiet.put(process, Integer.parseInt(words[2]));
             case NodeLog.BROKEN -> violated(process + ": " + line);
             default -> {
-                // A line of the process's own log.
+                // An ordinary log line of the process.
             }
         }
     }
@@ -68,7 +68,7 @@ final class History implements Site.Listener {
         return Integer.parseInt(words[4]);
     }
 
-    /** Of a line with a sender and a station. */
+    /** Returns the stream of the sender and station that a line names. */
     private Stream stream(String[] words) {
         return stream(words[2], words[3]);
     }
@@ -117,18 +117,18 @@ final class History implements Site.Listener {
         }
     }
 
-    // ---- what is so now
+    // ---- current state
 
     boolean isReady(String process) {
         return ready.contains(process);
     }
 
-    /** Whether a process has said that in this round nothing it sent is on its way any more. */
+    /** Whether a process has reported that none of its messages are in flight in this round. */
     boolean isQuiet(String process, int round) {
         return quiet.getOrDefault(process, 0) == round;
     }
 
-    /** The addresses of the members, in order, as a process sees them. */
+    /** Returns the sorted addresses of the members, as a process sees them. */
     List<String> members(String process) {
         return members.getOrDefault(process, List.of());
     }
@@ -137,14 +137,14 @@ final class History implements Site.Listener {
         return tally;
     }
 
-    /** A step begins. */
+    /** Starts a new step. */
     void begin() {
         tally = new Tally();
     }
 
-    // ---- at the end of a step, when all is quiet
+    // ---- at the end of a step, when nothing is in flight
 
-    /** Whether each message has come or is known to be lost. */
+    /** Whether every message was either received or reported as lost. */
     boolean isAccountedFor() {
         return lost().size() <= tally.unnamed;
     }
@@ -167,7 +167,7 @@ final class History implements Site.Listener {
                 .anyMatch(each -> each.killed() && time > each.from() - LOST_WITH.toNanos() && time <= each.to());
     }
 
-    /** Compares what was said with what was done. */
+    /** Compares the reported outcomes with the actual deliveries. */
     void settle() {
         if (!isAccountedFor()) {
             violated(lost().size() + " messages are lost without a word");
@@ -178,7 +178,6 @@ final class History implements Site.Listener {
         }
     }
 
-    /** What must not be, and was. */
     List<String> violations() {
         return violations;
     }

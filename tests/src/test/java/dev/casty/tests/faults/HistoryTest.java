@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.tests.faults.lab.Site.Incident;
 import org.junit.jupiter.api.Test;
 
-/** What is found in the logs of processes, and what is not taken amiss. Times here are seconds. */
+/** Tests which logs count as violations and which don't. Times are in seconds. */
 class HistoryTest {
     private final History history = new History();
 
@@ -26,7 +26,7 @@ class HistoryTest {
     }
 
     @Test
-    void whatComesInOrderAndIsAnsweredIsAllRight() {
+    void orderedMessagesAndAnsweredAsksAreAccepted() {
         lines("n1.1", "SAID 1 n1.1-a s 0", "ASKED 2 n1.1-a s 1", "ENDED 3 n1.1-a s 1 ANSWERED");
         lines("n2.1", "GOT 1 s x n1.1-a 0", "GOT 2 s x n1.1-a 1");
 
@@ -34,7 +34,7 @@ class HistoryTest {
     }
 
     @Test
-    void aMessageThatComesTwiceIsFoundAlsoWithAnotherActorOfTheName() {
+    void aDuplicateIsDetectedAcrossIncarnations() {
         lines("n1.1", "SAID 1 n1.1-a s 0");
         lines("n2.1", "GOT 1 s x n1.1-a 0");
         history.settle();
@@ -44,7 +44,7 @@ class HistoryTest {
     }
 
     @Test
-    void aMessageThatIsOvertakenIsFound() {
+    void aReorderedMessageIsDetected() {
         lines("n1.1", "SAID 1 n1.1-a s 0", "SAID 2 n1.1-a s 1");
         lines("n2.1", "GOT 3 s x n1.1-a 1", "GOT 4 s x n1.1-a 0");
 
@@ -52,14 +52,14 @@ class HistoryTest {
     }
 
     @Test
-    void aMessageThatIsLostWithoutAWordIsFound() {
+    void aSilentlyLostMessageIsDetected() {
         lines("n1.1", "SAID 1 n1.1-a s 0", "SAID 2 n1.1-a s 1", "DEAD 3 n1.1-a s 1");
 
         expect("1 messages are lost without a word");
     }
 
     @Test
-    void asManyMessagesMayBeLostAsThereAreDeadLettersWithoutAName() {
+    void eachAnonymousDeadLetterAccountsForOneLostMessage() {
         lines("n1.1", "SAID 1 n1.1-a s 0");
         lines("n2.1", "DEAD 3 ");
 
@@ -67,7 +67,7 @@ class HistoryTest {
     }
 
     @Test
-    void whatWasOnItsWayToAProcessThatIsKilledMayBeLostWithIt() {
+    void messagesInFlightToAKilledProcessMayBeLost() {
         lines("n1.1", "SAID 1 n1.1-a s 0", "SAID 5 n1.1-a s 1", "SAID 7 n1.1-a s 2");
         history.happened(new Incident("n2.1", true, nanos("5.5"), nanos("6")));
 
@@ -81,7 +81,7 @@ class HistoryTest {
     }
 
     @Test
-    void whoIsKilledNeedNotSayWhatBecameOfItsMessages() {
+    void aKilledSenderNeedNotAccountForItsMessages() {
         lines("n1.1", "SAID 1 n1.1-a s 0", "ASKED 1 n1.1-a s 1");
         history.happened(new Incident("n1.1", true, nanos("50"), nanos("51")));
 
@@ -89,14 +89,14 @@ class HistoryTest {
     }
 
     @Test
-    void anAskWithoutAnEndIsFound() {
+    void anAskThatNeverCompletesIsDetected() {
         lines("n1.1", "ASKED 1 n1.1-a s 0");
 
         expect("n1.1-a to s: number 0 was asked and has no end");
     }
 
     @Test
-    void anAskThatEndsLateIsFoundUnlessItsProcessStoodStill() {
+    void aLateAskIsDetectedUnlessItsProcessWasPaused() {
         lines("n1.1", "ASKED 1 n1.1-a s 0", "ASKED 20 n1.1-a s 1");
         history.happened(new Incident("n1.1", false, nanos("2"), nanos("12")));
         lines("n1.1", "ENDED 15 n1.1-a s 0 FAILED:AskTimeoutException");
@@ -108,21 +108,21 @@ class HistoryTest {
     }
 
     @Test
-    void anAskThatFailsOtherwiseThanAsksDoIsFound() {
+    void anAskThatFailsWithAnUnexpectedExceptionIsDetected() {
         lines("n1.1", "ASKED 1 n1.1-a s 0", "ENDED 2 n1.1-a s 0 WRONG:java.lang.NullPointerException");
 
         assertThat(history.violations()).singleElement().asString().contains("NullPointerException");
     }
 
     @Test
-    void anAnswerToWhatNeverCameIsFound() {
+    void aReplyToAnUndeliveredMessageIsDetected() {
         lines("n1.1", "ASKED 1 n1.1-a s 0", "ENDED 2 n1.1-a s 0 ANSWERED");
 
         expect("n1.1-a to s: number 0 was answered and never came");
     }
 
     @Test
-    void whatWasSaidToBeHandledByNobodyAndIsIsFound() {
+    void aDeliveredAskThatWasReportedAsUnhandledIsDetected() {
         lines("n1.1", "ASKED 1 n1.1-a s 0", "ENDED 2 n1.1-a s 0 FAILED:OwnerUnavailableException");
         lines("n2.1", "GOT 3 s x n1.1-a 0");
 
@@ -130,7 +130,7 @@ class HistoryTest {
     }
 
     @Test
-    void anAskOfWhichNobodyKnowsWhetherItWasHandledMayBe() {
+    void anAskWithAnUnknownOutcomeMayBeDelivered() {
         lines("n1.1", "ASKED 1 n1.1-a s 0", "ENDED 2 n1.1-a s 0 FAILED:NodeUnreachableException");
         lines("n2.1", "GOT 3 s x n1.1-a 0");
 
@@ -138,7 +138,7 @@ class HistoryTest {
     }
 
     @Test
-    void whatAProcessSaysIsBrokenIsFound() {
+    void anErrorReportedByAProcessIsAViolation() {
         lines("n1.1", "BROKEN 1 no answer");
 
         assertThat(history.violations()).hasSize(1);

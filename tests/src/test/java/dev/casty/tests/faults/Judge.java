@@ -6,11 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 
-/** Holds what nodes were told of each other, and how often actors moved, to what a fault allows. */
+/** Checks that the membership events and actor moves of a step are ones that its fault allows. */
 final class Judge {
-    /** More actors of one name than this begin because of one fault if they go back and forth. */
+    /** More activations of one name during a single fault mean that the actor is moving back and forth. */
     private static final int MOST_MOVES = 1;
-    /** Who hears nobody, but is heard, takes actors over, and those who take it for gone take them back. */
+    /** A node that can send but not receive takes actors over, and the peers that declare it dead take them back. */
     private static final int MOST_MOVES_ONE_WAY = 2;
 
     private final int nodes;
@@ -18,14 +18,14 @@ final class Judge {
     private final IntFunction<String> names;
     private final IntFunction<String> addresses;
     private final List<String> violations = new ArrayList<>();
-    /** In how many steps somebody was taken for gone in vain. */
+    /** The number of steps in which a live node was declared dead. */
     private int wrongs;
 
     /**
-     * At the beginning of a run.
+     * Creates a checker for a new run.
      *
-     * @param names of the processes that run on hosts now
-     * @param addresses of the nodes
+     * @param names returns the name of the process that currently runs on a host
+     * @param addresses returns the address of a node
      */
     Judge(int nodes, Pace pace, IntFunction<String> names, IntFunction<String> addresses) {
         this.nodes = nodes;
@@ -34,7 +34,7 @@ final class Judge {
         this.addresses = addresses;
     }
 
-    /** When a step is over, and all agree. */
+    /** Checks a step after it has ended and the nodes have converged. */
     void check(Step step, Tally tally) {
         for (int observer = 0; observer < nodes; observer++) {
             for (int member = 0; member < nodes; member++) {
@@ -51,7 +51,7 @@ final class Judge {
 
     private void checkMember(Step step, Tally tally, int observer, int member) {
         if (step.fault() instanceof Fault.Kill kill && kill.node() == observer) {
-            return; // it has joined just now, and so have the others, as it sees it
+            return; // It has just restarted, so it sees all other nodes join.
         }
         var name = names.apply(observer);
         var address = addresses.apply(member);
@@ -74,7 +74,7 @@ final class Judge {
         });
     }
 
-    /** Where nobody fails, nothing moves. */
+    /** No actor may move unless a node was declared dead. */
     private static int mostMoves(Step step, Tally tally) {
         if (tally.heard.stream().noneMatch(each -> each.kind().equals("FAILED"))) {
             return 0;

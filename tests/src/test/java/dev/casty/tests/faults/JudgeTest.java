@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What must not be told of members, and how often actors may begin, in a cluster of three. */
+/** Tests which membership events and actor moves are allowed in a cluster of three nodes. */
 class JudgeTest {
     private static final Fault SPLIT =
             new Fault.Cut(Set.of(new Way(0, 1), new Way(1, 0), new Way(2, 1), new Way(1, 2)));
@@ -28,7 +28,7 @@ class JudgeTest {
     }
 
     @Test
-    void whoFailsAndComesBackOnceIsAllRightWhereItIsCutOff() {
+    void anIsolatedNodeMayFailAndRecoverOnce() {
         hear("n0.1", "FAILED", "host-1");
         hear("n0.1", "RECOVERED", "host-1");
 
@@ -38,7 +38,7 @@ class JudgeTest {
     }
 
     @Test
-    void whoFailsThoughAnotherOneReachesItIsFound() {
+    void theFailureOfAReachableNodeIsDetected() {
         hear("n0.1", "FAILED", "host-2");
         hear("n0.1", "RECOVERED", "host-2");
 
@@ -48,7 +48,7 @@ class JudgeTest {
     }
 
     @Test
-    void anActorThatMovesThoughNobodyFailsIsFound() {
+    void anActorThatMovesWithoutANodeFailureIsDetected() {
         tally.births.put("moving-1", 1);
 
         check(new Fault.Loss(5));
@@ -57,7 +57,7 @@ class JudgeTest {
     }
 
     @Test
-    void anActorThatGoesBackAndForthIsFound() {
+    void anActorThatMovesBackAndForthIsDetected() {
         hear("n0.1", "FAILED", "host-1");
         hear("n0.1", "RECOVERED", "host-1");
         tally.births.put("moving-1", 2);

@@ -6,13 +6,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
-/** What a node has its senders do: a thread that tells, and asks without waiting, and an actor that asks and waits. */
+/**
+ * Generates a node's load with two senders: a thread for sends and asynchronous asks, and an actor for blocking asks.
+ */
 final class Load {
     private static final long INTERVAL_NANOS = 20_000_000;
     private static final long CHECK_NANOS = 5_000_000;
-    /** One in so many messages of the thread is an ask. */
+    /** Every n-th message of the thread is an ask. */
     private static final int ASKS = 4;
-    /** How long stations are asked whether they have done all, until one is given up. */
+    /** How long to retry flushing a station before giving up. */
     private static final long PATIENCE_NANOS = 40_000_000_000L;
 
     private final ClusterSystem system;
@@ -23,7 +25,7 @@ final class Load {
     private volatile boolean telling;
     private volatile boolean calling;
 
-    /** One that holds still. */
+    /** Creates a load that is initially paused. */
     Load(ClusterSystem system, String process, int nodes) {
         this.system = system;
         stations = Stations.all(nodes);
@@ -47,7 +49,7 @@ final class Load {
         }
     }
 
-    /** A message to each. */
+    /** Sends one message to each station. */
     private void round(int turn) {
         for (int i = 0; i < stations.size(); i++) {
             if ((turn + i) % ASKS == 0) {
@@ -58,7 +60,7 @@ final class Load {
         }
     }
 
-    /** On the actor's thread. */
+    /** Runs on the actor's thread. */
     void call() {
         calling = true;
         if (!held) {
@@ -71,7 +73,7 @@ final class Load {
         held = false;
     }
 
-    /** Holds still, and waits until nothing of what was sent is on its way. */
+    /** Pauses the load and waits until no message is in flight. */
     void hold(String round) {
         held = true;
         while (telling || calling || !thread.isQuiet() || !actor.isQuiet()) {

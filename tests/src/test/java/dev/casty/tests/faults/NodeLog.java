@@ -9,45 +9,45 @@ import java.util.Arrays;
 import java.util.stream.Collectors;
 
 /**
- * What a {@link FaultNode} writes down: lines of words, of which the first says what it is and the second when. A line is in the
- * file when {@link #write} returns, whatever happens to the process then.
+ * The log of a {@link FaultNode}. Each line consists of words: the event type, a timestamp, and the details. A line is
+ * in the file when {@link #write} returns, even if the process is then killed.
  */
 public final class NodeLog {
     private static final FileOutputStream OUT = new FileOutputStream(FileDescriptor.out);
 
-    /** It has joined: {@code address}. */
+    /** The node has joined: {@code address}. */
     public static final String READY = "READY";
-    /** A message is about to be told: {@code sender station number}. */
+    /** A message is about to be sent: {@code sender station number}. */
     static final String SAID = "SAID";
-    /** A message is about to be asked: {@code sender station number}. */
+    /** An ask is about to be sent: {@code sender station number}. */
     static final String ASKED = "ASKED";
-    /** An ask has ended: {@code sender station number outcome}. */
+    /** An ask has completed: {@code sender station number outcome}. */
     static final String ENDED = "ENDED";
-    /** An actor has a message: {@code station incarnation sender number}. */
+    /** An actor has received a message: {@code station incarnation sender number}. */
     static final String GOT = "GOT";
-    /** An actor begins: {@code station incarnation}. */
+    /** An actor has started: {@code station incarnation}. */
     static final String BORN = "BORN";
-    /** A message is a dead letter: {@code sender station number}, or nothing if that is not known. */
+    /** A message became a dead letter: {@code sender station number}, or nothing if the message is unknown. */
     static final String DEAD = "DEAD";
-    /** Something has happened to a member: {@code kind address}. */
+    /** A membership event: {@code kind address}. */
     static final String MEMBER = "MEMBER";
-    /** Who is a member now: addresses. */
+    /** The current members: {@code addresses}. */
     static final String MEMBERS = "MEMBERS";
-    /** Nothing of what it has sent is on its way: {@code round}. */
+    /** None of the node's messages are in flight: {@code round}. */
     public static final String QUIET = "QUIET";
-    /** Something that must not be: what. */
+    /** The node has detected a violation: {@code description}. */
     public static final String BROKEN = "BROKEN";
 
-    /** An outcome: an answer, and the right one. */
+    /** The outcome of an ask that got the correct reply. */
     static final String ANSWERED = "ANSWERED";
-    /** An outcome begins so if the ask failed as asks do; the class of the exception follows. */
+    /** The prefix of the outcome of an ask that failed with an {@code AskException}, whose class follows. */
     static final String FAILED = "FAILED:";
-    /** An outcome begins so if it was none that an ask may have. */
+    /** The prefix of the outcome of an ask that got a wrong reply or an unexpected exception. */
     static final String WRONG = "WRONG:";
 
     private NodeLog() {}
 
-    /** Writes a line. Any thread. */
+    /** Writes a line. Thread-safe. */
     public static void write(String kind, Object... words) {
         var line = Arrays.stream(words)
                 .map(String::valueOf)

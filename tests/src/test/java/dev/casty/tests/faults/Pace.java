@@ -3,7 +3,7 @@ package dev.casty.tests.faults;
 import dev.casty.cluster.ClusterConfig;
 import java.time.Duration;
 
-/** How fast nodes are to find failures: the presets. */
+/** The configuration preset that determines how quickly nodes detect failures. */
 public enum Pace {
     LOCAL(ClusterConfig.local()),
     LAN(ClusterConfig.lan());
@@ -14,7 +14,7 @@ public enum Pace {
         config = builder.build();
     }
 
-    /** Of a node that is to join here. */
+    /** Returns a new builder with this preset. */
     public ClusterConfig.Builder builder() {
         return this == LOCAL ? ClusterConfig.local() : ClusterConfig.lan();
     }
@@ -23,19 +23,19 @@ public enum Pace {
         return config.protocolPeriod();
     }
 
-    /** What a suspect has at least, in a small cluster. */
+    /** Returns the minimum suspicion timeout in a small cluster. */
     public Duration suspicion() {
         return period().multipliedBy(config.suspicionMultiplier());
     }
 
     /**
-     * After what time a node that does not answer is taken for gone by all others.
+     * Returns the time after which all peers have declared an unresponsive node dead.
      *
-     * @param wrongs how often it was before, and was not: each doubles the time it has
+     * @param wrongs how often the node was falsely declared dead before; each time doubles its timeout
      */
     Duration certainty(int nodes, int wrongs) {
-        // It is probed once in so many periods, and twice as late by those who doubt themselves; then the slowest of
-        // the others accuses it.
+        // A node is probed once in this many periods, or half as often by peers that doubt their own health. The
+        // slowest peer then accuses it.
         var found = period().multipliedBy(4L * nodes);
         int longest = nodes > 4 ? 3 : 1;
         return found.plus(suspicion().multipliedBy((long) longest << Math.min(3, wrongs)))

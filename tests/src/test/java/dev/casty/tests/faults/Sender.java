@@ -12,9 +12,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Tells and asks stations, numbers what it sends to each of them, and writes it down. For one thread. */
+/** Sends numbered messages and asks to stations, and logs each of them. Not thread-safe. */
 final class Sender {
-    /** How long it waits for an answer. */
+    /** The ask timeout. */
     static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private final ClusterSystem system;
@@ -30,7 +30,7 @@ final class Sender {
         this.stations = stations;
     }
 
-    /** The next station. */
+    /** Returns the stations in round-robin order. */
     String nextStation() {
         return stations.get(turns++ % stations.size());
     }
@@ -49,7 +49,6 @@ final class Sender {
         }
     }
 
-    /** Asks, and waits for the answer. */
     void ask(String station) {
         int number = next(station);
         NodeLog.write(NodeLog.ASKED, name, station, number);
@@ -62,7 +61,6 @@ final class Sender {
                         () -> Stations.ref(system, station).ask(new Station.Question(name, station, number), TIMEOUT)));
     }
 
-    /** Asks, and goes on. */
     void askAsync(String station) {
         int number = next(station);
         NodeLog.write(NodeLog.ASKED, name, station, number);
@@ -96,7 +94,7 @@ final class Sender {
         return NodeLog.ANSWERED;
     }
 
-    /** Whether nobody waits for an answer. */
+    /** Whether no ask is pending. */
     boolean isQuiet() {
         return waiting.get() == 0;
     }

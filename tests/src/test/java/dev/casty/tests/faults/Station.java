@@ -4,14 +4,14 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Writes down what it is told and asked. */
+/** Logs every message and ask that it receives. */
 @Actor
 final class Station {
     record Note(String sender, String station, int number) {}
 
     record Question(String sender, String station, int number) {}
 
-    /** Is answered when all is done that was sent before. */
+    /** The reply shows that all earlier messages have been handled. */
     record Flush() {}
 
     private final String name;

@@ -5,13 +5,13 @@ import dev.casty.cluster.ClusterSystem;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The actors of a cluster: some that move when their node is gone, and one for each node that waits for it. */
+/** Names the actors of a run: some that fail over to other nodes, and one that is pinned to each node. */
 final class Stations {
     private static final int MOVING_PER_NODE = 2;
 
     private Stations() {}
 
-    /** The names of those that move. */
+    /** Returns the names of the stations that can fail over. */
     static List<String> moving(int nodes) {
         var names = new ArrayList<String>();
         for (int i = 0; i < nodes * MOVING_PER_NODE; i++) {
@@ -20,7 +20,7 @@ final class Stations {
         return names;
     }
 
-    /** The name of the one of a node. */
+    /** Returns the name of the station that is pinned to a node. */
     static String post(int node) {
         return "post-" + node;
     }
@@ -34,7 +34,7 @@ final class Stations {
         return system.actor(name, StationRef.spec(name).scope(scope));
     }
 
-    /** All of them; to be called when each node has made its own. */
+    /** Returns all names. Use them only after each node has created its pinned station. */
     static List<String> all(int nodes) {
         var names = new ArrayList<>(moving(nodes));
         for (int node = 0; node < nodes; node++) {

@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * All that one sender has sent to one station, by number, and what became of it. Says what must not be. The logs of several
- * processes come in any order, so what happened may be heard of before it was begun.
+ * Tracks the numbered messages from one sender to one station, and reports violations. The logs of different processes
+ * are read in any order, so a delivery may be seen before its send.
  */
 final class Stream {
     private final String process;
@@ -18,11 +18,11 @@ final class Stream {
     private final BitSet delivered = new BitSet();
     private final BitSet dead = new BitSet();
     private final Map<String, Integer> lastOfIncarnation = new HashMap<>();
-    /** Of those told of which nothing is known yet, when. */
+    /** The send times of messages whose outcome is still unknown. */
     private final TreeMap<Integer, Long> untold = new TreeMap<>();
-    /** Of those asked, when. */
+    /** The start times of pending asks. */
     private final TreeMap<Integer, Long> asked = new TreeMap<>();
-    /** Answered, or said not to be handled by anybody, and not yet compared with what was delivered. */
+    /** Asks that were answered or reported as unhandled, and have not yet been compared with the deliveries. */
     private final BitSet answered = new BitSet();
 
     private final BitSet unhandled = new BitSet();
@@ -64,7 +64,7 @@ final class Stream {
         asked.put(number, time);
     }
 
-    /** When it was asked. */
+    /** Records the completion of an ask and returns its start time. */
     long ended(int number) {
         var time = asked.remove(number);
         if (time == null) {
@@ -78,7 +78,7 @@ final class Stream {
         answered.set(number);
     }
 
-    /** Failed in a way that promises that nobody has handled it. */
+    /** Records an ask whose failure guarantees that it was not handled. */
     void unhandled(int number) {
         unhandled.set(number);
     }
@@ -88,15 +88,16 @@ final class Stream {
         return process;
     }
 
-    /** When those were told that neither came nor became dead letters. */
+    /** Returns the send times of the messages that were neither delivered nor dead-lettered. */
     List<Long> lost() {
         return List.copyOf(untold.values());
     }
 
     /**
-     * When all is quiet: what was answered was delivered, and nothing else was that was said not to be. Begins anew.
+     * Checks that every answered ask was delivered and no ask reported as unhandled was, then resets. Call it when
+     * nothing is in flight.
      *
-     * @param killed whether the sender's process was, so that it could not write down how its asks ended
+     * @param killed whether the sender's process was killed, and so could not log the outcomes of its asks
      */
     void settle(boolean killed) {
         if (!killed) {

@@ -5,41 +5,41 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What has happened in one step, counted. */
+/** The statistics of one step. */
 final class Tally {
     int told;
     int came;
     int deadLetters;
-    /** Dead letters of which their node doesn't say what they were. */
+    /** Dead letters whose message is unknown. */
     int unnamed;
-    /** Messages that came to a process that was killed, or are among those without a name. */
+    /** Messages that went to a killed process, or are among the anonymous dead letters. */
     int lost;
 
-    /** How asks have ended. */
+    /** The number of asks per outcome. */
     final Map<String, Integer> outcomes = new TreeMap<>();
-    /** How many actors of a station began. */
+    /** The number of activations per station. */
     final Map<String, Integer> births = new TreeMap<>();
 
     final List<Heard> heard = new ArrayList<>();
     long longestAskMillis;
 
     /**
-     * Something that a process heard of a member.
+     * A membership event that a process observed.
      *
      * @param observer the name of the process
-     * @param kind what
-     * @param address of whom
+     * @param kind the kind of event
+     * @param address the member's address
      */
     record Heard(String observer, String kind, String address) {}
 
-    /** How often a process has heard this of a member. */
+    /** Returns how often a process observed this event for a member. */
     long count(String observer, String kind, String address) {
         return heard.stream()
                 .filter(each -> each.equals(new Heard(observer, kind, address)))
                 .count();
     }
 
-    /** How many asks have ended. */
+    /** Returns the number of completed asks. */
     int asked() {
         return outcomes.values().stream().mapToInt(each -> each).sum();
     }

@@ -5,30 +5,30 @@ import dev.casty.tests.faults.lab.Step;
 import java.time.Duration;
 import java.util.stream.IntStream;
 
-/** What one node may be told of another one while a fault lasts and after it. */
+/** The membership events that one node may observe about another during and after a fault. */
 enum Verdict {
-    /** Nothing. */
+    /** No events. */
     STAYS {
         @Override
         boolean allows(long failed, long recovered, long joined) {
             return failed == 0 && recovered == 0 && joined == 0;
         }
     },
-    /** That it has failed, and has recovered; or nothing. */
+    /** Either no events, or one failure and one recovery. */
     MAY_FAIL {
         @Override
         boolean allows(long failed, long recovered, long joined) {
             return failed <= 1 && recovered == failed && joined == 0;
         }
     },
-    /** That it has failed, once, and has recovered. */
+    /** Exactly one failure and one recovery. */
     FAILS {
         @Override
         boolean allows(long failed, long recovered, long joined) {
             return failed == 1 && recovered == 1 && joined == 0;
         }
     },
-    /** That it has failed, once, and that another one has taken its place. */
+    /** Exactly one failure, and the join of a replacement. */
     IS_REPLACED {
         @Override
         boolean allows(long failed, long recovered, long joined) {
@@ -36,19 +36,19 @@ enum Verdict {
         }
     };
 
-    /** A pause of this share of the time of a suspect is short, whatever else the machine does. */
+    /** A pause below this fraction of the suspicion timeout is harmless even on a busy machine. */
     private static final double SHORT = 0.6;
 
     abstract boolean allows(long failed, long recovered, long joined);
 
     /**
-     * What an observer may be told of a member.
+     * Returns the events that an observer may see for a member.
      *
-     * @param wrongs how often anybody was taken for gone in vain, until then
+     * @param wrongs how often a live node has been declared dead so far
      */
     static Verdict of(Step step, int observer, int member, int nodes, Pace pace, int wrongs) {
         var verdict = ofFault(step, observer, member, nodes, pace, wrongs);
-        // Loss alone makes nobody fail. But who is cut off from some has fewer who speak for it.
+        // Packet loss alone fails no node, but a partly isolated node has fewer peers to vouch for it.
         return step.lossy() && verdict != IS_REPLACED ? MAY_FAIL : verdict;
     }
 
@@ -70,7 +70,7 @@ enum Verdict {
         return hold.compareTo(certainty) > 0 ? FAILS : MAY_FAIL;
     }
 
-    /** Directly, or through one other. */
+    /** Whether the observer reaches the member directly or through one other node. */
     private static boolean reaches(Fault.Cut cut, int observer, int member, int nodes) {
         return cut.joins(observer, member)
                 || IntStream.range(0, nodes).anyMatch(each -> cut.joins(observer, each) && cut.joins(each, member));

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What may be told of whom: of three nodes, with a suspicion of five seconds. */
+/** Tests the expected membership events for three nodes and a suspicion timeout of five seconds. */
 class VerdictTest {
     private static Verdict verdict(Fault fault, int seconds, int observer, int member) {
         return verdict(fault, seconds, false, observer, member);
@@ -22,12 +22,12 @@ class VerdictTest {
     }
 
     @Test
-    void nobodyFailsBecausePacketsGetLost() {
+    void packetLossFailsNoNode() {
         assertThat(verdict(new Fault.Loss(5), 60, 0, 1)).isEqualTo(Verdict.STAYS);
     }
 
     @Test
-    void nobodyFailsWhereAnotherOneReachesBoth() {
+    void noNodeFailsWhileAThirdReachesBoth() {
         var cut = new Fault.Cut(Set.of(new Way(0, 1)));
 
         assertThat(verdict(cut, 60, 0, 1)).isEqualTo(Verdict.STAYS);
@@ -35,7 +35,7 @@ class VerdictTest {
     }
 
     @Test
-    void whoIsCutOffFromAllFailsOnceIfThatLastsLong() {
+    void aLongIsolationFailsTheNodeOnce() {
         var cut = new Fault.Cut(Set.of(new Way(0, 1), new Way(2, 1)));
 
         assertThat(verdict(cut, 60, 0, 1)).isEqualTo(Verdict.FAILS);
@@ -45,7 +45,7 @@ class VerdictTest {
     }
 
     @Test
-    void aShortPauseIsForgivenAndWhoWakesUpBlamesNobody() {
+    void aShortPauseIsToleratedAndAResumedNodeSuspectsNoPeer() {
         assertThat(verdict(new Fault.Pause(1), 2, 0, 1)).isEqualTo(Verdict.STAYS);
         assertThat(verdict(new Fault.Pause(1), 10, 0, 1)).isEqualTo(Verdict.MAY_FAIL);
         assertThat(verdict(new Fault.Pause(1), 60, 0, 1)).isEqualTo(Verdict.FAILS);
@@ -53,20 +53,20 @@ class VerdictTest {
     }
 
     @Test
-    void whoIsKilledFailsOnceAndAnotherOneJoins() {
+    void aKilledNodeFailsOnceAndItsReplacementJoins() {
         assertThat(verdict(new Fault.Kill(1), 0, 0, 1)).isEqualTo(Verdict.IS_REPLACED);
         assertThat(verdict(new Fault.Kill(1), 0, 0, 2)).isEqualTo(Verdict.STAYS);
     }
 
     @Test
-    void whereOtherThingsGoWrongLossMayMakeANodeFailButNotTwice() {
+    void lossCombinedWithAnotherFaultMayFailANodeOnce() {
         assertThat(verdict(new Fault.Pause(1), 2, true, 0, 1)).isEqualTo(Verdict.MAY_FAIL);
         assertThat(verdict(new Fault.Pause(1), 60, true, 0, 1)).isEqualTo(Verdict.MAY_FAIL);
         assertThat(verdict(new Fault.Kill(1), 0, true, 0, 1)).isEqualTo(Verdict.IS_REPLACED);
     }
 
     @Test
-    void whatGoesBackAndForthIsNotAllowed() {
+    void flappingIsNeverAllowed() {
         for (var verdict : Verdict.values()) {
             assertThat(verdict.allows(2, 2, 0)).isFalse();
             assertThat(verdict.allows(1, 0, 0)).isFalse();

@@ -1,4 +1,4 @@
-/** What a cluster of real processes promises under faults, held to by what the processes write down. */
+/** Injects faults into clusters of real processes, and checks Casty's guarantees against their logs. */
 @NullMarked
 package dev.casty.tests.faults;
 

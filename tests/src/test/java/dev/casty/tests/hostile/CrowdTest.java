@@ -21,24 +21,24 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Thousands of strangers at a node, whose memory is measured meanwhile, while another node goes on asking it. */
+/** Measures the memory of a node under thousands of hostile connections, while a peer keeps sending it asks. */
 @Slow
 class CrowdTest {
-    /** So many that all that is kept for strangers has been taken before the measurement. */
+    /** Enough connections to fill the node's bounded buffers for unknown clients before the measurement. */
     private static final int FIRST = 500;
 
     private static final int CROWD = FIRST + Depth.scaled(9_500);
-    /** Where each one costs more work. */
+    /** The number of connections in the more expensive scenarios. */
     private static final int SOME = Depth.scaled(2_500);
 
     private static final int FRAMES = 5;
     private static final int LANES = 4;
     private static final byte[] BEGINNING = "CASTY".getBytes(StandardCharsets.US_ASCII);
-    /** What this process needs beside the crowd. */
+    /** File descriptors reserved for the rest of this process. */
     private static final int OTHER_FILES = 500;
-    /** So much more than before may be in use, whatever the number of strangers. */
+    /** The allowed growth in memory, regardless of the number of connections. */
     private static final long MOST_BYTES = 4 << 20;
-    /** The same while the address of each one that was let in is remembered, which is for a minute. */
+    /** The allowed growth while the node remembers the address of each admitted client, which it does for a minute. */
     private static final long MOST_BYTES_WITH_ADDRESSES = 6 << 20;
 
     @TempDir
@@ -83,7 +83,7 @@ class CrowdTest {
         assertThat(after - before).isLessThan(most);
     }
 
-    /** As many as this process may have files. */
+    /** Returns the number of connections, limited by the available file descriptors. */
     private static int size() {
         var system = (UnixOperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
         return (int) Math.min(CROWD, system.getMaxFileDescriptorCount() - OTHER_FILES);
@@ -96,7 +96,7 @@ class CrowdTest {
     }
 
     @Test
-    void tenThousandWhoBeginAHandshakeAndDoNoMoreCostNothing() throws InterruptedException {
+    void tenThousandStalledHandshakesUseBoundedMemory() throws InterruptedException {
         hold(FIRST);
         long before = node.usedBytes("before");
 
@@ -114,7 +114,7 @@ class CrowdTest {
     }
 
     @Test
-    void thousandsWhoSendAHandshakeByteByByteCostNothing() throws InterruptedException {
+    void thousandsOfByteByByteHandshakesUseBoundedMemory() throws InterruptedException {
         hold(FIRST);
         long before = node.usedBytes("before");
 
@@ -128,7 +128,7 @@ class CrowdTest {
         check("send a handshake byte by byte", MOST_BYTES, before, during, node.usedBytes("after"));
     }
 
-    /** For some of the last ones, of which most are still waited for. */
+    /** Sends on some of the newest connections, most of which have not timed out yet. */
     private void sendOneByteMore() {
         for (int i = crowd.size() - 1; i >= Math.max(FIRST, crowd.size() - 300); i -= 10) {
             var hello = crowd.get(i).hello(i);
@@ -137,7 +137,7 @@ class CrowdTest {
     }
 
     @Test
-    void thousandsWhoAreLetInAndSendNoiseCostLittle() throws InterruptedException {
+    void thousandsOfAdmittedClientsSendingGarbageUseLittleMemory() throws InterruptedException {
         var random = new Random(1);
         enter(random, FIRST);
         long before = node.usedBytes("before");
@@ -149,7 +149,7 @@ class CrowdTest {
         check("are let in and send noise", MOST_BYTES_WITH_ADDRESSES, before, during, node.usedBytes("after"));
     }
 
-    /** As nodes of their own, each; some send parts of a session with noise in them. */
+    /** Each client poses as a different node. Some send session frames that contain garbage. */
     private void enter(Random random, int until) {
         while (crowd.size() < until) {
             var intruder = intruder();

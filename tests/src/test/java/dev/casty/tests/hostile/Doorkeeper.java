@@ -3,7 +3,7 @@ package dev.casty.tests.hostile;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 
-/** Answers whoever asks. */
+/** Echoes the number in each ask. */
 @Actor
 final class Doorkeeper {
     static final String NAME = "doorkeeper";

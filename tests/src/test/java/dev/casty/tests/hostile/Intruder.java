@@ -10,7 +10,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/** Somebody with a socket who knows how nodes greet each other, and means no good. */
+/** A hostile client that speaks the cluster's handshake over a raw socket. */
 final class Intruder implements AutoCloseable {
     private static final byte[] MAGIC = "CASTY\0\r\n".getBytes(StandardCharsets.US_ASCII);
     private static final int VERSION = 1;
@@ -20,9 +20,9 @@ final class Intruder implements AutoCloseable {
     private final Socket socket = new Socket();
 
     /**
-     * Connects.
+     * Connects to a node.
      *
-     * @param from which address of the loopback it comes from: one has but so many ports
+     * @param from the loopback address to connect from, because a single address has too few ports
      */
     Intruder(InetSocketAddress node, String from) {
         this.node = node;
@@ -35,16 +35,16 @@ final class Intruder implements AutoCloseable {
         }
     }
 
-    /** Sends as much as the node takes. */
+    /** Sends as much as the node accepts. */
     void send(byte... bytes) {
         try {
             socket.getOutputStream().write(bytes);
         } catch (IOException e) {
-            // The node has closed, as it should.
+            // The node has closed the connection, as expected.
         }
     }
 
-    /** A greeting as a node's. */
+    /** Returns a valid handshake message. */
     byte[] hello(long uid) {
         return bytes(out -> {
             var content = bytes(body -> {
@@ -64,7 +64,7 @@ final class Intruder implements AutoCloseable {
         });
     }
 
-    /** Greets as a node would, and is taken for one. What the node says of itself: its uid. */
+    /** Completes the handshake as a node would, and returns the uid of the target node. */
     long enter(long uid) {
         send(hello(uid));
         try {
@@ -90,7 +90,7 @@ final class Intruder implements AutoCloseable {
         });
     }
 
-    /** What stands before a part of a session. */
+    /** Prepends a session header to a payload. */
     static byte[] part(long to, long session, long number, byte[] part) {
         return bytes(out -> {
             out.writeLong(to);

@@ -8,7 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Asks a node one question after the other, and notes how long that takes. */
+/** Sends asks to a node continuously and records their latency. */
 final class Questions {
     private static final long PAUSE_NANOS = 2_000_000;
 
@@ -39,7 +39,7 @@ final class Questions {
         }
     }
 
-    /** Any number of times. */
+    /** Idempotent. */
     void end() throws InterruptedException {
         over = true;
         thread.join();
@@ -49,7 +49,7 @@ final class Questions {
         return failures;
     }
 
-    /** When it has ended. */
+    /** Call only after {@link #end}. */
     @Override
     public String toString() {
         var sorted = tookNanos.stream().sorted().toList();

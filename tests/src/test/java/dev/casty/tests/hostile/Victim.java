@@ -11,7 +11,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
-/** A node in a process of its own, which says for each line that it reads how much memory it uses: {@code HEAP line bytes}. */
+/** A node in a separate process that answers each input line with its memory use: {@code HEAP line bytes}. */
 final class Victim {
     static final int PORT = 7100;
 
@@ -19,7 +19,7 @@ final class Victim {
 
     private Victim() {}
 
-    /** With the host at which it listens. */
+    /** Takes the bind host. */
     public static void main(String[] args) throws IOException {
         var config = ClusterConfig.lan().bindHost(args[0]).port(PORT).build();
         try (var system = ClusterSystem.start(config)) {
@@ -35,7 +35,7 @@ final class Victim {
         }
     }
 
-    /** What is on the heap and in buffers beside it, without garbage. */
+    /** Returns the size of the live heap and the off-heap buffers. */
     private static long usedBytes() {
         for (int i = 0; i < COLLECTIONS; i++) {
             System.gc();

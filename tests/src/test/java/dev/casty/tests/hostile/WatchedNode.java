@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 
-/** A {@link Victim} in its process, which is asked how much memory it uses. */
+/** Starts a {@link Victim} process and queries its memory use. */
 final class WatchedNode implements Site.Listener, AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Duration LOOK = Duration.ofMillis(5);
@@ -58,7 +58,7 @@ final class WatchedNode implements Site.Listener, AutoCloseable {
 
     @Override
     public void happened(Site.Incident incident) {
-        // Nothing does.
+        // No faults are injected.
     }
 
     private void awaiting(BooleanSupplier condition) {
@@ -72,7 +72,7 @@ final class WatchedNode implements Site.Listener, AutoCloseable {
         return new InetSocketAddress(lab.host(0), Victim.PORT);
     }
 
-    /** What it uses now, without garbage. Each time with another word. */
+    /** Returns the current memory use, excluding garbage. Each call needs a different label. */
     long usedBytes(String when) {
         site.say(when);
         awaiting(() -> used.containsKey(when));

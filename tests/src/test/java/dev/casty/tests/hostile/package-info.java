@@ -1,4 +1,4 @@
-/** Strangers in great numbers at a node's port, and what they cost it. */
+/** Measures what large numbers of hostile connections cost a node. */
 @NullMarked
 package dev.casty.tests.hostile;
 

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** A context without a system notes what is done with it, in order. */
+/** A context without a system records its effects in order. */
 class AloneTest {
     private static final Puppet.Note NOTE = new Puppet.Note("hello");
 
@@ -22,7 +22,7 @@ class AloneTest {
     private final PuppetContext ctx = alone.context();
 
     @Test
-    void whatIsSentAndAskedIsNoted() {
+    void sendsAndAsksAreRecorded() {
         var other = alone.ref("other", PuppetRef.class);
         alone.answer(Puppet.Ask.class, ask -> "yes");
         var question = new Puppet.Ask(any -> {});
@@ -47,7 +47,7 @@ class AloneTest {
     }
 
     @Test
-    void aTimerThatIsCancelledWasNeverSet() {
+    void aCanceledTimerLeavesNoEffect() {
         ctx.schedule(Duration.ofMinutes(1), NOTE);
         ctx.tick(Duration.ofMinutes(2), NOTE).cancel();
         ctx.reply("later");
@@ -61,7 +61,7 @@ class AloneTest {
     }
 
     @Test
-    void anAskWithoutAnAnswerSaysHowToGiveOne() {
+    void anAskWithoutAStubbedReplyExplainsHowToAddOne() {
         var other = alone.ref("other", PuppetRef.class);
         assertThatThrownBy(() -> other.ask(NOTE)).hasMessageContaining("answer(Note.class, ...)");
 
@@ -74,7 +74,7 @@ class AloneTest {
     }
 
     @Test
-    void theClockGoesWhenTheTestSaysSo() {
+    void theTestAdvancesTheClock() {
         var before = ctx.clock().instant();
         alone.advance(Duration.ofDays(1));
         assertThat(Duration.between(before, ctx.clock().instant())).isEqualTo(Duration.ofDays(1));

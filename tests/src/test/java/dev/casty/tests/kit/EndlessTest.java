@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests that would never end, or that depend on what a simulation doesn't see: they end, and say why. */
+/** Tests that would never end, or that depend on activity outside the simulation, fail with an explanation. */
 class EndlessTest {
     private static final String PATIENCE = "casty.patience";
 
@@ -37,7 +37,7 @@ class EndlessTest {
     }
 
     @Test
-    void aHandlerThatWaitsInRealTimeIsNamed() {
+    void aHandlerThatBlocksInRealTimeIsReported() {
         assertThatThrownBy(() -> play(puppet -> puppet.send(new Puppet.Act(ctx -> new CountDownLatch(1).await()))))
                 .hasMessageContaining("The handler of Puppet(/puppet) for Act")
                 .hasMessageContaining("waits in real time")
@@ -46,7 +46,7 @@ class EndlessTest {
     }
 
     @Test
-    void aTestThatWaitsInRealTimeIsToldHowToLetTimePass() {
+    void aTestThatBlocksInRealTimeFailsWithAdviceToAdvanceTime() {
         assertThatThrownBy(() -> play(puppet -> new CompletableFuture<>().join()))
                 .hasMessageContaining("The test itself waits in real time")
                 .hasMessageContaining("advance(...)");
@@ -54,7 +54,7 @@ class EndlessTest {
 
     @Test
     @Slow
-    void actorsThatSendForEverAreNamed() {
+    void actorsThatSendForeverAreReported() {
         assertThatThrownBy(() -> play(puppet -> puppet.send(new Puppet.Act(EndlessTest::again))))
                 .hasMessageContaining("does not come to rest")
                 .hasMessageContaining("Puppet(/puppet) had 1000");
@@ -65,7 +65,7 @@ class EndlessTest {
     }
 
     @Test
-    void anotherThreadIsNamed() {
+    void aForeignThreadIsReported() {
         assertThatThrownBy(() -> Simulation.run(1, sim -> {
                     var puppet = sim.actor("puppet", PuppetRef.spec(new Script()));
                     var other = sim.actor("other", PuppetRef.spec(new Script()));

@@ -45,7 +45,7 @@ class FaultsOfOneSystemTest {
     }
 
     @Test
-    void aCrashLosesWhatIsNotOnDiskAndNothingElse() {
+    void aCrashLosesOnlyUnsyncedChanges() {
         Simulation.run(1, new MemoryJournal(), sim -> {
             counter(sim).ask(new Counter.Add());
             sim.slowDisk(Duration.ofSeconds(1), Duration.ofSeconds(2));
@@ -62,7 +62,7 @@ class FaultsOfOneSystemTest {
     }
 
     @Test
-    void aRestartStopsActorsInOrder() {
+    void aRestartStopsActorsGracefully() {
         Simulation.run(1, new MemoryJournal(), sim -> {
             counter(sim).send(new Counter.Add());
             sim.restart();

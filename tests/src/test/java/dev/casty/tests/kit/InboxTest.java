@@ -12,12 +12,12 @@ import dev.casty.tests.puppet.Script;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Probes and fakes: what they expect, and what they say when something else comes. */
+/** The expectations of probes and fakes, and their failure messages. */
 class InboxTest {
     record Parcel(int number) {}
 
     @Test
-    void messagesAreExpectedInTheirOrder() {
+    void messagesAreExpectedInOrder() {
         Simulation.run(1, sim -> {
             var probe = sim.probe(Parcel.class);
             var puppet = sim.actor("puppet", PuppetRef.spec(new Script()));
@@ -36,7 +36,7 @@ class InboxTest {
     }
 
     @Test
-    void aFailureSaysWhatCameInstead() {
+    void aFailureShowsTheActualMessage() {
         Simulation.run(1, sim -> {
             var probe = sim.probe(Parcel.class);
             probe.send(new Parcel(1));
@@ -52,12 +52,12 @@ class InboxTest {
     }
 
     @Test
-    void aFakeAnswersFailsAndKeepsSilent() {
+    void aFakeCanReplyFailOrStaySilent() {
         Simulation.run(1, sim -> {
             var fake = sim.fake("puppet", PuppetRef.class)
                     .answer(Puppet.Ask.class, ask -> "yes")
                     .ignore(Puppet.Mute.class);
-            // Whoever looks for the actor by its name finds the fake.
+            // Looking up the actor by name returns the fake.
             PuppetRef puppet = sim.actor("puppet", PuppetRef.spec(new Script()));
             assertThat(puppet).isEqualTo(fake.ref());
             assertThat(puppet.ask(new Puppet.Ask(ctx -> {}))).isEqualTo("yes");

@@ -1,2 +1,2 @@
-/** The test kit, as users meet it: what it says when a test goes wrong, and what its faults do. */
+/** Tests the test kit from a user's perspective: its failure messages and its fault injection. */
 package dev.casty.tests.kit;

@@ -4,7 +4,7 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 import java.time.Duration;
 
-/** Charges customers, and waits for each of them. */
+/** Charges customers, blocking for the duration of each payment. */
 @Actor
 final class Bank {
     record Charge(long number, Duration time, TillRef till) {}

@@ -6,10 +6,10 @@ import dev.casty.cluster.ClusterScope;
 import dev.casty.testkit.ClusterSimulation;
 import org.junit.jupiter.api.Test;
 
-/** Containers close what has been closed already. */
+/** Dependency injection containers may close a node that is already closed. */
 class ClosedTwiceTest {
     @Test
-    void aNodeThatHasLeftDoesNotWaitToLeaveOnceMore() {
+    void closingANodeAgainReturnsImmediately() {
         ClusterSimulation.run(1, 3, cluster -> {
             TillRef till = cluster.node(0).actor("till", TillRef.spec().scope(ClusterScope.replicas(3)));
             till.ask(new Till.Order(1));

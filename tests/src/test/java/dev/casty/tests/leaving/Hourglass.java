@@ -5,7 +5,7 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 import java.time.Duration;
 
-/** Lets those who ask it wait, in virtual time. */
+/** Replies after a given delay in virtual time. */
 @Actor
 final class Hourglass {
     record Turn(Duration time) {}

@@ -12,12 +12,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Nodes leave whole clusters, in virtual time, while customers order; each seed is another run. */
+/** Randomized simulations in which nodes leave while customers place orders. */
 class LeavingSeedsTest {
     private static final int SEEDS = Depth.of(1, 3, 400);
 
     @Test
-    void whenNodesLeaveTogetherNoCustomerNotices() {
+    void noAskFailsWhenNodesLeaveTogether() {
         Seeds.forEach(SEEDS, seed -> {
             Shop.run(seed, 3, 3, shop -> {
                 assertThat(shop.leave(3, 4, 5)).isLessThan(Duration.ofSeconds(3));
@@ -27,7 +27,7 @@ class LeavingSeedsTest {
     }
 
     @Test
-    void whenNodesLeaveTogetherThatShareAJournalNoCustomerNotices() {
+    void noAskFailsWhenNodesWithASharedJournalLeaveTogether() {
         Seeds.forEach(SEEDS, seed -> {
             Shop.runWithSharedJournal(seed, 2, 3, shop -> {
                 shop.payAll(Duration.ofSeconds(8));
@@ -39,7 +39,7 @@ class LeavingSeedsTest {
     }
 
     @Test
-    void whenFiveNodesBecomeTwoNoCustomerNotices() {
+    void noAskFailsWhenFiveNodesShrinkToTwo() {
         Seeds.forEach(SEEDS, seed -> {
             Shop.run(seed, 2, 3, shop -> {
                 shop.leave(4);
@@ -51,7 +51,7 @@ class LeavingSeedsTest {
     }
 
     @Test
-    void whenNodesLeaveTogetherStatesStayOnWhoseOwnerNobodyAgrees() {
+    void stateWithConsistencyOneSurvivesWhenNodesLeaveTogether() {
         var scope = ClusterScope.replicas(2).consistency(Consistency.ONE);
         Seeds.forEach(SEEDS, seed -> {
             ClusterSimulation.run(seed, 3, cluster -> {
@@ -76,7 +76,7 @@ class LeavingSeedsTest {
         });
     }
 
-    /** Nobody can have been told that the second one would die. */
+    /** The second node dies without warning, so asks may fail. */
     @Test
     void whenOneLeavesWhileAnotherDiesNothingIsLost() {
         Seeds.forEach(SEEDS, seed -> {

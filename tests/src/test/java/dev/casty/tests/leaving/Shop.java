@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** Customers who order from replicated tills, on nodes that stay, while others leave. */
+/** Simulates customers who order from replicated tills through the remaining nodes while other nodes leave. */
 final class Shop {
     private static final int TILLS = 20;
     private static final Duration PATIENT = Duration.ofSeconds(30);
@@ -36,17 +36,17 @@ final class Shop {
     }
 
     /**
-     * Runs a shop.
+     * Runs a scenario.
      *
-     * @param staying how many nodes found the cluster, and never leave
-     * @param coming how many join later
-     * @param story what happens then
+     * @param staying the number of founders, which never leave
+     * @param coming the number of nodes that join later
+     * @param story the scenario to run once they have joined
      */
     static void run(long seed, int staying, int coming, Consumer<Shop> story) {
         ClusterSimulation.run(seed, staying, cluster -> play(cluster, staying, coming, story));
     }
 
-    /** The same where all nodes share one journal. */
+    /** Like {@link #run}, with a shared journal. */
     static void runWithSharedJournal(long seed, int staying, int coming, Consumer<Shop> story) {
         ClusterSimulation.runWithSharedJournal(seed, staying, cluster -> play(cluster, staying, coming, story));
     }
@@ -66,20 +66,20 @@ final class Shop {
         return cluster;
     }
 
-    /** What customers were told instead of an answer. */
+    /** Returns the failures of the customers' asks. */
     List<Throwable> failures() {
         return failures;
     }
 
-    /** How many customers wait for an answer for more than a second. */
+    /** Returns the number of asks that are still pending after one more second. */
     long waiting() {
         cluster.advance(Duration.ofSeconds(1));
         return waiting;
     }
 
-    // ---- what happens
+    // ---- actions
 
-    /** These nodes leave at the same time, while customers order. Returns how long that takes. */
+    /** Makes these nodes leave concurrently while customers order, and returns how long that takes. */
     Duration leave(int... nodes) {
         var begin = cluster.now();
         var left = CompletableFuture.allOf(
@@ -91,7 +91,7 @@ final class Shop {
         return cluster.now().minus(begin);
     }
 
-    /** This node dies in a moment. */
+    /** Kills the node after a short random delay. */
     CompletableFuture<Void> killSoon(int node) {
         var time = Duration.ofMillis(random.nextInt(300));
         HourglassRef hourglass = cluster.node(0).actor(HourglassRef.spec());
@@ -114,7 +114,7 @@ final class Shop {
         note(till, ref(random.nextInt(staying), till).askAsync(new Till.Order(number), PATIENT));
     }
 
-    /** Orders something from each till whose payment takes so long. */
+    /** Places an order at each till, with a payment that takes the given time. */
     void payAll(Duration time) {
         for (int till = 0; till < TILLS; till++) {
             note(till, ref(random.nextInt(staying), till).askAsync(new Till.Pay(numbers++, time), PATIENT));
@@ -136,9 +136,12 @@ final class Shop {
         });
     }
 
-    // ---- what is to be right
+    // ---- checks
 
-    /** Each remaining node sees each till, with all that was acknowledged, and nothing twice. */
+    /**
+     * Checks that every remaining node reaches every till, and that each till has every acknowledged order and no
+     * duplicates.
+     */
     private void check() {
         for (int till = 0; till < TILLS; till++) {
             for (int node = 0; node < staying; node++) {

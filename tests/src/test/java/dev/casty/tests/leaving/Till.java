@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Takes orders. Those that are to be paid wait for a bank, a child that remembers nothing. */
+/** Takes orders. Those that need a payment wait for a non-durable {@link Bank} child. */
 @Actor
 @Durable
 final class Till {

@@ -3,7 +3,7 @@ package dev.casty.tests.patience;
 import dev.casty.ActorSystem;
 import java.time.Duration;
 
-/** An actor system for tests in real time: its asks end with what the test expects, and with no time-out, on a busy machine, too. */
+/** Creates actor systems for real-time tests, with an ask timeout that is long enough for a busy machine. */
 public final class PatientSystem {
     private PatientSystem() {}
 

@@ -7,17 +7,17 @@ import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
 import org.jspecify.annotations.Nullable;
 
-/** Knows somebody, from its state as soon as it has failed. */
+/** Stores a ref, which it reads back from its journal after a restart. */
 @Actor
 @Durable
 public final class Acquaintance {
-    /** To know. */
+    /** Stores the ref. */
     public record Meet(ActorRef somebody) {}
 
-    /** Who it knows. */
+    /** Asks for the stored ref. */
     public record Introduce() {}
 
-    /** Fails, and is restarted. */
+    /** Fails the actor, which causes a restart. */
     public record Fail() {}
 
     @Nullable
@@ -39,7 +39,7 @@ public final class Acquaintance {
         throw new IllegalStateException("as told");
     }
 
-    /** The same actor, as somebody knows it who has read its ref with his state. */
+    /** Returns a ref to the same actor that has been restored from durable state. */
     @SuppressWarnings("unchecked") // it comes back as it went
     public static <R extends ActorRef> R fromAState(ActorSystem system, R ref) {
         var name = "who knows " + ref.path().substring(1).replace('/', ' ');

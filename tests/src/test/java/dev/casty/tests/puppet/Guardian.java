@@ -8,23 +8,21 @@ import dev.casty.annotation.OnChildFailure;
 import dev.casty.annotation.OnStart;
 import dev.casty.annotation.OnStop;
 
-/** A parent that decides about its children's failures; without hooks for restarts. */
+/** A scripted parent that supervises its children and has no restart hooks. */
 @Actor
 public class Guardian {
-    /** Something to do in a handler. */
+    /** Code to run in a handler. */
     @FunctionalInterface
     public interface Action {
-        /** Does it. */
         void run(GuardianContext context) throws Throwable;
     }
 
-    /** Acknowledged. */
+    /** Runs the action and replies with an acknowledgment. */
     public record Act(Action action) {}
 
     private final Script script;
     private final int instance;
 
-    /** A guardian that follows this script. */
     public Guardian(Script script) throws Throwable {
         this.script = script;
         instance = script.newInstance();

@@ -11,59 +11,55 @@ import dev.casty.annotation.PostRestart;
 import dev.casty.annotation.PreRestart;
 import java.util.concurrent.CompletionStage;
 
-/** Does in its handlers and hooks what a test tells it to do. */
+/** An actor whose handlers and hooks run code that the test supplies. */
 @Actor
 public class Puppet {
-    /** Something to do in a handler. */
+    /** Code to run in a handler. */
     @FunctionalInterface
     public interface Action {
-        /** Does it. */
         void run(PuppetContext context) throws Throwable;
     }
 
-    /** Something to compute in a handler. */
+    /** Code that computes a handler's reply. */
     @FunctionalInterface
     public interface Computation<T> {
-        /** Computes it. */
         T run(PuppetContext context) throws Throwable;
     }
 
-    /** Something to do in a handler that answers later. */
+    /** Code to run in a handler that replies later. */
     @FunctionalInterface
     public interface Deferred {
-        /** Does it. */
         void run(PuppetContext context, ReplyTo<String> replyTo) throws Throwable;
     }
 
-    /** Acknowledged. */
+    /** Runs the action and replies with an acknowledgment. */
     public record Act(Action action) {}
 
-    /** Answered with what is computed. */
+    /** Replies with the computed value. */
     public record Compute(Computation<Object> action) {}
 
-    /** Answered by a {@link ReplyTo}. */
+    /** Replies through a {@link ReplyTo}. */
     public record Defer(Deferred action) {}
 
-    /** Answered by a stage. */
+    /** Replies with the result of a stage. */
     public record Stage(Computation<CompletionStage<String>> action) {}
 
-    /** Noted in the log. */
+    /** Appends the text to the script's log. */
     public record Note(String text) {}
 
-    /** Answered by whom it finds: handled by a void fallback. */
+    /** A request that is handled by a void fallback handler. */
     public sealed interface Question extends Request<String> {}
 
-    /** A question whose fallback does this. */
+    /** A question whose fallback handler runs the action. */
     public record Ask(Action action) implements Question {}
 
-    /** Another, so that the fallback is one. */
+    /** A second subtype, which makes the handler of {@code Question} a fallback. */
     public record Mute() implements Question {}
 
-    /** In this behaviour the notes are loud, and there is no handler for {@code Stage}. */
+    /** A behavior that appends an exclamation mark to notes and has no handler for {@code Stage}. */
     public static final class Loud implements Behavior {
         private final Script script;
 
-        /** Notes into this script. */
         public Loud(Script script) {
             this.script = script;
         }
@@ -79,12 +75,11 @@ public class Puppet {
         }
     }
 
-    /** In this behaviour the notes come with its name. */
+    /** A behavior that prefixes notes with its name. */
     public static final class Named implements Behavior {
         private final Script script;
         private final String name;
 
-        /** Notes into this script. */
         public Named(Script script, String name) {
             this.script = script;
             this.name = name;
@@ -104,7 +99,6 @@ public class Puppet {
     private final Script script;
     private final int instance;
 
-    /** A puppet that follows this script. */
     public Puppet(Script script) throws Throwable {
         this.script = script;
         instance = script.newInstance();

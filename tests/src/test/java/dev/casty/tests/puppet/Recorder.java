@@ -5,28 +5,28 @@ import dev.casty.SystemEvent;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** What a system told its subscribers. */
+/** Records the events that a system publishes. */
 public final class Recorder {
     private final List<SystemEvent> events = new CopyOnWriteArrayList<>();
 
-    /** Records from now on. */
+    /** Starts recording. */
     public Recorder(ActorSystem system) {
         system.events().subscribe(SystemEvent.class, events::add);
     }
 
-    /** All events of this kind so far. */
+    /** Returns the events of the given type so far. */
     public <E extends SystemEvent> List<E> of(Class<E> type) {
         return events.stream().filter(type::isInstance).map(type::cast).toList();
     }
 
-    /** The dead letters' messages. */
+    /** Returns the messages of the dead letters so far. */
     public List<Object> deadLetters() {
         return of(SystemEvent.DeadLetter.class).stream()
                 .map(SystemEvent.DeadLetter::message)
                 .toList();
     }
 
-    /** All events, in order. */
+    /** Returns all events in order. */
     public List<SystemEvent> all() {
         return List.copyOf(events);
     }

@@ -7,66 +7,63 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** What a {@link Puppet} or {@link Guardian} does in its hooks, and what it did; shared by all instances of one. */
+/** The hooks and the log of a {@link Puppet} or {@link Guardian}, shared by all instances of the actor. */
 public final class Script {
-    /** Something to do in a hook. */
+    /** Code to run in a hook. */
     @FunctionalInterface
     public interface Step {
-        /** Does it. */
         void run() throws Throwable;
     }
 
-    /** Something to do in a hook that has a context. */
+    /** Code to run in a hook that has a context. */
     @FunctionalInterface
     public interface ContextStep {
-        /** Does it. */
         void run(ActorContext<?> context) throws Throwable;
     }
 
-    /** What a parent says to the failure of a child. */
+    /** Decides how a parent handles the failure of a child. */
     @FunctionalInterface
     public interface Verdict {
-        /** Says it. */
         Directive of(ActorRef child, Throwable cause) throws Throwable;
     }
 
     private final List<String> log = new CopyOnWriteArrayList<>();
     private final AtomicInteger instances = new AtomicInteger();
 
-    /** In the constructor. */
+    /** Runs in the constructor. */
     public volatile Step onConstruct = () -> {};
-    /** In {@code @OnStart}. */
+    /** Runs in {@code @OnStart}. */
     public volatile ContextStep onStart = ctx -> {};
-    /** In {@code @PostRestart}. */
+    /** Runs in {@code @PostRestart}. */
     public volatile ContextStep onPostRestart = ctx -> {};
-    /** In {@code @PreRestart}. */
+    /** Runs in {@code @PreRestart}. */
     public volatile ContextStep onPreRestart = ctx -> {};
-    /** In {@code @OnStop}. */
+    /** Runs in {@code @OnStop}. */
     public volatile ContextStep onStop = ctx -> {};
-    /** In {@code @OnChildFailure}. */
+    /** Runs in {@code @OnChildFailure}. */
     public volatile Verdict onChildFailure = (child, cause) -> null;
 
-    /** The number of a new instance, from 1. */
+    /** Returns the number of a new instance, starting at 1. */
     int newInstance() {
         return instances.incrementAndGet();
     }
 
-    /** How many instances were made. */
+    /** Returns the number of instances created so far. */
     public int instances() {
         return instances.get();
     }
 
-    /** Notes something. */
+    /** Appends to the log. */
     public void note(String text) {
         log.add(text);
     }
 
-    /** What was noted so far. */
+    /** Returns a copy of the log. */
     public List<String> log() {
         return List.copyOf(log);
     }
 
-    /** Forgets what was noted and made so far. */
+    /** Clears the log and the instance count. */
     public void forget() {
         log.clear();
         instances.set(0);

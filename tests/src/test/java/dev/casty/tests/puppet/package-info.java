@@ -1,2 +1,2 @@
-/** Actors that do what a test tells them to do, and recorders of what happened. */
+/** Scriptable actors and event recorders for tests. */
 package dev.casty.tests.puppet;

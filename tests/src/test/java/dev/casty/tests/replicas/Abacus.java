@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Has tallies as its children, which are durable themselves. */
+/** A durable parent of durable {@link Tally} children. */
 @Actor
 @Durable
 final class Abacus implements Mergeable<Abacus> {
@@ -66,7 +66,7 @@ final class Abacus implements Mergeable<Abacus> {
 
     @Override
     public void merge(Abacus base, Abacus theirs) {
-        // Each of its tallies has a state of its own.
+        // Each child has its own state.
         theirs.tallies.forEach(tallies::putIfAbsent);
     }
 }

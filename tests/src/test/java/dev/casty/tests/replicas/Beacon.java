@@ -8,10 +8,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Gives a sign every now and then, by itself, and keeps nothing. */
+/** A non-durable actor that records a heartbeat on a timer. */
 @Actor
 final class Beacon {
-    /** What all of them have done, in its order. A token was valid at that moment. */
+    /** The heartbeats of all beacons, in order. Each token was valid when it was recorded. */
     static final List<Sign> SIGNS = new CopyOnWriteArrayList<>();
 
     record Sign(String name, String node, long token) {}
@@ -51,7 +51,7 @@ final class Beacon {
         return ClusterSystem.of(ctx.system()).nodeId();
     }
 
-    /** How many signs it has given since it began. */
+    /** Returns the number of heartbeats since this activation started. */
     @On
     int count(Count question) {
         return count;

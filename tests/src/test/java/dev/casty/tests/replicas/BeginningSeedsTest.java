@@ -17,8 +17,8 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /**
- * Nodes with one configuration, in which each is a seed and a founder, start in any order, any time apart, and on both sides of cuts. They
- * become one cluster, and there are never two majorities of founders.
+ * Identically configured nodes, each a seed and a founder, start in any order, at any time and across partitions. They
+ * must form one cluster, and there must never be two majorities of founders.
  */
 class BeginningSeedsTest {
     private static final int SEEDS = Depth.of(2, 15, 800);
@@ -45,7 +45,7 @@ class BeginningSeedsTest {
     }
 
     @Test
-    void thoseThatBeganApartBecomeOneAndNothingIsLost() {
+    void nodesThatStartedApartMergeWithoutLosingWrites() {
         Seeds.forEach(SEEDS, seed -> {
             var test = new BeginningSeedsTest();
             ClusterSimulation.runFromNothing(seed, 2 + (int) (seed % 4), test::play);

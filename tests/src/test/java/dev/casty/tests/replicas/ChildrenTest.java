@@ -22,7 +22,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Durable children of replicated actors live with their parent, and their states are kept as its own is. */
+/**
+ * Durable children of a replicated actor run on their parent's node, and their state is replicated like the parent's.
+ */
 class ChildrenTest {
     private static final Duration LONG = Duration.ofMinutes(1);
     private static final ActorSpec<AbacusRef> MANY =
@@ -39,7 +41,7 @@ class ChildrenTest {
                 .toList();
     }
 
-    /** Has so many count to one that some belong to any node that joins. */
+    /** Starts enough actors, each with one number, that some will move to any node that joins. */
     private static void beginMany(ClusterSimulation cluster) {
         NAMES.forEach(each -> cluster.node(0).actor(each, MANY).ask(new Abacus.Add("tally", 1)));
         cluster.advance(LONG);
@@ -49,7 +51,7 @@ class ChildrenTest {
         return cluster.node(node).actor("abacus", AbacusRef.spec().scope(scope));
     }
 
-    /** The node on which it runs. */
+    /** Returns the node on which the actor runs. */
     private static int host(ClusterSimulation cluster, AbacusRef ref) {
         var id = ref.ask(new Abacus.Where());
         return IntStream.range(0, cluster.size())
@@ -60,7 +62,7 @@ class ChildrenTest {
 
     @ParameterizedTest
     @MethodSource("scopes")
-    void whatTheyHaveAcknowledgedGoesOnElsewhere(ClusterScope scope) {
+    void acknowledgedChangesOfAChildSurviveFailover(ClusterScope scope) {
         ClusterSimulation.run(1, 3, cluster -> {
             var ref = abacus(cluster, 0, scope);
             ref.ask(new Abacus.Add("tally", 1));
@@ -76,7 +78,7 @@ class ChildrenTest {
 
     @ParameterizedTest
     @MethodSource("allScopes")
-    void oneWhoseStateWasDeletedBeginsAnew(ClusterScope scope) {
+    void aChildWhoseStateWasDeletedStartsEmpty(ClusterScope scope) {
         ClusterSimulation.run(1, 3, cluster -> {
             var ref = abacus(cluster, 0, scope);
             ref.ask(new Abacus.Add("tally", 1));
@@ -89,7 +91,7 @@ class ChildrenTest {
 
     @ParameterizedTest
     @MethodSource("allScopes")
-    void theyComeBackWhenTheirParentIsRestarted(ClusterScope scope) {
+    void childrenRecoverWhenTheirParentIsRestarted(ClusterScope scope) {
         ClusterSimulation.run(1, 3, cluster -> {
             var ref = abacus(cluster, 0, scope);
             ref.ask(new Abacus.Add("tally", 1));
@@ -100,7 +102,7 @@ class ChildrenTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
-    void ofTwoVersionsOfOneTheLastWritersStays(int last) {
+    void theLastWriterWinsBetweenTwoVersionsOfAChild(int last) {
         ClusterSimulation.run(1, 2, cluster -> {
             var scope = ClusterScope.replicas(2).consistency(Consistency.ONE);
             var refs = List.of(abacus(cluster, last, scope), abacus(cluster, 1 - last, scope));
@@ -118,7 +120,7 @@ class ChildrenTest {
     }
 
     @Test
-    void theyGoOnWithTheirStatesOnANodeThatHasJustJoined() {
+    void childrenKeepTheirStateOnANewlyJoinedNode() {
         ClusterSimulation.run(1, 2, cluster -> {
             beginMany(cluster);
             var joined = cluster.node(cluster.join());
@@ -130,7 +132,7 @@ class ChildrenTest {
     }
 
     @Test
-    void noAskOfThemFailsWhileTheirParentMovesToANodeThatHasJustJoined() {
+    void noAskFailsWhileTheParentMovesToANewlyJoinedNode() {
         Seeds.forEach(Depth.of(1, 15, 600), seed -> ClusterSimulation.run(seed, 2, ChildrenTest::askWhileTheyMove));
     }
 
@@ -151,7 +153,7 @@ class ChildrenTest {
 
     @ParameterizedTest
     @MethodSource("allScopes")
-    void whoeverIsGivenTheRefThatTheirParentHasKeptCanAskThem(ClusterScope scope) {
+    void aChildCanBeAskedThroughTheRefThatItsParentStored(ClusterScope scope) {
         ClusterSimulation.run(1, 3, cluster -> {
             var ref = abacus(cluster, 0, scope);
             ref.ask(new Abacus.Add("tally", 1));
@@ -164,7 +166,7 @@ class ChildrenTest {
     }
 
     @Test
-    void whoeverIsGivenTheRefThatTheirParentHasKeptCanStopThem() {
+    void aChildCanBeStoppedThroughTheRefThatItsParentStored() {
         ClusterSimulation.run(1, 3, cluster -> {
             var scope = ClusterScope.replicas(3);
             var ref = abacus(cluster, 0, scope);
@@ -180,7 +182,7 @@ class ChildrenTest {
     }
 
     @Test
-    void theyComeBackWithTheNodeThatHasTheOnlyCopy() {
+    void childrenRecoverWithTheNodeThatHasTheOnlyReplica() {
         ClusterSimulation.run(1, 2, cluster -> {
             var scope = ClusterScope.cluster();
             int host = host(cluster, abacus(cluster, 0, scope));

@@ -5,7 +5,7 @@ import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
 import dev.casty.cluster.Mergeable;
 
-/** A sum that unites with a concurrent version of itself: what either side has added since they were one. */
+/** A sum that merges with a concurrent version by keeping what each side has added since they diverged. */
 @Actor
 @Durable
 final class Counter implements Mergeable<Counter> {

@@ -14,14 +14,14 @@ import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What is left of replicated actors whose state was deleted. */
+/** Cleanup after the state of a replicated actor is deleted. */
 class DeletedActorsTest {
     private static TallyRef tally(ClusterSimulation cluster, int node, int number) {
         return cluster.node(node).actor("tally-" + number, TallyRef.spec().scope(ClusterScope.replicas(3)));
     }
 
     @Test
-    void noNodeKnowsThemAnyMoreAndOldRefsAreToldSo() {
+    void allNodesForgetDeletedActorsAndOldRefsFail() {
         ClusterSimulation.run(1, 3, cluster -> {
             var refs = IntStream.range(0, 12)
                     .mapToObj(each -> tally(cluster, each % 3, each))
@@ -39,7 +39,7 @@ class DeletedActorsTest {
     }
 
     @Test
-    void aNodeThatKnewOneBeginsTheNextOfItsNameRightAfterTheDeletion() {
+    void aNameCanBeRespawnedRightAfterItsDeletion() {
         Seeds.forEach(Depth.scaled(40), seed -> {
             for (var level : Consistency.values()) {
                 ClusterSimulation.run(
@@ -52,7 +52,7 @@ class DeletedActorsTest {
         });
     }
 
-    /** Each node in turn, so that the actor is on the same node once, and twice on another one. */
+    /** Uses each node in turn, so that the actor is local once and remote twice. */
     private static void deleteAndSpawn(ClusterSimulation cluster, ClusterScope scope) {
         cluster.delay(Duration.ofMillis(1), Duration.ofMillis(1));
         var spec = TallyRef.spec().scope(scope);

@@ -16,8 +16,9 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /**
- * For some minutes nodes of a cluster leave, are killed, paused, cut off and rolled, and come back with the disks that they had, older copies, empty or full ones; founders
- * change meanwhile. Nothing acknowledged is lost, never do two actors of a name answer, and in the end each node reaches each actor.
+ * Simulates minutes in which nodes leave, are killed, paused, isolated and restarted in turn, and return with their
+ * own, a stale, an empty or a full disk, while the founders change. No acknowledged write may be lost, two actors of
+ * one name must never reply, and in the end every node must reach every actor.
  */
 class DisksSeedsTest {
     private static final int SEEDS = Depth.of(2, 10, 2_000);
@@ -28,7 +29,7 @@ class DisksSeedsTest {
     private static final Duration BUSY = Duration.ofSeconds(20);
 
     @Test
-    void nothingAcknowledgedIsLostWhateverDiskANodeComesBackWith() {
+    void noAcknowledgedWriteIsLostWhateverDiskANodeReturnsWith() {
         Seeds.forEach(SEEDS, seed -> run(seed));
     }
 
@@ -73,7 +74,7 @@ class DisksSeedsTest {
                 work(Duration.ofSeconds(random.nextInt(40)));
                 int other = random.nextInt(cluster.size());
                 if (up[other] && random.nextBoolean()) {
-                    // With the disk that it had: all that was acknowledged is still on two.
+                    // This node keeps its disk, so every acknowledged write is still on two disks.
                     end(other);
                     work(Duration.ofSeconds(random.nextInt(10)));
                     begin(other);
@@ -90,7 +91,10 @@ class DisksSeedsTest {
             }
         }
 
-        /** After this the next disk may be lost. Each actor is asked first, as one whose owner is gone has another one only then, who sees what is missing. */
+        /**
+         * Waits until it is safe to lose the next disk. Asks each actor first, because an actor whose owner is gone
+         * only then gets a new owner, which detects the missing replicas.
+         */
         private void recover() {
             for (int actor = 0; actor < ACTORS; actor++) {
                 readAtLast(random.nextInt(cluster.size()), actor);
@@ -98,7 +102,7 @@ class DisksSeedsTest {
             Recovery.await(cluster, FOUNDERS);
         }
 
-        /** Each node is started anew, the next one as soon as that is ready. */
+        /** Performs a rolling restart, moving on as soon as each node is ready. */
         private void roll() {
             for (int node = 0; node < cluster.size(); node++) {
                 end(node);
@@ -141,7 +145,7 @@ class DisksSeedsTest {
             }
         }
 
-        /** Clients of all nodes ask. Now and then a disk is full for a while, and a node is paused or cut off. */
+        /** Sends asks from all nodes. Occasionally fills a disk for a while, and pauses or isolates a node. */
         private void work(Duration time) {
             var end = cluster.now().plus(time);
             int full = random.nextInt(2 * cluster.size());
@@ -169,7 +173,7 @@ class DisksSeedsTest {
             restartOutdated();
         }
 
-        /** As whoever runs the nodes does, who asks for their health. */
+        /** Restarts the nodes that fail their liveness check, as an orchestrator would. */
         private void restartOutdated() {
             for (int node = 0; node < cluster.size(); node++) {
                 if (up[node] && !cluster.node(node).health().live()) {

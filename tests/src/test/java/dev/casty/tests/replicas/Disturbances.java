@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 
-/** All that may happen to a cluster: cuts in one direction or both, pauses, nodes that are killed, leave, join and come back. */
+/**
+ * Injects random faults into a simulated cluster: one-way and two-way partitions, pauses, kills, leaves, joins and
+ * restarts.
+ */
 final class Disturbances {
     private static final int MOST_NODES = 5;
 
@@ -18,7 +21,7 @@ final class Disturbances {
         this.random = random;
     }
 
-    /** Does something, or nothing. */
+    /** Injects or ends a random fault, or does nothing. */
     void next() {
         int node = random.nextInt(cluster.size());
         switch (random.nextInt(12)) {
@@ -65,13 +68,13 @@ final class Disturbances {
         away.remove(node);
     }
 
-    /** All is well again. */
+    /** Ends all faults. */
     void end() {
         calm();
         List.copyOf(away).forEach(this::bringBack);
     }
 
-    /** One that is neither killed nor has left. */
+    /** Returns a random node that has neither been killed nor left. */
     int anyNode() {
         int node;
         do {

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * A cluster in virtual time to which all happens that may happen, while clients of all nodes add to a few tallies and read them. In the end
- * all is well again, and each node reads each tally once more.
+ * Simulates a cluster under random faults while clients on all nodes add to and read a few tallies. After the faults
+ * have ended, each node reads each tally once more.
  */
 final class DisturbedCluster {
     private static final int NODES = 3;
@@ -26,7 +26,7 @@ final class DisturbedCluster {
     private final SplittableRandom random;
     private final History<Record, List<Long>> history = new History<>();
     private final Disturbances disturbances;
-    /** What happens to the database, if there is one. */
+    /** The faults of the database, if there is one. */
     private final JournalDisturbances journal;
 
     private long numbers;
@@ -39,12 +39,12 @@ final class DisturbedCluster {
         journal = hasDatabase ? new JournalDisturbances(cluster) : JournalDisturbances.NONE;
     }
 
-    /** What clients did in the run of a seed, and were answered. */
+    /** Runs a seed and returns the clients' operations with their outcomes. */
     static List<Operation<Record, List<Long>>> run(long seed) {
         return run(seed, ClusterScope.replicas(3));
     }
 
-    /** As {@link #run(long)}, with tallies of this scope. */
+    /** Like {@link #run(long)}, with tallies of the given scope. */
     static List<Operation<Record, List<Long>>> run(long seed, ClusterScope scope) {
         var operations = new ArrayList<Operation<Record, List<Long>>>();
         ClusterSimulation.run(
@@ -52,7 +52,7 @@ final class DisturbedCluster {
         return operations;
     }
 
-    /** The same with an authority in the place of founders, to which things happen, too. */
+    /** Like {@link #run(long)}, with an external authority instead of founders. The authority suffers faults too. */
     static List<Operation<Record, List<Long>>> runWithAuthority(long seed) {
         var operations = new ArrayList<Operation<Record, List<Long>>>();
         ClusterSimulation.runWithAuthority(
@@ -62,7 +62,7 @@ final class DisturbedCluster {
         return operations;
     }
 
-    /** The same in a cluster whose nodes share one journal, to which things happen, too. */
+    /** Like {@link #run(long)}, with a shared journal that suffers faults too. */
     static List<Operation<Record, List<Long>>> runWithSharedJournal(long seed) {
         var operations = new ArrayList<Operation<Record, List<Long>>>();
         ClusterSimulation.runWithSharedJournal(

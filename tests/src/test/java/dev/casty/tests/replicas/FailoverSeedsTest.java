@@ -16,25 +16,25 @@ import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** How long nobody is answered when the node of an actor is lost, in virtual time and with the default settings. */
+/** Measures the failover time in virtual time, with the default settings. */
 class FailoverSeedsTest {
     private static final int SEEDS = Depth.of(3, 15, 1_320);
     private static final int NODES = 3;
-    /** Until then the first node gives others their share, and an actor may not be any more where it was. */
+    /** Until then the first node is still handing shards to the others, so actors may move. */
     private static final Duration SETTLING = Duration.ofSeconds(10);
 
     @Test
-    void whereItsHostSaysThatNobodyIsThereAnotherNodeAnswersWithinSixSeconds() {
+    void failoverTakesUnderSixSecondsIfConnectionsAreRefused() {
         assertThat(longest("killed", ClusterSimulation::kill)).isLessThan(Duration.ofSeconds(6));
     }
 
     @Test
-    void whereNobodySaysAnythingAnotherNodeAnswersWithinTwelveSeconds() {
+    void failoverTakesUnderTwelveSecondsIfTheNodeGoesSilent() {
         assertThat(longest("silent", ClusterSimulation::isolate)).isLessThan(Duration.ofSeconds(12));
     }
 
     @Test
-    void whereAllNodesShareAJournalAnotherNodeAnswersWithinSixSeconds() {
+    void failoverTakesUnderSixSecondsWithASharedJournal() {
         assertThat(longest(
                         "killed, with a shared journal",
                         ClusterSimulation::kill,
@@ -45,9 +45,9 @@ class FailoverSeedsTest {
                 .isLessThan(Duration.ofSeconds(6));
     }
 
-    /** Others look at all shards of that node then, and have to renew their own leases in between. */
+    /** The survivors scan all shards of the failed node, and must renew their own leases in between. */
     @Test
-    void whereTheSharedJournalIsSlowTheOtherNodesKeepWhatTheyOwn() {
+    void survivorsKeepTheirLeasesWhenTheSharedJournalIsSlow() {
         assertThat(longest(
                         "killed, with a slow journal",
                         ClusterSimulation::kill,
@@ -74,7 +74,7 @@ class FailoverSeedsTest {
         return times.getLast();
     }
 
-    /** How long it takes until a node that asks from then on has an answer. */
+    /** Fails the actor's node and returns the time until a surviving node gets a reply. */
     private static Duration lose(ClusterSimulation cluster, ObjIntConsumer<ClusterSimulation> loss) {
         var names = IntStream.range(0, NODES)
                 .mapToObj(each -> cluster.node(each).nodeId())

@@ -19,10 +19,13 @@ import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
-/** Two clusters of one id that were founded apart have each acknowledged changes. Neither follows the other, so none is lost. */
+/**
+ * Two clusters with the same id were bootstrapped separately and have both acknowledged changes. They must not merge,
+ * because changes would be lost.
+ */
 class FoundedApartTest {
     private static final Duration PATIENT = Duration.ofMinutes(1);
-    /** At the end all nodes leave together, and nobody is left to take over. */
+    /** All nodes leave together at the end, so there is no successor to wait for. */
     private static final Duration MOMENT = Duration.ofSeconds(1);
 
     private static List<Long> add(ClusterSimulation cluster, int node, long number) {
@@ -31,7 +34,7 @@ class FoundedApartTest {
     }
 
     @Test
-    void aNodeOfTheFormerClusterIsRefusedWithWhatToDo() {
+    void aNodeOfTheFormerClusterIsRejectedWithInstructions() {
         ClusterSimulation.run(1, 3, cluster -> {
             cluster.join();
             assertThat(add(cluster, 3, 1)).containsExactly(1L);
@@ -57,7 +60,7 @@ class FoundedApartTest {
 
     @Test
     @Slow
-    void runningClustersStayApartWhenANodeIsToldOfBoth() {
+    void runningClustersStaySeparateWhenANodeHasSeedsInBoth() {
         var nodes = new ArrayList<ClusterSystem>();
         try {
             var one = found(nodes);
@@ -81,7 +84,7 @@ class FoundedApartTest {
         }
     }
 
-    /** A cluster of two nodes, which can be told to decide. */
+    /** Bootstraps a cluster of two founders. */
     private static ClusterSystem found(List<ClusterSystem> nodes) {
         var founders = new NodeAddress[] {
             new NodeAddress("127.0.0.1", FreePorts.reserve()), new NodeAddress("127.0.0.1", FreePorts.reserve())
@@ -102,7 +105,7 @@ class FoundedApartTest {
         return system;
     }
 
-    /** The node that is told of both clusters has to declare the members of one of them dead. */
+    /** The node with seeds in both clusters has to declare the members of one of them dead. */
     private static ClusterConfig.Builder config() {
         return PatientCluster.config().suspicionMultiplier(10);
     }

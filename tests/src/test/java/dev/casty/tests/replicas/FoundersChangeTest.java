@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Founders that are gone for good are replaced while the cluster runs, so that it bears the loss of the next one as well. */
+/** Permanently lost founders are replaced while the cluster runs, so that it also tolerates the next loss. */
 class FoundersChangeTest {
     /** Longer than {@code replaceAfter} in a simulation. */
     private static final Duration REPLACED = Duration.ofSeconds(90);
 
     private static final Duration PATIENT = Duration.ofMinutes(1);
 
-    /** Adds a number by way of a node, and says what there is then. */
+    /** Adds a number through the given node and returns all numbers. */
     private static List<Long> add(ClusterSimulation cluster, int node, long number) {
         TallyRef tally = cluster.node(node).actor("tally", TallyRef.spec().scope(ClusterScope.replicas(3)));
         assertThat(cluster.await(PATIENT, () -> {
@@ -57,9 +57,9 @@ class FoundersChangeTest {
         });
     }
 
-    /** As when the disks of a cluster are replaced: nobody waits longer than until the new node says that it is ready. */
+    /** Models a disk replacement in which the operator only waits for each new node to become ready. */
     @Test
-    void foundersThatGetNewDisksOneRightAfterTheOtherAreFoundersAtOnce() {
+    void foundersWhoseDisksAreReplacedInQuickSuccessionRejoinImmediately() {
         Seeds.forEach(20, FoundersChangeTest::replaceEveryDisk);
     }
 
@@ -82,9 +82,9 @@ class FoundersChangeTest {
         });
     }
 
-    /** Else whoever goes on then, as a rollout does, could take the majority away for good. */
+    /** Otherwise a rollout that proceeds on readiness could destroy the majority permanently. */
     @Test
-    void aNodeWithANewDiskIsReadyWhenTheNextFounderMayDie() {
+    void aNodeWithANewDiskIsReadyOnlyWhenAnotherFounderMayFail() {
         Seeds.forEach(5, seed -> {
             ClusterSimulation.run(seed, 3, cluster -> {
                 assertThat(add(cluster, 0, 0)).containsExactly(0L);
@@ -100,7 +100,7 @@ class FoundersChangeTest {
     }
 
     @Test
-    void otherNodesTakeTheSeatsOfFoundersThatAreGone() {
+    void otherNodesReplaceLostFounders() {
         ClusterSimulation.run(2, 3, cluster -> {
             for (int i = 0; i < 3; i++) {
                 cluster.join();
@@ -125,7 +125,7 @@ class FoundersChangeTest {
     }
 
     @Test
-    void aFounderThatLeavesGivesItsSeatToOneThatStays() {
+    void aLeavingFounderHandsItsVoteToARemainingNode() {
         ClusterSimulation.run(3, 3, cluster -> {
             cluster.join();
             assertThat(add(cluster, 0, 0)).containsExactly(0L);
@@ -142,12 +142,12 @@ class FoundersChangeTest {
     }
 
     @Test
-    void aFounderMayLeaveBeforeAnybodyHasNoticedThatAnotherOneIsLost() {
+    void aFounderMayLeaveBeforeTheLossOfAnotherIsDetected() {
         ClusterSimulation.run(3, 3, cluster -> {
             cluster.join();
             assertThat(add(cluster, 3, 0)).containsExactly(0L);
             Recovery.await(cluster, 3);
-            // It falls silent: to notice that takes seconds.
+            // A silent failure takes seconds to detect.
             cluster.isolate(0);
             cluster.pause(0, true);
             cluster.leave(2);
@@ -158,7 +158,7 @@ class FoundersChangeTest {
     }
 
     @Test
-    void foundersAreReplacedAtOnceIfSomebodySaysSo() {
+    void foundersAreReplacedImmediatelyOnRequest() {
         ClusterSimulation.run(4, 3, cluster -> {
             cluster.join();
             assertThat(add(cluster, 0, 0)).containsExactly(0L);
@@ -179,7 +179,7 @@ class FoundersChangeTest {
     }
 
     @Test
-    void thereAreMoreOrFewerFoundersWhenSomebodySaysSo() {
+    void theNumberOfFoundersCanBeChangedOnRequest() {
         ClusterSimulation.run(6, 3, cluster -> {
             cluster.join();
             cluster.join();
@@ -203,7 +203,7 @@ class FoundersChangeTest {
     }
 
     @Test
-    void aNodeWithAnOlderCopyOfItsDiskTakesNoPartUntilItBeginsAnew() {
+    void aNodeWithAStaleDiskDoesNotParticipateUntilItIsRestarted() {
         ClusterSimulation.run(5, 3, cluster -> {
             assertThat(add(cluster, 0, 0)).containsExactly(0L);
             cluster.kill(2);
@@ -233,7 +233,7 @@ class FoundersChangeTest {
     }
 
     @Test
-    void allActorsAnswerOnAllNodesWhileNobodyRestartsANodeWithAnOlderCopyOfItsDisk() {
+    void allActorsStayAvailableWhileANodeWithAStaleDiskKeepsRunning() {
         ClusterSimulation.run(7, 3, cluster -> {
             addToMany(cluster, 0, 0);
             cluster.kill(2);
@@ -255,7 +255,7 @@ class FoundersChangeTest {
         });
     }
 
-    /** To so many that some belong to each node. */
+    /** Uses enough actors that every node owns some. */
     private static List<List<Long>> addToMany(ClusterSimulation cluster, int node, long number) {
         return IntStream.range(0, 12)
                 .mapToObj(each -> cluster.node(node)

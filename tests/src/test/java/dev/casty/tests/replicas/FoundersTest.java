@@ -26,7 +26,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Nodes that are configured to agree on owners do, as soon as all of them have been there once. */
+/** Founders start to assign owners once all of them have met. */
 class FoundersTest {
     private static final Duration PATIENT = Duration.ofMinutes(1);
 
@@ -58,7 +58,7 @@ class FoundersTest {
     }
 
     @Test
-    void thereAreReplicatedActorsWhenAllFoundersHaveMet() {
+    void replicatedActorsAreAvailableOnceAllFoundersHaveMet() {
         ClusterSimulation.runFromNothing(1, 3, cluster -> {
             var first = tally(cluster.await(cluster.start(0)));
             cluster.await(cluster.start(1));
@@ -80,7 +80,7 @@ class FoundersTest {
     }
 
     @Test
-    void foundersMayBeCalledByOtherNamesThanTheyHaveThemselves() {
+    void foundersMayBeListedUnderOtherHostNames() {
         founders = Stream.of(founders)
                 .map(each -> each.replace("127.0.0.1", "localhost"))
                 .toArray(String[]::new);
@@ -113,7 +113,7 @@ class FoundersTest {
     }
 
     @Test
-    void aSeedWithANewDiskIsAFounderAgainBeforeAnybodyAsksThere() {
+    void aSeedWithANewDiskBecomesAFounderAgainWithoutAnyAsk() {
         startSeeds(Stream.of(founders).map(any -> new MemoryJournal()).toList());
         Awaitility.await()
                 .atMost(PATIENT)
@@ -155,7 +155,7 @@ class FoundersTest {
     }
 
     @Test
-    void withoutFoundersTheyAreRefusedWithWhatToWrite() {
+    void withoutFoundersAReplicatedSpawnFailsWithInstructions() {
         var system = ClusterSystem.start(
                 PatientCluster.config().advertisedHost("127.0.0.1").build());
         systems.add(system);
@@ -166,7 +166,7 @@ class FoundersTest {
     }
 
     @Test
-    void aDevelopmentNodeHasTheCopiesThatThereCanBe() {
+    void aDevelopmentNodeUsesAsManyReplicasAsAreAvailable() {
         var first = ClusterSystem.start(PatientCluster.config().build());
         systems.add(first);
         assertThat(tally(first).ask(new Tally.Add(7), PATIENT)).isEqualTo(1);
@@ -182,7 +182,7 @@ class FoundersTest {
     }
 
     @Test
-    void whereNobodyHasToAgreeNoneAreNeeded() {
+    void consistencyOneNeedsNoFounders() {
         founders = new String[0];
         var nodes = List.of(start(0, new MemoryJournal()), start(0, new MemoryJournal()));
         Awaitility.await()
@@ -199,7 +199,7 @@ class FoundersTest {
     }
 
     @Test
-    void aFounderHasAJournal() {
+    void aFounderRequiresAJournal() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> ClusterConfig.lan().founders("127.0.0.1:7100").build())
                 .withMessageContaining("must outlive its process")
@@ -207,7 +207,7 @@ class FoundersTest {
     }
 
     @Test
-    void foundersAreAFewDifferentNodes() {
+    void foundersMustBeOneToFiveDistinctNodes() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> ClusterConfig.lan().founders("a:1", "a:1").build())
                 .withMessageContaining("one to 5 different nodes");

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Actors of one process that leave memory when nobody needs them. See {@link PassivationTest} for those of a cluster. */
+/** Passivation in a single process. {@link PassivationTest} covers clusters. */
 class IdleActorTest {
     private static final Duration IDLE = Duration.ofMinutes(1);
     private static final Duration MOMENT = Duration.ofSeconds(1);
@@ -39,7 +39,7 @@ class IdleActorTest {
     }
 
     @Test
-    void oneToWhichNothingComesLeavesMemoryAndGoesOnWithTheNextMessage() {
+    void anIdleActorIsPassivatedAndTheNextMessageReactivatesIt() {
         simulate(simulation -> {
             var ref = simulation.system().actor("sleeper", spec());
             for (int round = 0; round < 3; round++) {
@@ -70,7 +70,7 @@ class IdleActorTest {
     }
 
     @Test
-    void itIsTheSameForWhoeverAsksForItsNameAndForItsOldRefs() {
+    void oldAndNewRefsReachTheSameActor() {
         simulate(simulation -> {
             var ref = simulation.system().actor("sleeper", spec());
             var itself = ref.ask(new Sleeper.Self());
@@ -84,7 +84,7 @@ class IdleActorTest {
     }
 
     @Test
-    void aRefInTheStateOfAnotherActorBringsItBackAlsoAfterARestart() {
+    void aStoredRefReactivatesTheActorEvenAfterARestart() {
         var journal = new MemoryJournal();
         Simulation.run(1, journal, simulation -> {
             var ref = simulation.system().actor("sleeper", spec());
@@ -104,7 +104,7 @@ class IdleActorTest {
 
     @ParameterizedTest
     @EnumSource
-    void oneThatWaitsForSomethingStays(Reason reason) {
+    void anActorWithPendingWorkIsNotPassivated(Reason reason) {
         simulate(simulation -> {
             var ref = simulation.system().actor("sleeper", spec());
             var answer = ref.askAsync(new Sleeper.Stay(reason), PATIENT);
@@ -117,7 +117,7 @@ class IdleActorTest {
     }
 
     @Test
-    void whoWatchesItHearsOfItsEndAndNotThatItLeftMemory() {
+    void aWatcherIsNotifiedOfTerminationButNotOfPassivation() {
         simulate(simulation -> {
             var ref = simulation.system().actor("sleeper", spec());
             var guard = simulation.system().actor("guard", SleeperRef.spec().durable(false));
@@ -132,7 +132,7 @@ class IdleActorTest {
     }
 
     @Test
-    void oneThatHasLeftMemoryCanBeStoppedAndSpawnedAnew() {
+    void aPassivatedActorCanBeStoppedAndRespawned() {
         simulate(simulation -> {
             var ref = simulation.system().actor("sleeper", spec());
             simulation.advance(IDLE.plus(MOMENT));
@@ -144,7 +144,7 @@ class IdleActorTest {
     }
 
     @Test
-    void nobodyComesBackToAClosedSystem() {
+    void aClosedSystemReactivatesNoActor() {
         var system = ActorSystem.builder().journal(new MemoryJournal()).build();
         var ref = system.actor("sleeper", SleeperRef.spec().passivateAfter(Duration.ofMillis(1)));
         ref.ask(new Sleeper.Look());
@@ -153,9 +153,11 @@ class IdleActorTest {
         assertThatThrownBy(() -> ref.ask(new Sleeper.Look())).isInstanceOf(ActorStoppedException.class);
     }
 
-    /** On real threads, with pauses of about the time after which it leaves; some forget their refs, so that it may be another cell. */
+    /**
+     * Uses real threads that pause for about the idle timeout. Some drop their refs, so the actor may get a new cell.
+     */
     @Test
-    void noMessageIsLostOrOvertakenInTheMomentInWhichItLeaves() {
+    void noMessageIsLostOrReorderedDuringPassivation() {
         try (var system = ActorSystem.builder().journal(new MemoryJournal()).build()) {
             var spec = SleeperRef.spec().passivateAfter(Duration.ofMillis(1));
             var senders = IntStream.range(0, SENDERS)
@@ -185,7 +187,7 @@ class IdleActorTest {
     }
 
     @Test
-    void whatWouldBeLostMustNotLeaveMemory() {
+    void aNonDurableActorCannotBePassivated() {
         simulate(simulation -> assertThatThrownBy(() -> simulation.system().actor("sleeper", spec().durable(false)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("annotate the class with @Durable"));

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** A node that answers what others were asked. */
+/** A node forges replies to owner lookups that were sent to other nodes. */
 class ImpostorTest {
     private static final Duration DELAY = Duration.ofMillis(10);
     private static final int QUESTIONS = 20;
@@ -20,7 +20,7 @@ class ImpostorTest {
     }
 
     @Test
-    void onlyTheNodeThatWasAskedSaysWhetherAnActorRuns() {
+    void onlyTheQueriedNodeCanAnswerALookup() {
         ClusterSimulation.run(1, 3, cluster -> {
             var impostor = cluster.node(1);
             var name = IntStream.range(0, 100)

@@ -4,7 +4,7 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
 
-/** Keeps coins until it is broken. */
+/** Stores coins until it is broken, which deletes its state. */
 @Actor
 @Durable
 final class Jar {

@@ -4,7 +4,7 @@ import dev.casty.testkit.ClusterSimulation;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/** All that may happen to a journal that all nodes share: it is away, some nodes can't reach it, and the network holds requests up. */
+/** Injects random faults into a shared journal: outages, partitions from single nodes, and delayed requests. */
 final class JournalDisturbances {
     static final JournalDisturbances NONE = new JournalDisturbances(null, new SplittableRandom(0));
 
@@ -20,7 +20,7 @@ final class JournalDisturbances {
         this(cluster, new SplittableRandom(~cluster.seed()));
     }
 
-    /** Does something, or nothing. */
+    /** Injects or ends a random fault, or does nothing. */
     void next() {
         if (cluster != null) {
             switch (random.nextInt(12)) {
@@ -33,7 +33,7 @@ final class JournalDisturbances {
         }
     }
 
-    /** All is well again. */
+    /** Ends all faults. */
     void end() {
         if (cluster != null) {
             cluster.stopJournal(false);

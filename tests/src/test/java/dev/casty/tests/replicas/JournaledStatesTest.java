@@ -28,7 +28,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Whoever has the journals of a cluster that doesn't run can read the states in them, and change them. */
+/** The state in the journals of a stopped cluster can be read and edited offline. */
 class JournaledStatesTest {
     private static final Duration PATIENT = Duration.ofMinutes(1);
 
@@ -41,7 +41,7 @@ class JournaledStatesTest {
 
     @ParameterizedTest
     @EnumSource
-    void theActorGoesOnWithWhatIsChangedInThem(Consistency consistency) {
+    void theActorResumesFromTheEditedState(Consistency consistency) {
         runNodes(
                 consistency,
                 counter -> assertThat(counter.ask(new Counter.Add(1), PATIENT)).isEqualTo(1));
@@ -76,7 +76,7 @@ class JournaledStatesTest {
                 .toList();
     }
 
-    /** The last one that was written; -1 if none was yet. */
+    /** Returns the last sum that was written, or -1 if there is none. */
     private int sum(OpenJournal journal, String key) {
         int sum = -1;
         for (var entry : form.read(key, journal.read(key).entries())) {
@@ -103,7 +103,7 @@ class JournaledStatesTest {
         journal.append(key, stored.sequence() + 1, next.kind(), next.payload(), new Receipt() {
             @Override
             public void safe() {
-                // A journal in memory is told apart by what it has.
+                // The test checks the in-memory journal's contents instead.
             }
 
             @Override
@@ -137,7 +137,7 @@ class JournaledStatesTest {
                                     .scope(ClusterScope.replicas(founders.length)
                                             .consistency(consistency))));
         } finally {
-            // Nobody stays to whom a node could give its actors.
+            // No node remains to take over the actors.
             systems.forEach(each -> ((StartedNode) each).closeWithOthers());
         }
     }

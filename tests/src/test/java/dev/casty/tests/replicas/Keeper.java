@@ -6,7 +6,7 @@ import dev.casty.annotation.On;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Knows a {@link Sleeper} by the ref in its state. */
+/** Stores a ref to a {@link Sleeper} in its state. */
 @Actor
 @Durable
 final class Keeper {

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
-/** A node that was to get a copy leaves before it has it, and at once another one dies. */
+/** A node leaves before it has received its replica, and another node dies immediately afterwards. */
 class LeavingAndDyingTest {
     private static final int SEEDS = 5;
 
@@ -29,7 +29,7 @@ class LeavingAndDyingTest {
     }
 
     @Test
-    void whoStaysGoesOn() {
+    void theRemainingNodesStayAvailable() {
         for (long seed = 11; seed < 11 + SEEDS; seed++) {
             var what = "seed " + seed;
             ClusterSimulation.run(seed, 3, simulation -> {

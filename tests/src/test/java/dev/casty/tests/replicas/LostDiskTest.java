@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of the copies of a node that dies, while nobody asks for their actors. */
+/** Repair of the replicas of a dead node while their actors are idle. */
 class LostDiskTest {
     private static final int ACTORS = 20;
     /** A third of {@code replaceAfter} in a simulation. */
@@ -35,7 +35,7 @@ class LostDiskTest {
     }
 
     @Test
-    void theyCountAsMissingAsSoonAsTheNodeIsGone() {
+    void replicasCountAsMissingAsSoonAsTheNodeIsGone() {
         ClusterSimulation.run(1, 3, cluster -> {
             fill(cluster);
             cluster.kill(2);
@@ -47,7 +47,7 @@ class LostDiskTest {
     }
 
     @Test
-    void theyAreMadeAnewAtOnceIfTheNodeComesBackWithAnEmptyDisk() {
+    void replicasAreRebuiltImmediatelyIfTheNodeReturnsWithAnEmptyDisk() {
         ClusterSimulation.run(2, 4, cluster -> {
             fill(cluster);
             for (int node : List.of(3, 2)) {
@@ -62,7 +62,7 @@ class LostDiskTest {
     }
 
     @Test
-    void anAskSaysWhatToDoIfTwoOfThreeAreLost() {
+    void anAskFailsWithInstructionsIfTwoOfThreeReplicasAreLost() {
         ClusterSimulation.run(3, 5, cluster -> {
             fill(cluster);
             List.of(3, 4).forEach(cluster::kill);

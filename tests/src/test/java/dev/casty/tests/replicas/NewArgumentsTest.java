@@ -11,14 +11,14 @@ import dev.casty.testkit.ClusterSimulation;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** A replicated actor whose constructor took something else in the version of the program that began it. */
+/** A replicated actor whose constructor had different parameters in the application version that created it. */
 class NewArgumentsTest {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final Duration MOMENT = Duration.ofSeconds(1);
     private static final ClusterScope SCOPE = ClusterScope.replicas(2);
     private static final int SEEDS = 20;
 
-    /** As the former version wrote it. Only a node that has the spec itself can make it. */
+    /** The spec as the former version stored it. Only a node that holds this spec object can instantiate the actor. */
     private static final ActorSpec<JarRef> FORMER = ActorSpec.of(JarDispatch.TYPE, Jar::new, out -> {
                 Arguments.begin(out, "int size", 1);
                 out.packInt(3);
@@ -26,7 +26,7 @@ class NewArgumentsTest {
             })
             .scope(SCOPE);
 
-    /** The name of a jar with five coins that has stopped. */
+    /** Returns the name of a stopped jar with five coins. */
     private static String formerJar(ClusterSimulation cluster) {
         for (int number = 0; ; number++) {
             var name = "jar-" + number;
@@ -43,7 +43,7 @@ class NewArgumentsTest {
     }
 
     @Test
-    void onceItIsSpawnedAnewAnyNodeCanBeginIt() {
+    void afterARespawnAnyNodeCanActivateIt() {
         ClusterSimulation.run(1, 2, cluster -> {
             var name = formerJar(cluster);
             var jar = cluster.node(1).actor(name, JarRef.spec().scope(SCOPE));
@@ -56,12 +56,12 @@ class NewArgumentsTest {
     }
 
     @Test
-    void whoSpawnsItIsNotRefusedBecauseOfWhoOnlyAsksIt() {
+    void aSpawnIsNotRejectedBecauseOfAConcurrentAskWithTheOldSpec() {
         Seeds.forEach(SEEDS, seed -> {
             ClusterSimulation.run(seed, 3, cluster -> {
                 var name = formerJar(cluster);
                 var known = cluster.node(2).actor(name, FORMER);
-                var unaware = known.askAsync(new Jar.Put(1), PATIENCE); // is refused, or comes later
+                var unaware = known.askAsync(new Jar.Put(1), PATIENCE); // is rejected, or arrives later
                 var jar = cluster.node(1).actor(name, JarRef.spec().scope(SCOPE));
                 assertThat(jar.ask(new Jar.Put(1), PATIENCE)).isGreaterThan(5);
                 assertThat(unaware).isNotCancelled();

@@ -19,7 +19,7 @@ class OrderSeedsTest {
     private static final int SEEDS = Depth.of(1, 6, 660);
 
     @Test
-    void nothingIsLostOrOvertakenWhileNodesComeAndGo() {
+    void nothingIsLostOrReorderedWhileNodesJoinAndLeave() {
         var came = new LongAdder();
         Seeds.forEach(SEEDS, seed -> {
             for (var each : Senders.run(seed, Senders::comeOrGo)) {
@@ -35,7 +35,7 @@ class OrderSeedsTest {
     }
 
     @Test
-    void nothingIsOvertakenWhateverHappens() {
+    void nothingIsReorderedUnderAnyFault() {
         Seeds.forEach(SEEDS, seed -> {
             for (var each : Senders.run(seed, Senders::disturb)) {
                 for (int at = 1; at < each.size(); at++) {
@@ -47,13 +47,13 @@ class OrderSeedsTest {
         });
     }
 
-    /** Nodes that count what they send to one actor, while something happens now and then. */
+    /** Nodes that send numbered messages to each actor, with occasional faults. */
     private static final class Senders {
         private static final int NODES = 3;
         private static final int ACTORS = 10;
         private static final int ROUNDS = 1000;
         private static final int ROUNDS_BETWEEN_EVENTS = 100;
-        /** The numbers that a node sends begin with its own. */
+        /** Each sender's numbers start at its node number times this value. */
         private static final long SENDER = 1_000_000;
 
         private final ClusterSimulation cluster;
@@ -65,7 +65,7 @@ class OrderSeedsTest {
             random = new SplittableRandom(cluster.seed());
         }
 
-        /** What has arrived, by actors and senders. */
+        /** Returns the numbers that arrived, per actor and sender. */
         static List<List<Long>> run(long seed, Consumer<Senders> event) {
             var arrived = new ArrayList<List<Long>>();
             ClusterSimulation.run(seed, NODES, cluster -> {
@@ -107,7 +107,7 @@ class OrderSeedsTest {
             return cluster.node(node).actor("tally-" + actor, TallyRef.spec().scope(ClusterScope.replicas(3)));
         }
 
-        /** A node that sends nothing joins, leaves, and comes back. */
+        /** Makes an idle node join, leave or rejoin. */
         void comeOrGo() {
             if (cluster.size() == NODES) {
                 cluster.join();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** The log says where replicated actors run, and which copies are missing: in few lines, however many actors there are. */
+/** The log reports ownership changes and missing replicas in a few lines, however many actors there are. */
 class OwnershipLogTest {
     private static final int ACTORS = 80;
 
@@ -44,7 +44,7 @@ class OwnershipLogTest {
     }
 
     @Test
-    void whatAFailedNodeHadIsSaidOfManyAtOnce() {
+    void aFailoverIsLoggedInAggregate() {
         ClusterSimulation.run(1, 3, cluster -> {
             for (int i = 0; i < ACTORS; i++) {
                 add(cluster, i);

@@ -20,7 +20,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Actors that leave memory all the time, because whoever sends to them pauses for about as long as they wait; each seed is another run. */
+/**
+ * Randomized simulations in which actors are passivated constantly, because senders pause for about the idle timeout.
+ */
 class PassivationSeedsTest {
     private static final int SEEDS = Depth.of(3, 15, 1_320);
     private static final int NODES = 3;
@@ -34,12 +36,12 @@ class PassivationSeedsTest {
                 ClusterScope.cluster());
     }
 
-    /** What went on in all runs. */
+    /** The number of activations in all runs. */
     private long starts;
 
     @ParameterizedTest
     @MethodSource("scopes")
-    void whereNothingElseHappensNoAskFailsAndNoMessageIsLostOrOvertaken(ClusterScope scope) {
+    void withoutFaultsNoAskFailsAndNoMessageIsLostOrReordered(ClusterScope scope) {
         Seeds.forEach(
                 SEEDS / 3,
                 seed -> ClusterSimulation.run(
@@ -76,7 +78,7 @@ class PassivationSeedsTest {
     }
 
     @Test
-    void eachAnswerIsExplainedWhateverHappens() {
+    void historiesAreLinearizableUnderAnyFault() {
         var answered = new LongAdder();
         Seeds.forEach(SEEDS, seed -> {
             var operations = DisturbedCluster.run(

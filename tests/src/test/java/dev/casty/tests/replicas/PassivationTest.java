@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Actors that leave memory when nobody needs them, in virtual time. */
+/** Passivation of clustered actors. */
 class PassivationTest {
     private static final Duration IDLE = Duration.ofSeconds(20);
     private static final Duration MOMENT = Duration.ofSeconds(1);
@@ -46,7 +46,7 @@ class PassivationTest {
 
     @ParameterizedTest
     @MethodSource("scopes")
-    void oneToWhichNothingComesLeavesMemoryAndGoesOnWithTheNextMessage(ClusterScope scope) {
+    void anIdleActorIsPassivatedAndTheNextMessageReactivatesIt(ClusterScope scope) {
         ClusterSimulation.run(1, 3, cluster -> {
             for (int node = 0; node < 3; node++) {
                 var ref = sleeper(cluster, node, scope);
@@ -63,7 +63,7 @@ class PassivationTest {
 
     @ParameterizedTest
     @EnumSource
-    void oneThatWaitsForSomethingStays(Reason reason) {
+    void anActorWithPendingWorkIsNotPassivated(Reason reason) {
         ClusterSimulation.run(1, 3, cluster -> {
             var ref = sleeper(cluster, 0, ClusterScope.replicas(3).passivateAfter(IDLE));
             var answer = ref.askAsync(new Sleeper.Stay(reason), PATIENT);
@@ -77,7 +77,7 @@ class PassivationTest {
 
     @ParameterizedTest
     @EnumSource(names = {"STASH", "ANSWER", "STAGE"})
-    void whatHasComeKeepsItNoLonger(Reason reason) {
+    void completedWorkNoLongerPreventsPassivation(Reason reason) {
         ClusterSimulation.run(1, 3, cluster -> {
             var ref = sleeper(cluster, 0, ClusterScope.replicas(3).passivateAfter(IDLE));
             var unused = ref.askAsync(new Sleeper.Stay(reason), PATIENT);
@@ -89,7 +89,7 @@ class PassivationTest {
 
     @ParameterizedTest
     @MethodSource("scopes")
-    void oneThatIsWatchedBeginsAndStays(ClusterScope scope) {
+    void aWatchedActorIsActivatedAndStaysActive(ClusterScope scope) {
         ClusterSimulation.run(1, 3, cluster -> {
             sleeper(cluster, 0, scope).ask(new Sleeper.Note(0, 0));
             var guards = new ArrayList<SleeperRef>();
@@ -111,7 +111,7 @@ class PassivationTest {
     }
 
     @Test
-    void whoHasItsOwnRefOfItselfNoticesNothingEither() {
+    void anActorsSelfRefSurvivesPassivation() {
         ClusterSimulation.run(1, 1, cluster -> {
             var ref = sleeper(cluster, 0, ClusterScope.cluster().passivateAfter(IDLE));
             var itself = ref.ask(new Sleeper.Self());
@@ -130,7 +130,7 @@ class PassivationTest {
     }
 
     @Test
-    void whoeverOwnsItLaterLetsItGoAsWell() {
+    void laterOwnersPassivateTheActorToo() {
         ClusterSimulation.run(1, 4, cluster -> {
             var ref = sleeper(cluster, 0, ClusterScope.replicas(3).passivateAfter(IDLE));
             ref.ask(new Sleeper.Look());
@@ -145,10 +145,10 @@ class PassivationTest {
         });
     }
 
-    /** On real threads, with pauses of about the time after which it leaves. */
+    /** Uses real threads that pause for about the idle timeout. */
     @ParameterizedTest
     @MethodSource("scopes")
-    void noMessageIsLostOrOvertakenInTheMomentInWhichItLeaves(ClusterScope scope) {
+    void noMessageIsLostOrReorderedDuringPassivation(ClusterScope scope) {
         try (var cluster = PatientCluster.start(3)) {
             var spec = SleeperRef.spec().scope(scope.passivateAfter(Duration.ofMillis(1)));
             var senders = IntStream.range(0, 6)
@@ -177,7 +177,7 @@ class PassivationTest {
     }
 
     @Test
-    void oneThatLeavesWhileItsNodeLosesItIsNotLookedForThere() {
+    void anActorPassivatedWhileItsNodeLosesTheLeaseIsNotRoutedThere() {
         try (var cluster = PatientCluster.start(3)) {
             var spec = CounterRef.spec().scope(ClusterScope.replicas(3).passivateAfter(Duration.ofMillis(100)));
             var counter = cluster.node(0).actor("counter", spec);
@@ -191,7 +191,7 @@ class PassivationTest {
     }
 
     @Test
-    void whatWouldBeLostMustNotLeaveMemory() {
+    void aNonDurableActorCannotBePassivated() {
         ClusterSimulation.run(1, 1, cluster -> {
             var spec = SleeperRef.spec()
                     .durable(false)

@@ -4,10 +4,13 @@ import dev.casty.cluster.ClusterSystem;
 import dev.casty.testkit.ClusterSimulation;
 import java.time.Duration;
 
-/** Waits as a careful operator does: until all that was lost with a node or its disk has been made up for, so that the next loss does no harm. */
+/**
+ * Waits, like a careful operator, until a cluster has repaired the loss of a node or disk and can tolerate the next
+ * one.
+ */
 public final class Recovery {
     private static final Duration LOOK = Duration.ofSeconds(1);
-    /** What nodes say of themselves may be some seconds old. */
+    /** The metrics of a node may be a few seconds old. */
     private static final int LOOKS = 5;
 
     private static final int MOST_LOOKS = 300;
@@ -15,9 +18,10 @@ public final class Recovery {
     private Recovery() {}
 
     /**
-     * Lets time pass until all nodes are ready, so many founders live, and no copy is missing. All nodes have to run.
+     * Advances time until all nodes are ready, the given number of founders is alive, and no replica is missing. All
+     * nodes must be running.
      *
-     * @throws AssertionError if that is not so after minutes
+     * @throws AssertionError if the cluster has not recovered after several minutes
      */
     public static void await(ClusterSimulation cluster, int founders) {
         int good = 0;
@@ -31,7 +35,7 @@ public final class Recovery {
         }
     }
 
-    /** A node with an older copy of its disk takes no part before it begins anew, as its operator sees to it. */
+    /** A node with a stale disk doesn't participate until its operator restarts it. */
     private static void restartOutdated(ClusterSimulation cluster) {
         for (int node = 0; node < cluster.size(); node++) {
             if (!cluster.node(node).health().live()) {
@@ -53,7 +57,7 @@ public final class Recovery {
         return true;
     }
 
-    /** How many copies the actors of a node lack, as its meters say. */
+    /** Returns the number of missing replicas that a node's metrics report. */
     static int missingCopies(ClusterSystem system) {
         return figure(system, "casty.cluster.copies.missing");
     }

@@ -12,7 +12,7 @@ import dev.casty.testkit.ClusterSimulation;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** An owner of replicated actors says how far other nodes are behind. */
+/** The owner of replicated actors reports the replication lag of other nodes. */
 class ReplicaProgressTest {
     private static final int CHANGES = 20;
 
@@ -23,7 +23,7 @@ class ReplicaProgressTest {
     }
 
     @Test
-    void aNodeThatIsCutOffIsBehindUntilItIsBack() {
+    void anIsolatedNodeLagsUntilItReconnects() {
         ClusterSimulation.run(1, 3, cluster -> {
             var tally = cluster.node(0).actor("tally", TallyRef.spec().scope(ClusterScope.replicas(3)));
             tally.ask(new Tally.Add(0));

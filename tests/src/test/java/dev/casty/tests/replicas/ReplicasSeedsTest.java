@@ -10,14 +10,14 @@ import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.Test;
 
 /**
- * Whole clusters with replicated actors, in virtual time; each seed is another run. Whatever happens, clients are answered as by one actor that
- * handles one message after another: nothing that was acknowledged is lost, comes twice, or is read by one and not by the next.
+ * Checks in randomized simulations that replicated actors are linearizable under any fault: no acknowledged change is
+ * lost, applied twice, or visible to one read but not to the next.
  */
 class ReplicasSeedsTest {
     private static final int SEEDS = Depth.of(3, 20, 2_000);
 
     @Test
-    void eachAnswerIsExplained() {
+    void historiesAreLinearizable() {
         var answered = new LongAdder();
         var steps = new LongAdder();
         Seeds.forEach(SEEDS, seed -> {

@@ -27,7 +27,7 @@ class ReplicatedActorsTest {
         return cluster.node(node).actor(name, TallyRef.spec().scope(THREE));
     }
 
-    /** The name of an actor that runs on a node. */
+    /** Returns the name of an actor that runs on the given node. */
     private static String nameOn(ClusterSimulation cluster, int node) {
         var id = cluster.node(node).nodeId();
         int number = 0;
@@ -38,7 +38,7 @@ class ReplicatedActorsTest {
     }
 
     @Test
-    void itIsOneActorFromEveryNode() {
+    void allNodesReachTheSameActor() {
         ClusterSimulation.run(1, 3, cluster -> {
             for (int i = 0; i < 30; i++) {
                 tally(cluster, i % 3, "tally").ask(new Tally.Add(i));
@@ -51,7 +51,7 @@ class ReplicatedActorsTest {
     }
 
     @Test
-    void theyAreSharedOutOverTheNodes() {
+    void actorsAreDistributedOverTheNodes() {
         ClusterSimulation.run(1, 3, cluster -> {
             var nodes = new HashSet<String>();
             for (int i = 0; i < 60; i++) {
@@ -79,7 +79,7 @@ class ReplicatedActorsTest {
     }
 
     @Test
-    void whoeverOwnsItLaterHasALargerFencingToken() {
+    void aLaterOwnerHasALargerFencingToken() {
         ClusterSimulation.run(1, 3, cluster -> {
             var ref = tally(cluster, 0, nameOn(cluster, 2));
             long first = ref.ask(new Tally.Token());
@@ -93,7 +93,7 @@ class ReplicatedActorsTest {
     }
 
     @Test
-    void whatNobodyAgreesOnHasNoFencingToken() {
+    void scopesWithoutConsensusHaveNoFencingToken() {
         ClusterSimulation.run(1, 3, cluster -> {
             var scopes = List.of(ClusterScope.cluster(), THREE.consistency(Consistency.ONE));
             for (int i = 0; i < scopes.size(); i++) {
@@ -106,7 +106,7 @@ class ReplicatedActorsTest {
     }
 
     @Test
-    void allReplicasHaveWhatAllAcknowledge() {
+    void consistencyAllNeedsEveryReplica() {
         ClusterSimulation.run(1, 3, cluster -> {
             var scope = THREE.consistency(Consistency.ALL);
             var ref = cluster.node(0).actor("tally", TallyRef.spec().scope(scope));
@@ -133,7 +133,7 @@ class ReplicatedActorsTest {
     }
 
     @Test
-    void whatNeedsMoreNodesThanThereAreIsRefused() {
+    void anAskFailsIfTooFewNodesExistForAQuorum() {
         ClusterSimulation.run(1, 1, cluster -> {
             var ref = tally(cluster, 0, "tally");
             assertThatThrownBy(() -> ref.ask(new Tally.Add(1), PATIENT)).isInstanceOf(QuorumUnavailableException.class);
@@ -141,7 +141,7 @@ class ReplicatedActorsTest {
     }
 
     @Test
-    void oneThatHasStoppedBeginsAgainWithTheNextMessage() {
+    void theNextMessageReactivatesAStoppedActor() {
         ClusterSimulation.run(1, 3, cluster -> {
             var ref = tally(cluster, 0, "tally");
             ref.ask(new Tally.Add(7));
@@ -152,7 +152,7 @@ class ReplicatedActorsTest {
     }
 
     @Test
-    void oneWhoseStateWasDeletedIsGoneUntilItIsSpawnedAnew() {
+    void aDeletedActorIsGoneUntilItIsRespawned() {
         ClusterSimulation.run(1, 3, cluster -> {
             var ref = tally(cluster, 0, "tally");
             ref.ask(new Tally.Add(7));
@@ -168,7 +168,7 @@ class ReplicatedActorsTest {
     }
 
     @Test
-    void oneThatWasNeverChangedCanBeDeletedAsWell() {
+    void anActorThatNeverChangedCanBeDeleted() {
         ClusterSimulation.run(1, 3, cluster -> {
             var ref = tally(cluster, 0, "tally");
             ref.ask(new Tally.Delete());
@@ -179,7 +179,7 @@ class ReplicatedActorsTest {
     }
 
     @Test
-    void aNodeThatLeavesInOrderTakesNothingWithItAndFailsNoAsk() {
+    void aGracefulLeaveLosesNoStateAndFailsNoAsk() {
         ClusterSimulation.run(1, 3, cluster -> {
             var refs = new ArrayList<TallyRef>();
             for (int i = 0; i < 100; i++) {

@@ -23,7 +23,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code casty-journal rescue}, as it is run when two of three disks are gone. See {@link RescueTest} for what it refuses. */
+/**
+ * Runs {@code casty-journal rescue} after two of three disks are lost. {@link RescueTest} covers the cases that it
+ * rejects.
+ */
 @Slow
 class RescueCommandTest {
     private static final Duration PATIENT = Duration.ofMinutes(1);
@@ -75,7 +78,7 @@ class RescueCommandTest {
     }
 
     @Test
-    void theNewClusterHasTheChangesOfTheDiskThatIsLeft() throws Exception {
+    void theNewClusterHasTheChangesOfTheSurvivingDisk() throws Exception {
         var founders = freeAddresses();
         for (int i = 0; i < 3; i++) {
             start(founders, i, "disk-" + i);

@@ -24,7 +24,10 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Two of three founders, or of three copies, are gone for good with their disks. A command makes a new cluster of the journals that are left. */
+/**
+ * Rescue builds a new cluster from the surviving journals after two of three founders or replicas have lost their
+ * disks.
+ */
 class RescueTest {
     private static final Duration PATIENT = Duration.ofMinutes(1);
 
@@ -41,7 +44,7 @@ class RescueTest {
         nodes.clear();
     }
 
-    /** The first begins, the others join it. */
+    /** Starts the first node and has the others join it. */
     private TallyRef start(MemoryJournal... journals) {
         for (int number = 0; number < journals.length; number++) {
             nodes.add(ClusterSystem.start(PatientCluster.config()
@@ -66,7 +69,7 @@ class RescueTest {
     }
 
     @Test
-    void aNewClusterGoesOnWithWhatIsLeft() {
+    void aNewClusterResumesFromTheSurvivingJournal() {
         var journals = List.of(new MemoryJournal(), new MemoryJournal(), new MemoryJournal());
         var tally = start(journals.toArray(MemoryJournal[]::new));
         assertThat(tally.ask(new Tally.AddAndTell(7), PATIENT)).containsExactly(7L);
@@ -86,7 +89,7 @@ class RescueTest {
 
     @Test
     @Slow
-    void actorsThatHaveLostMostOfTheirCopiesGoOnThoughTheFoundersAreThere() {
+    void actorsThatLostMostReplicasAreRescuedEvenIfTheFoundersSurvive() {
         var journals = Stream.generate(MemoryJournal::new).limit(5).toArray(MemoryJournal[]::new);
         start(journals);
         Awaitility.await()
@@ -107,7 +110,9 @@ class RescueTest {
                         each -> assertThat(each.ask(new Tally.All(), PATIENT)).containsExactly(7L));
     }
 
-    /** So many that some have their copies on any two nodes. Each copy has all that was acknowledged. */
+    /**
+     * Returns enough actors that any two nodes share the replicas of some. Every replica has all acknowledged changes.
+     */
     private List<TallyRef> tallies() {
         var spec = TallyRef.spec().scope(ClusterScope.replicas(3).consistency(Consistency.ALL));
         return IntStream.range(0, 50)

@@ -12,12 +12,12 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A replicated actor that fails goes on where it is. */
+/** A replicated actor that fails restarts on the same node. */
 class RestartsTest {
     @ParameterizedTest
     @EnumSource
     @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void itHasTheStateFromBeforeAlsoInASimulation(Consistency consistency) {
+    void aRestartedActorHasItsPreviousState(Consistency consistency) {
         ClusterSimulation.run(1, 3, cluster -> {
             var scope = ClusterScope.replicas(3).consistency(consistency);
             var tally = cluster.node(0).actor("tally", TallyRef.spec().scope(scope));
@@ -31,7 +31,7 @@ class RestartsTest {
 
     @ParameterizedTest
     @EnumSource
-    void itRefusesAChangeThatIsTooLargeForItsReplicas(Consistency consistency) {
+    void aChangeThatIsTooLargeToReplicateIsRejected(Consistency consistency) {
         ClusterSimulation.run(1, 3, cluster -> {
             var scope = ClusterScope.replicas(3).consistency(consistency);
             var tally = cluster.node(0).actor("tally", TallyRef.spec().scope(scope));

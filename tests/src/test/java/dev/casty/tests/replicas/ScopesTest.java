@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** One name is one durable actor: with another scope it does not begin blank. */
+/** A name identifies one durable actor, so spawning it with another scope must not start it with empty state. */
 class ScopesTest {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
@@ -33,7 +33,7 @@ class ScopesTest {
     }
 
     @Test
-    void withAnotherScopeItIsRefusedAndKeepsItsState() {
+    void aSpawnWithAnotherScopeIsRejectedAndTheStateIsKept() {
         ClusterSimulation.run(1, 3, cluster -> {
             for (int i = 0; i < SCOPES.size(); i++) {
                 var name = "jar-" + i;
@@ -55,7 +55,7 @@ class ScopesTest {
     }
 
     @Test
-    void itMovesAsTheMessageSays() {
+    void theScopeCanBeChangedAsTheErrorMessageDescribes() {
         ClusterSimulation.run(1, 3, cluster -> {
             var old = jar(cluster.node(0), "jar", ClusterScope.replicas(2));
             old.ask(new Jar.Put(5), PATIENCE);
@@ -70,7 +70,7 @@ class ScopesTest {
     }
 
     @Test
-    void whatWasLocalIsFoundWhenItsSystemJoinsACluster() {
+    void localStateIsFoundWhenItsSystemJoinsACluster() {
         var journal = new MemoryJournal();
         try (var system = ActorSystem.builder().journal(journal).build()) {
             system.actor("jar", JarRef.spec()).ask(new Jar.Put(5));
@@ -92,7 +92,7 @@ class ScopesTest {
     }
 
     @Test
-    void actorsWithoutAStateAndOfOtherClassesHaveTheirNamesToThemselves() {
+    void nonDurableActorsAndOtherClassesDoNotConflict() {
         ClusterSimulation.run(1, 2, cluster -> {
             var system = cluster.node(0);
             jar(system, "jar", ClusterScope.replicas(2)).ask(new Jar.Put(5), PATIENCE);

@@ -19,7 +19,10 @@ import java.util.Map;
 import java.util.function.LongFunction;
 import java.util.regex.Pattern;
 
-/** A mistake that is made in a module, for a test that has to find it: its sources are changed, compiled, and loaded in place of the real ones. */
+/**
+ * Injects a deliberate bug that a test must find, by patching a module's sources, compiling them and loading them
+ * instead of the real classes.
+ */
 public final class SeededBug {
     private final Path folder;
     private final Map<String, String> sources = new LinkedHashMap<>();
@@ -36,7 +39,7 @@ public final class SeededBug {
         return new SeededBug("../casty-runtime/src/main/java/dev/casty/runtime");
     }
 
-    /** Writes this in place of that, which must be there once. */
+    /** Replaces a piece of source text, which must occur exactly once. */
     public SeededBug change(String file, String that, String to) {
         var source = sources.computeIfAbsent(file, this::read);
         assertThat(source.split(Pattern.quote(that), -1))
@@ -54,7 +57,10 @@ public final class SeededBug {
         }
     }
 
-    /** A judge of this class, in a world of its own in which the mistake was made: it says of a seed what is wrong, or nothing. */
+    /**
+     * Instantiates a checker in a class loader that has the bug. The checker returns the violation for a seed, or an
+     * empty string.
+     */
     @SuppressWarnings("unchecked")
     public LongFunction<String> judged(Class<? extends LongFunction<String>> judge, Path classes)
             throws IOException, ReflectiveOperationException {
@@ -62,7 +68,7 @@ public final class SeededBug {
         return seed -> {
             var thread = Thread.currentThread();
             var before = thread.getContextClassLoader();
-            thread.setContextClassLoader(judged.getClass().getClassLoader()); // it knows the actors of that world
+            thread.setContextClassLoader(judged.getClass().getClassLoader()); // so that its actor types are found
             try {
                 return judged.apply(seed);
             } finally {
@@ -71,13 +77,13 @@ public final class SeededBug {
         };
     }
 
-    /** An object of this class, in a world of its own in which the mistake was made. */
+    /** Instantiates a class in an isolated class loader that has the bug. */
     private Object newInstance(Class<?> type, Path classes) throws IOException, ReflectiveOperationException {
         var byName = new HashMap<String, String>();
         sources.forEach((file, text) -> byName.put(Path.of(file).getFileName().toString(), text));
         var compiled = Compiled.of(classes, byName, "-proc:none");
         assertThat(compiled.succeeded()).as(compiled.output()).isTrue();
-        // Before the real ones, and with a class loader that knows nothing of those that are loaded already.
+        // The patched classes come first, and the class loader does not see the classes that are already loaded.
         var path = new ArrayList<>(List.of(classes.toUri().toURL()));
         for (var each : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
             path.add(urlOf(each));

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Slow
 class SeededBugsTest {
-    /** So many are tried before a bug counts as not found. */
+    /** The number of seeds to try before a bug counts as not found. */
     private static final int MAX_SEEDS = 200;
 
     private static final int SEEDS = Depth.of(2, 6, 800);
@@ -29,7 +29,7 @@ class SeededBugsTest {
     @TempDir
     Path folder;
 
-    /** The keys of a seed that are not explained, or an empty text. */
+    /** Returns the linearizability violations of a seed, or an empty string. */
     private static final class All implements LongFunction<String> {
         @Override
         public String apply(long seed) {
@@ -37,7 +37,7 @@ class SeededBugsTest {
         }
     }
 
-    /** Without what is only read: that hangs on leases alone. */
+    /** Ignores reads, whose correctness depends on leases alone. */
     private static final class Changes implements LongFunction<String> {
         @Override
         public String apply(long seed) {
@@ -47,7 +47,7 @@ class SeededBugsTest {
         }
     }
 
-    /** Of clusters whose nodes share one journal. */
+    /** Checks clusters with a shared journal. */
     private static final class Shared implements LongFunction<String> {
         @Override
         public String apply(long seed) {
@@ -55,7 +55,7 @@ class SeededBugsTest {
         }
     }
 
-    /** The same without what is only read. */
+    /** Checks clusters with a shared journal, ignoring reads. */
     private static final class SharedChanges implements LongFunction<String> {
         @Override
         public String apply(long seed) {
@@ -65,7 +65,7 @@ class SeededBugsTest {
         }
     }
 
-    /** Whether a singleton gave a sign after another one had taken its place. */
+    /** Checks that no singleton sends a heartbeat after its successor has started. */
     private static final class Signs implements LongFunction<String> {
         @Override
         public String apply(long seed) {
@@ -106,7 +106,7 @@ class SeededBugsTest {
         find(withoutLeases(), Signs.class);
     }
 
-    /** Leases keep two owners apart as long as clocks run; epochs do when they don't. */
+    /** Leases exclude a second owner as long as clocks advance; epochs do so even if they don't. */
     @Test
     @EnabledIfSystemProperty(named = "casty.depth", matches = "night")
     void anEpochThatIsNotCheckedIsFound() throws Exception {
@@ -119,14 +119,14 @@ class SeededBugsTest {
     }
 
     @Test
-    void epochsAloneLetNoChangeBeLost() throws Exception {
+    void epochsAlonePreventLostChanges() throws Exception {
         var judged = withoutLeases().judged(Changes.class, folder);
         Seeds.forEach(SEEDS, seed -> assertThat(judged.apply(seed)).isEmpty());
     }
 
     @Test
     @EnabledIfSystemProperty(named = "casty.depth", matches = "night")
-    void aChangeOfWhichNobodyKnowsWhetherItIsInTheSharedJournalIsFound() throws Exception {
+    void acknowledgingAChangeWithAnUnknownOutcomeIsFound() throws Exception {
         find(
                 SeededBug.inCluster()
                         .change(
@@ -139,17 +139,17 @@ class SeededBugsTest {
 
     @Test
     @EnabledIfSystemProperty(named = "casty.depth", matches = "night")
-    void aLeaseThatIsNotCheckedIsFoundWhereAllNodesShareAJournal() throws Exception {
+    void aLeaseThatIsNotCheckedIsFoundWithASharedJournal() throws Exception {
         find(withoutLeases(), Shared.class);
     }
 
     @Test
-    void fencesOfASharedJournalAloneLetNoChangeBeLost() throws Exception {
+    void sharedJournalFencingAlonePreventsLostChanges() throws Exception {
         var judged = withoutLeases().judged(SharedChanges.class, folder);
         Seeds.forEach(SEEDS / 2, seed -> assertThat(judged.apply(seed)).isEmpty());
     }
 
-    /** As on a machine whose clock stands still. */
+    /** Models a machine whose clock has stopped. */
     private static SeededBug withoutLeases() {
         return SeededBug.inCluster()
                 .change(
@@ -161,13 +161,13 @@ class SeededBugsTest {
     private void find(SeededBug bug, Class<? extends LongFunction<String>> judge) throws Exception {
         var judged = bug.judged(judge, folder);
         var failures = new ArrayList<AssertionError>();
-        // The same seeds in every build: a bug that is found only now and then must not fail the build by chance.
+        // Every build uses the same seeds, so that a rarely found bug cannot fail the build at random.
         for (long seed = 0; seed < MAX_SEEDS; seed++) {
             String found;
             try {
                 found = judged.apply(seed);
             } catch (AssertionError e) {
-                failures.add(e); // nobody is answered, say: wrong as well, but no work of the judge
+                failures.add(e); // For example a lack of replies: also wrong, but not a finding of the checker.
                 continue;
             }
             if (!found.isEmpty()) {

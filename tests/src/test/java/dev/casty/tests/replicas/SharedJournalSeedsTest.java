@@ -12,18 +12,18 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 
-/** As {@link ReplicasSeedsTest}, of clusters whose nodes share one journal, in which each of them may go on with each actor. */
+/** Like {@link ReplicasSeedsTest}, for clusters with a shared journal, in which any node can take over any actor. */
 class SharedJournalSeedsTest {
     private static final int SEEDS = Depth.of(2, 6, 800);
 
     @Test
-    void eachAnswerIsExplained() {
+    void historiesAreLinearizable() {
         explain(DisturbedCluster::runWithSharedJournal);
     }
 
     /** The nodes have journals and replicas, but no founders. */
     @Test
-    void eachAnswerIsExplainedWhereADatabaseDecidesWhoOwnsWhat() {
+    void historiesAreLinearizableWithADatabaseAsTheAuthority() {
         explain(DisturbedCluster::runWithAuthority);
     }
 

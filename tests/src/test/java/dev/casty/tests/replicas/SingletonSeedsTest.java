@@ -13,7 +13,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.Test;
 
-/** Singletons in clusters to which all happens that may happen, in virtual time; each seed is another run. */
+/** Randomized simulations of singletons under all kinds of fault. */
 class SingletonSeedsTest {
     private static final int SEEDS = Depth.of(1, 6, 800);
     private static final int NODES = 3;
@@ -21,11 +21,11 @@ class SingletonSeedsTest {
     private static final Duration RECOVERY = Duration.ofSeconds(60);
 
     /**
-     * A sign has the token of a lease that was valid when it was given. So if two ever acted at once, the older one would give a sign after
-     * the younger one.
+     * Each heartbeat carries the token of a lease that was valid at the time. If two instances were ever active at
+     * once, an older token would follow a newer one.
      */
     @Test
-    void twoNeverActAtOnceAndInTheEndThereIsOne() {
+    void twoAreNeverActiveAtOnceAndOneEventuallyRuns() {
         var signs = new LongAdder();
         var owners = new LongAdder();
         Seeds.forEach(SEEDS, seed -> {
@@ -39,7 +39,7 @@ class SingletonSeedsTest {
     }
 
     @Test
-    void twoNeverActAtOnceWhereAllNodesShareAJournal() {
+    void twoAreNeverActiveAtOnceWithASharedJournal() {
         Seeds.forEach(SEEDS, seed -> {
             assertThat(runWithSharedJournal(seed))
                     .as("seed %d", seed)
@@ -48,14 +48,14 @@ class SingletonSeedsTest {
         });
     }
 
-    /** The tokens under which signs were given in the run of a seed, in the order of the signs. */
+    /** Runs a seed and returns the fencing tokens of its heartbeats, in order. */
     static List<Long> run(long seed) {
         Beacon.SIGNS.clear();
         ClusterSimulation.run(seed, NODES, SingletonSeedsTest::play);
         return tokens(seed);
     }
 
-    /** The same where all nodes share a journal. */
+    /** Like {@link #run(long)}, with a shared journal. */
     static List<Long> runWithSharedJournal(long seed) {
         Beacon.SIGNS.clear();
         ClusterSimulation.runWithSharedJournal(seed, NODES, SingletonSeedsTest::play);
@@ -63,7 +63,7 @@ class SingletonSeedsTest {
     }
 
     private static List<Long> tokens(long seed) {
-        // The threads of the run before may have ended later than it did.
+        // Threads of the previous run may have outlived it.
         return Beacon.SIGNS.stream()
                 .filter(each -> each.name().equals(nameOf(seed)))
                 .map(Beacon.Sign::token)

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Actors of which one always runs. */
+/** Cluster singletons, of which exactly one instance runs. */
 class SingletonTest {
     private static final Duration PATIENT = Duration.ofMinutes(1);
     private static final ClusterScope ALWAYS = ClusterScope.singleton();
@@ -37,7 +37,7 @@ class SingletonTest {
         return node.actor("beacon", BeaconRef.spec("beacon").scope(ALWAYS));
     }
 
-    /** Waits for the next sign and returns the node that gave it. */
+    /** Waits for the next heartbeat and returns the node that sent it. */
     private static int awaitSign(ClusterSimulation cluster) {
         int before = Beacon.SIGNS.size();
         eventually(cluster, () -> assertThat(Beacon.SIGNS).hasSizeGreaterThan(before));
@@ -53,7 +53,7 @@ class SingletonTest {
     }
 
     @Test
-    void itBeginsByItselfAndThereIsOne() {
+    void exactlyOneInstanceStartsAutomatically() {
         simulate(cluster -> {
             for (int node = 0; node < 3; node++) {
                 beacon(cluster, node);
@@ -69,7 +69,7 @@ class SingletonTest {
     }
 
     @Test
-    void whenItsNodeIsKilledItBeginsOnAnotherOneByItself() {
+    void itFailsOverAutomaticallyWhenItsNodeIsKilled() {
         simulate(cluster -> {
             beacon(cluster, 0);
             int first = awaitSign(cluster);
@@ -80,7 +80,7 @@ class SingletonTest {
     }
 
     @Test
-    void whenItsNodeLeavesItBeginsOnAnotherOneByItself() {
+    void itMovesAutomaticallyWhenItsNodeLeaves() {
         simulate(cluster -> {
             beacon(cluster, 0);
             int first = awaitSign(cluster);
@@ -91,7 +91,7 @@ class SingletonTest {
     }
 
     @Test
-    void inAMinorityItEndsAndElsewhereItBegins() {
+    void itStopsInAMinorityAndStartsInTheMajority() {
         simulate(cluster -> {
             beacon(cluster, 0);
             int first = awaitSign(cluster);
@@ -110,7 +110,7 @@ class SingletonTest {
     }
 
     @Test
-    void aDurableOneGoesOnWithItsState() {
+    void aDurableSingletonKeepsItsState() {
         simulate(cluster -> {
             var spec = SleeperRef.spec().scope(ALWAYS);
             var refs = nodes(cluster).stream()
@@ -126,7 +126,7 @@ class SingletonTest {
     }
 
     @Test
-    void oneThatHasStoppedBeginsAgain() {
+    void aStoppedSingletonRestarts() {
         simulate(cluster -> {
             var ref = beacon(cluster, 0);
             awaitSign(cluster);
@@ -137,7 +137,7 @@ class SingletonTest {
     }
 
     @Test
-    void oneThatIsDeletedIsGoneUntilItIsSpawnedAnew() {
+    void aDeletedSingletonIsGoneUntilItIsRespawned() {
         simulate(cluster -> {
             var ref = beacon(cluster, 0);
             ref.ask(new Beacon.Delete());
@@ -163,7 +163,7 @@ class SingletonTest {
     }
 
     @Test
-    void spawnedWhereNobodyCanAgreeItBeginsWhenTheyCan() {
+    void aSingletonSpawnedWithoutAQuorumStartsOnceThereIsOne() {
         simulate(cluster -> {
             cluster.isolate(0);
             beacon(cluster.node(0));
@@ -176,7 +176,7 @@ class SingletonTest {
     }
 
     @Test
-    void aNodeThatHasStoodStillAnswersNothingForIt() {
+    void aNodeThatResumesFromAPauseDoesNotReplyForIt() {
         simulate(cluster -> {
             var where = beacon(cluster.node(0)).ask(new Beacon.Where());
             int first = IntStream.range(0, 3)
@@ -201,7 +201,7 @@ class SingletonTest {
     }
 
     @Test
-    void whatWouldMakeTwoOrNoneOfItIsRefused() {
+    void settingsThatAllowZeroOrTwoInstancesAreRejected() {
         for (Runnable each : List.<Runnable>of(
                 () -> ALWAYS.consistency(Consistency.ONE),
                 () -> ALWAYS.passivateAfter(Duration.ofMinutes(1)),

@@ -12,11 +12,14 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Knows how often it has begun and ended, and whether what it was told came in order; and has reasons to stay. */
+/**
+ * Counts its activations and passivations, checks the order of its messages, and can take on work that prevents
+ * passivation.
+ */
 @Actor
 @Durable
 final class Sleeper {
-    /** One after the other, from 0 on. */
+    /** Each sender numbers its notes consecutively from 0. */
     record Note(int sender, long number) {}
 
     record Look() {}
@@ -35,7 +38,7 @@ final class Sleeper {
 
     record Stay(Reason reason) {}
 
-    /** What it stayed for is there. */
+    /** Completes the pending work. */
     record Come() {}
 
     record Self() {}

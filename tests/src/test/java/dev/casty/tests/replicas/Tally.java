@@ -8,13 +8,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** Remembers what was added, in its order. */
+/** A durable list of numbers. */
 @Actor
 @Durable
 final class Tally {
     record Add(long number) {}
 
-    /** Adds, and tells all there is then. */
+    /** Adds a number and replies with all numbers. */
     record AddAndTell(long number) {}
 
     record AddOften(long number, int times) {}

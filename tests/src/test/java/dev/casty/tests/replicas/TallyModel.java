@@ -4,7 +4,7 @@ import dev.casty.testkit.history.Model;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a {@link Tally} does that nothing happens to. */
+/** The sequential specification of a {@link Tally}. */
 final class TallyModel implements Model<List<Long>, Record, List<Long>> {
     @Override
     public List<Long> initial() {
@@ -24,7 +24,7 @@ final class TallyModel implements Model<List<Long>, Record, List<Long>> {
         };
     }
 
-    /** Nothing is ever taken away. */
+    /** The list is append-only. */
     @Override
     public boolean mayAnswer(List<Long> state, Record input, List<Long> answer) {
         return answer.size() >= state.size() && answer.subList(0, state.size()).equals(state);

@@ -4,7 +4,7 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
 
-/** Is made with a text, and has another one. */
+/** Holds one string as a constructor argument and another as state. */
 @Actor
 @Durable
 final class Tome {

@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Replicas that nobody has to agree on: both sides of a partition go on, and meet again. */
+/** With consistency {@code ONE}, both sides of a partition stay available and merge their versions afterwards. */
 class VersionsTest {
     private static final Duration PATIENT = Duration.ofMinutes(1);
     private static final Duration SHORT = Duration.ofSeconds(2);
@@ -67,7 +67,7 @@ class VersionsTest {
     }
 
     @Test
-    void withoutMergingTheLastWriterStaysAndTheLossIsTold() {
+    void withoutMergingTheLastWriterWinsAndTheLossIsReported() {
         ClusterSimulation.run(1, 2, cluster -> {
             var scope = ClusterScope.replicas(2).consistency(Consistency.ONE);
             var events = new CopyOnWriteArrayList<SystemEvent.VersionOverwritten>();
@@ -96,7 +96,7 @@ class VersionsTest {
     }
 
     @Test
-    void whatOneNodeHasAcknowledgedGoesOnElsewhere() {
+    void changesAcknowledgedByOneNodeSurviveFailover() {
         ClusterSimulation.run(1, 3, cluster -> {
             for (int i = 0; i < 20; i++) {
                 counter(cluster.node(0), "counter-" + i).ask(new Counter.Add(i));
@@ -114,7 +114,7 @@ class VersionsTest {
     }
 
     @Test
-    void whatWasWrittenAfterTheOtherSideHasDeletedItStays() {
+    void aWriteAfterADeletionOnTheOtherSideSurvives() {
         ClusterSimulation.run(1, 2, cluster -> {
             var scope = ClusterScope.replicas(2).consistency(Consistency.ONE);
             var refs = IntStream.range(0, 2)
@@ -138,7 +138,10 @@ class VersionsTest {
         });
     }
 
-    /** Adds so many numbers while the other of two nodes is away, and lets that one go on alone. How many it has, and one more. */
+    /**
+     * Adds numbers while the second of two nodes is down, then lets that node continue alone. Returns its count of
+     * numbers after one more is added.
+     */
     private static int missedByAReplica(int times, Duration away) {
         var size = new AtomicInteger();
         ClusterSimulation.run(1, 2, cluster -> {
@@ -161,12 +164,12 @@ class VersionsTest {
     }
 
     @Test
-    void aReplicaThatIsStartedAnewAtOnceGetsWhatItHasMissed() {
+    void anImmediatelyRestartedReplicaCatchesUp() {
         assertThat(missedByAReplica(1, Duration.ZERO)).isEqualTo(4);
     }
 
     @Test
-    void aStateThatIsLargerThanAMessageGoesToReplicasAsWell() {
+    void aStateLargerThanAMessageIsReplicated() {
         assertThat(missedByAReplica(200_000, PATIENT)).isEqualTo(600_001);
     }
 }

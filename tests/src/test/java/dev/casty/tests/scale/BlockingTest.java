@@ -14,10 +14,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A handler that waits holds its actor and nothing else. */
+/** A blocking handler blocks only its own actor. */
 class BlockingTest {
     private static final int BLOCKED = 10_000;
-    /** What is promised is 100 ms on a quiet machine, and that figure is printed. Who is delayed by those who wait is delayed until the end. */
+    /**
+     * The target is 100 ms on an idle machine, and the measured latency is printed. The timeout can be generous,
+     * because an ask that is starved by blocked handlers stays starved until the test ends.
+     */
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private ActorSystem system;
@@ -40,7 +43,7 @@ class BlockingTest {
     }
 
     @Test
-    void tenThousandSleepersDelayNobody() throws InterruptedException {
+    void tenThousandBlockedHandlersDelayNoOtherActor() throws InterruptedException {
         var begun = new CountDownLatch(BLOCKED);
         var other = system.actor(WaiterRef.spec());
         long before = System.nanoTime();
@@ -57,7 +60,7 @@ class BlockingTest {
     }
 
     @Test
-    void thousandsThatAskASleeperDelayNobody() throws InterruptedException {
+    void thousandsOfBlockedAsksDelayNoOtherActor() throws InterruptedException {
         int askers = BLOCKED / 2;
         var begun = new CountDownLatch(askers);
         var other = system.actor(WaiterRef.spec());
@@ -73,8 +76,9 @@ class BlockingTest {
     }
 
     @Test
-    void whoWaitsOnAMonitorOrAQueueDelaysNobody() throws InterruptedException {
-        // Before JDK 24 a wait inside synchronized holds a core, which is said in the log: fewer than there are cores.
+    void waitingOnAMonitorOrAQueueDelaysNoOtherActor() throws InterruptedException {
+        // Before JDK 24, waiting inside synchronized pins a carrier thread (which is logged), so use fewer monitors
+        // than cores.
         int monitors = Runtime.version().feature() >= 24 ? 200 : 1;
         var begun = new CountDownLatch(monitors + 200);
         var monitor = new Object();
@@ -98,7 +102,7 @@ class BlockingTest {
     }
 
     @Test
-    void whoComputesForLongDoesNotHoldWhatWaitsBehindIt() {
+    void aLongComputationDoesNotBlockOtherActors() {
         var computer = system.actor(WaiterRef.spec());
         var other = system.actor(WaiterRef.spec());
         var busy = computer.askAsync(new Waiter.Compute(300));

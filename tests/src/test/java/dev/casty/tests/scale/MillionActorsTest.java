@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
-/** Runs in a JVM of 1 GiB, as all tests of this module. */
+/** Runs with a heap of 1 GiB, like all tests of this module. */
 @Slow
 class MillionActorsTest {
     private static final int ACTORS = 1_000_000;

@@ -5,17 +5,17 @@ import dev.casty.annotation.On;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 
-/** Waits in its handler, in the ways in which handlers wait. */
+/** Blocks in its handlers in various ways. */
 @Actor
 final class Waiter {
     record Sleep(CountDownLatch until, CountDownLatch begun) {}
 
-    /** As a driver does that waits for its database: on a monitor. */
+    /** Waits on a monitor, like a database driver. */
     record WaitOn(Object monitor, CountDownLatch begun) {}
 
     record Take(BlockingQueue<String> queue, CountDownLatch begun) {}
 
-    /** Asks another, who answers late. */
+    /** Asks another actor that replies late. */
     record AskOther(WaiterRef other, CountDownLatch until, CountDownLatch begun) {}
 
     record Compute(long millis) {}

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Sends to and asks laborers, in every way there is. */
+/** Sends messages and all kinds of asks to laborers. */
 @Actor
 final class Client {
     record Step(int left) {}
@@ -52,7 +52,7 @@ final class Client {
     }
 
     private void approach(LaborerRef laborer, ClientContext ctx) {
-        // The ref is one incarnation's: two of the same path are two receivers.
+        // A ref identifies one incarnation, so two refs with the same path are different receivers.
         var key = ledger.send(name, laborer + "@" + System.identityHashCode(laborer.target()));
         var kind = kind();
         switch (random.nextInt(5)) {

@@ -11,7 +11,7 @@ import dev.casty.annotation.PostRestart;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** The parent of the laborers; watches them and spawns those anew who are gone for good. */
+/** The parent of the laborers, which watches them and respawns those that terminate. */
 @Actor
 final class Foreman {
     /** The refs of all laborers, in the order of their names. */

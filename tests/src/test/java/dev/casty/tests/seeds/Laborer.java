@@ -9,13 +9,13 @@ import dev.casty.annotation.PostRestart;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
-/** Does, fails at, puts aside and answers work, and notes all of it. */
+/** Handles, fails, stashes and answers work, and records all of it in the ledger. */
 @Actor
 final class Laborer {
     enum Kind {
         DO,
         FAIL,
-        /** Puts the message aside and then fails at it all the same. */
+        /** Stashes the message and then throws. */
         STASH_AND_FAIL,
         CLOSE,
         OPEN,
@@ -127,7 +127,7 @@ final class Laborer {
             return;
         }
         if (closed) {
-            // Even the one that opens waits behind those that were put aside before it.
+            // Even the message that reopens the actor queues behind those that were stashed earlier.
             closed = false;
             ctx.stash();
             ctx.unstashAll();

@@ -5,9 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What was sent and what became of it. Not for several threads: in a simulation only one runs at a time. */
+/** Records each message and its outcome. Not thread-safe, because a simulation runs only one thread at a time. */
 final class Ledger {
-    /** A message, by who sent it to whom and as his how-manieth. */
+    /** Identifies a message by its sender, receiver and sequence number. */
     record Key(String sender, String receiver, int number) {}
 
     private final Map<Key, List<String>> outcomes = new LinkedHashMap<>();
@@ -23,7 +23,7 @@ final class Ledger {
         return key;
     }
 
-    /** The handler of a message has begun. */
+    /** Records that the handler of a message has started. */
     void handled(Key key) {
         outcome(key, "handled");
         var pair = key.sender() + " to " + key.receiver();
@@ -33,7 +33,7 @@ final class Ledger {
         }
     }
 
-    /** The message was told to be lost. */
+    /** Records that a message became a dead letter. */
     void dead(Key key) {
         outcome(key, "dead");
     }
@@ -42,7 +42,7 @@ final class Ledger {
         unanswered.add(key);
     }
 
-    /** The asker was told, for good or bad. An ask that was refused is accounted for by that. */
+    /** Records the reply to an ask, or its failure. A rejection counts as the outcome of the message. */
     void answered(Key key, boolean refused) {
         if (!unanswered.remove(key)) {
             violation("answered twice: " + key);
@@ -70,7 +70,7 @@ final class Ledger {
                 .count();
     }
 
-    /** All that must not be: empty if every message was handled once or told to be lost. */
+    /** Returns the violations, which are empty if every message was handled once or reported as lost. */
     List<String> findings() {
         var found = new ArrayList<>(violations);
         outcomes.forEach((key, what) -> {

@@ -16,8 +16,8 @@ import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.Test;
 
 /**
- * Supervision, asks of all kinds, stash, timers, watches and stops, all at once and in every order that a seed comes upon:
- * each message is handled once, in the order sent, or somebody is told that it was not.
+ * Combines supervision, all kinds of ask, stashing, timers, watches and stops in randomized schedules. Each message
+ * must be handled once and in order, or be reported as unhandled.
  */
 class SeedsTest {
     private static final long SEEDS = Depth.of(125, 500, 50_000);

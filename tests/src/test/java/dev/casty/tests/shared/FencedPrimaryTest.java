@@ -17,14 +17,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The journal itself keeps a former owner from writing, whatever that one believes. */
+/** The journal rejects the writes of a former owner, even if that owner hasn't noticed the change. */
 class FencedPrimaryTest {
     private static final ReplicaName CART = ReplicaName.ofShared("cart");
 
     private final SharedMemoryJournal journal = new SharedMemoryJournal();
     private final List<String> outcomes = new ArrayList<>();
 
-    /** Does all at once. */
+    /** Runs each task immediately. */
     private static final class DirectLoop implements Loop {
         @Override
         public void execute(Runnable task) {
@@ -86,7 +86,7 @@ class FencedPrimaryTest {
     }
 
     @Test
-    void aFormerOwnerThatHasHeardOfNothingCanNotWrite() {
+    void anUnawareFormerOwnerCannotWrite() {
         var former = begin(1);
         append(former, 1);
         var next = begin(2);
@@ -98,7 +98,7 @@ class FencedPrimaryTest {
     }
 
     @Test
-    void anOwnerWhoseEpochIsOlderThanTheJournalsIsTold() {
+    void anOwnerWithAnOutdatedEpochIsNotified() {
         begin(5);
 
         assertThat(begin(3).isOpen()).isFalse();

@@ -7,7 +7,7 @@ import dev.casty.cluster.ClusterSystem;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Remembers what was booked. */
+/** A durable list of booked amounts. */
 @Actor
 @Durable
 final class Ledger {

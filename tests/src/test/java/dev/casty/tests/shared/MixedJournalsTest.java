@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** Nodes with different kinds of journals would have two actors of one name. */
 class MixedJournalsTest {
     @Test
-    void aNodeWithAnotherKindOfJournalLeavesAgainAndSaysWhy() {
+    void aNodeWithAnotherKindOfJournalFailsToStartWithTheReason() {
         try (var node = ClusterSystem.start(
                 PatientCluster.config().journal(new SharedMemoryJournal()).build())) {
             var other = PatientCluster.config()

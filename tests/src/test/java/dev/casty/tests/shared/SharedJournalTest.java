@@ -39,7 +39,7 @@ class SharedJournalTest {
     }
 
     @Test
-    void anotherNodeGoesOnWhenTheActorsNodeIsKilled() {
+    void anotherNodeTakesOverWhenTheActorsNodeIsKilled() {
         ClusterSimulation.runWithSharedJournal(1, NODES, cluster -> {
             ledger(cluster, 0).ask(new Ledger.Book(7));
             long token = ledger(cluster, 0).ask(new Ledger.Token());
@@ -55,7 +55,7 @@ class SharedJournalTest {
     }
 
     @Test
-    void allGoesOnWhenEachNodeWasKilledAndBeginsAnew() {
+    void stateSurvivesKillingAndRestartingAllNodes() {
         ClusterSimulation.runWithSharedJournal(2, NODES, cluster -> {
             ledger(cluster, 0).ask(new Ledger.Book(7));
             IntStream.range(0, NODES).forEach(cluster::kill);
@@ -67,7 +67,7 @@ class SharedJournalTest {
     }
 
     @Test
-    void theLastNodeThatLeavesKeepsNobodyWaiting() {
+    void theLastNodeToLeaveDoesNotDelayTheNextStart() {
         ClusterSimulation.runWithSharedJournal(3, 1, cluster -> {
             ledger(cluster, 0).ask(new Ledger.Book(7));
             cluster.leave(0);
@@ -104,7 +104,7 @@ class SharedJournalTest {
     }
 
     @Test
-    void anActorOfOneNodeHasNoPlaceInTheJournalOfAll() {
+    void localAndPinnedDurableActorsAreRejected() {
         ClusterSimulation.runWithSharedJournal(6, 1, cluster -> {
             var node = cluster.node(0);
             assertThatThrownBy(() -> node.actor("ledger", LedgerRef.spec()))
@@ -118,7 +118,7 @@ class SharedJournalTest {
     }
 
     @Test
-    void whileTheJournalIsAwayNothingIsLostAndAfterwardsAllGoesOn() {
+    void theClusterRecoversFromAJournalOutageWithoutLoss() {
         ClusterSimulation.runWithSharedJournal(7, NODES, cluster -> {
             ledger(cluster, 0).ask(new Ledger.Book(7));
             cluster.stopJournal(true);

@@ -12,15 +12,15 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** A program of the operating system, run to its end. */
+/** Runs an operating system command to completion. */
 final class Command {
     private static final long PATIENCE_SECONDS = 30;
-    /** Where programs for root are, which not every PATH names. */
+    /** The directories of administrative commands, which are not on every PATH. */
     private static final String OF_ROOT = "/usr/sbin:/sbin";
 
     private Command() {}
 
-    /** Where a program is. */
+    /** Returns the path of an executable. */
     static Optional<String> find(String program) {
         var path = Optional.ofNullable(System.getenv("PATH")).orElse("") + File.pathSeparator + OF_ROOT;
         return Stream.of(path.split(File.pathSeparator))
@@ -30,15 +30,15 @@ final class Command {
                 .findFirst();
     }
 
-    /** Runs a program, given as one text; its words have no spaces. */
+    /** Runs a command line whose arguments contain no spaces. */
     static void run(String command) {
         feed("", List.of(command.split(" ")));
     }
 
     /**
-     * Runs a program that reads this.
+     * Runs a command with the given standard input.
      *
-     * @throws IllegalStateException with what it has said, if it fails
+     * @throws IllegalStateException with the command's output, if it fails
      */
     static void feed(String input, List<String> command) {
         var words = new ArrayList<>(command);

@@ -4,32 +4,32 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * What is wrong with a network. Immutable.
+ * The current faults of a network. Immutable.
  *
- * @param lossPercent how many packets get lost where they arrive, 0 to 100
- * @param cuts on which ways nothing gets through
+ * @param lossPercent the percentage of incoming packets that are dropped, 0 to 100
+ * @param cuts the directed links that drop all packets
  */
 public record Conditions(int lossPercent, Set<Way> cuts) {
-    /** Nothing is. */
+    /** A network without faults. */
     public static final Conditions GOOD = new Conditions(0, Set.of());
 
     public Conditions {
         cuts = Set.copyOf(cuts);
     }
 
-    /** With this loss in place of that before. */
+    /** Returns a copy with the given packet loss. */
     Conditions withLoss(int percent) {
         return new Conditions(percent, cuts);
     }
 
-    /** With these cuts as well. */
+    /** Returns a copy with these additional cuts. */
     Conditions cut(Set<Way> more) {
         var all = new LinkedHashSet<>(cuts);
         all.addAll(more);
         return new Conditions(lossPercent, all);
     }
 
-    /** Without these cuts. */
+    /** Returns a copy without these cuts. */
     Conditions mend(Set<Way> fewer) {
         var rest = new LinkedHashSet<>(cuts);
         rest.removeAll(fewer);

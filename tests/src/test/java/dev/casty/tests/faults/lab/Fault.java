@@ -2,18 +2,18 @@ package dev.casty.tests.faults.lab;
 
 import java.util.Set;
 
-/** Something that goes wrong, and is over after a while. */
+/** A temporary fault of a process or the network. */
 public sealed interface Fault {
-    /** Lets it go wrong. */
+    /** Injects the fault. */
     void begin(Site site);
 
-    /** Ends it. */
+    /** Ends the fault. */
     void end(Site site);
 
     /**
-     * Packets get lost.
+     * Drops random packets.
      *
-     * @param percent how many of a hundred
+     * @param percent the percentage to drop
      */
     record Loss(int percent) implements Fault {
         @Override
@@ -28,9 +28,9 @@ public sealed interface Fault {
     }
 
     /**
-     * Some don't hear some.
+     * Partitions the network.
      *
-     * @param ways on which nothing gets through
+     * @param ways the directed links that drop all packets
      */
     record Cut(Set<Way> ways) implements Fault {
         @Override
@@ -43,21 +43,21 @@ public sealed interface Fault {
             site.change(site.conditions().mend(ways));
         }
 
-        /** Whether somebody hears one who does not hear it. */
+        /** Whether some link is cut in one direction only. */
         public boolean isOneWay() {
             return !ways.stream().allMatch(each -> ways.contains(new Way(each.to(), each.from())));
         }
 
-        /** Whether two hosts can talk: TCP needs both ways. */
+        /** Whether two hosts can communicate, for which TCP needs both directions. */
         public boolean joins(int one, int other) {
             return !ways.contains(new Way(one, other)) && !ways.contains(new Way(other, one));
         }
     }
 
     /**
-     * A process stands still (SIGSTOP), and goes on (SIGCONT).
+     * Suspends a process (SIGSTOP) and later resumes it (SIGCONT).
      *
-     * @param node on which host
+     * @param node the number of its host
      */
     record Pause(int node) implements Fault {
         @Override
@@ -72,9 +72,9 @@ public sealed interface Fault {
     }
 
     /**
-     * A process is killed (SIGKILL), and another one takes its place, at the same address.
+     * Kills a process (SIGKILL) and later starts a replacement at the same address.
      *
-     * @param node on which host
+     * @param node the number of its host
      */
     record Kill(int node) implements Fault {
         @Override

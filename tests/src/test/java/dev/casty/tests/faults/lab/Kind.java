@@ -5,23 +5,23 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
-/** What faults there are. */
+/** The kinds of fault. */
 public enum Kind {
-    /** 5 % of all packets. */
+    /** 5% of all packets are dropped. */
     LOSS(true),
-    /** One host does not hear another one. */
+    /** One link is cut in one direction. */
     ONE_WAY(true),
-    /** One host and up to half of the others don't hear each other. */
+    /** One host is partitioned from up to half of the others. */
     PARTIAL(true),
-    /** One host hears nobody. */
+    /** One host receives no packets. */
     DEAF(true),
-    /** Nobody hears one host. */
+    /** All packets from one host are dropped. */
     MUTE(true),
-    /** Two groups don't hear each other. */
+    /** The hosts are partitioned into two groups. */
     SPLIT(true),
-    /** A process stands still. */
+    /** A process is suspended. */
     PAUSE(false),
-    /** A process is killed, and started anew. */
+    /** A process is killed and restarted. */
     KILL(false);
 
     static final int LOSS_PERCENT = 5;
@@ -32,12 +32,12 @@ public enum Kind {
         this.ofPackets = ofPackets;
     }
 
-    /** Whether it needs a network that can be spoiled. */
+    /** Whether this kind needs a lab that can drop packets. */
     public boolean isOfPackets() {
         return ofPackets;
     }
 
-    /** One of this kind, among at least three hosts. */
+    /** Returns a random fault of this kind for at least three hosts. */
     Fault by(SplittableRandom random, int hosts) {
         int one = random.nextInt(hosts);
         int other = (one + 1 + random.nextInt(hosts - 1)) % hosts;
@@ -53,7 +53,7 @@ public enum Kind {
         };
     }
 
-    /** Between one and those from another one on, as many as half of the rest. */
+    /** Returns the links between one host and half of the others, starting at {@code first}. */
     private static Set<Way> partial(int one, int first, int hosts) {
         var ways = new LinkedHashSet<Way>();
         for (int i = 0, next = first; i < (hosts - 1) / 2; next = (next + 1) % hosts) {
@@ -79,7 +79,7 @@ public enum Kind {
         return ways;
     }
 
-    /** One here, another one there, the rest by chance. */
+    /** Puts the two given hosts on opposite sides, and assigns the rest randomly. */
     private static Set<Way> split(SplittableRandom random, int one, int other, int hosts) {
         var here = new LinkedHashSet<Integer>();
         for (int each = 0; each < hosts; each++) {

@@ -2,12 +2,12 @@ package dev.casty.tests.faults.lab;
 
 import java.util.List;
 
-/** Hosts, numbered from 0, and the network between them. */
+/** A set of hosts, numbered from 0, and the network between them. */
 public interface Lab extends AutoCloseable {
     /**
-     * Namespaces of the network where they can be had, else the loopback address.
+     * Uses network namespaces if they are available, and loopback addresses otherwise.
      *
-     * @param hosts how many, 1 to 100
+     * @param hosts the number of hosts, 1 to 100
      */
     static Lab open(int hosts) {
         try {
@@ -17,7 +17,7 @@ public interface Lab extends AutoCloseable {
         }
     }
 
-    /** The loopback address. */
+    /** Returns a lab that uses loopback addresses. */
     static Lab loopback() {
         return new LoopbackLab("so it was asked for");
     }
@@ -25,16 +25,16 @@ public interface Lab extends AutoCloseable {
     /** The address of a host. */
     String host(int number);
 
-    /** What stands before a command that is to run on a host. */
+    /** Returns the prefix that runs a command on a host. */
     List<String> launcher(int number);
 
-    /** Whether {@link #apply} can do anything: packets can be lost. */
+    /** Whether {@link #apply} can drop packets. */
     boolean losesPackets();
 
-    /** Makes the network so; replaces what was before. */
+    /** Replaces the current network conditions. */
     void apply(Conditions conditions);
 
-    /** Removes all of it. Any number of times. */
+    /** Removes the hosts and the network. Idempotent. */
     @Override
     void close();
 }

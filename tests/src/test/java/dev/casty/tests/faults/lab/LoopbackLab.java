@@ -3,12 +3,14 @@ package dev.casty.tests.faults.lab;
 import java.util.List;
 import java.util.Objects;
 
-/** Hosts that are but addresses of the loopback, whose network can't be spoiled without spoiling it for others. */
+/**
+ * A lab whose hosts are loopback addresses. It cannot inject network faults, because they would affect other processes.
+ */
 final class LoopbackLab implements Lab {
     private static final int ADDRESSES = 250;
 
     private final String why;
-    /** So that two that run at the same time don't meet. */
+    /** Depends on the process id, so that concurrent runs don't collide. */
     private final String prefix;
 
     LoopbackLab(String why) {
@@ -41,7 +43,7 @@ final class LoopbackLab implements Lab {
 
     @Override
     public void close() {
-        // There is nothing.
+        // Nothing to release.
     }
 
     @Override

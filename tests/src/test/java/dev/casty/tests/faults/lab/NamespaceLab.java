@@ -6,8 +6,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
 /**
- * Hosts that are network namespaces of Linux, each with one interface, joined by a bridge in a namespace of its own, so that
- * nothing of the machine's own network is touched. What is wrong with the network nftables does, where packets arrive.
+ * A lab whose hosts are Linux network namespaces with one interface each. The bridge between them has its own
+ * namespace, so the machine's network is untouched. Faults are nftables rules on incoming packets.
  */
 final class NamespaceLab implements Lab {
     private static final String NETWORK = "10.77.0.";
@@ -20,9 +20,9 @@ final class NamespaceLab implements Lab {
     private boolean closed;
 
     /**
-     * Makes it.
+     * Creates the namespaces.
      *
-     * @throws IllegalStateException that says what is missing
+     * @throws IllegalStateException if a prerequisite is missing, which the message names
      */
     NamespaceLab(int hosts) {
         this.hosts = hosts;
@@ -96,7 +96,7 @@ final class NamespaceLab implements Lab {
     }
 
     /**
-     * What happens to packets that arrive at a host, in place of what did:
+     * Returns the rules that replace a host's filter for incoming packets:
      *
      * <pre>
      * table ip faults

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A JVM on a host of a lab, which writes what it has to say into a file, line by line, and reads what it is to do. It should end
- * when there is nothing more to read, so that none is left behind.
+ * A JVM on a host of a lab, which logs lines to a file and reads commands from standard input. It should exit at the
+ * end of its input, so that no process is left behind.
  */
 public final class NodeProcess implements AutoCloseable {
     private static final long PATIENCE_SECONDS = 40;
@@ -60,12 +60,12 @@ public final class NodeProcess implements AutoCloseable {
         return number;
     }
 
-    /** Gives it a line to read. */
+    /** Writes a line to the process's standard input. */
     public void say(String line) {
         input.println(line);
     }
 
-    /** The lines that it has written since this was called last; one that is not whole comes the next time. */
+    /** Returns the lines written since the previous call. An incomplete line is held back until it is complete. */
     List<String> newLines() {
         var lines = new ArrayList<String>();
         try {
@@ -84,7 +84,7 @@ public final class NodeProcess implements AutoCloseable {
         return lines;
     }
 
-    /** Throws if it has ended by itself. */
+    /** Throws if the process has exited unexpectedly. */
     void requireAlive() {
         if (!process.isAlive()) {
             throw new IllegalStateException("node " + number + " has ended by itself, with " + process.exitValue());
@@ -103,7 +103,7 @@ public final class NodeProcess implements AutoCloseable {
         Command.run("kill -" + name + " " + process.pid());
     }
 
-    /** As {@code kill -9} does. Returns when it is gone. */
+    /** Kills the process like {@code kill -9} and waits for it to exit. */
     void kill() {
         process.destroyForcibly();
         await();
@@ -118,7 +118,7 @@ public final class NodeProcess implements AutoCloseable {
         }
     }
 
-    /** Lets it end, and kills it if it does not. */
+    /** Asks the process to exit, and kills it if it doesn't. */
     @Override
     public void close() {
         if (process.isAlive()) {

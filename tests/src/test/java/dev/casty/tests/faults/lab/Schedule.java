@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
 
-/** Which faults happen, in which order: as a seed decides, each kind as often as the others. Endless. */
+/** Generates an endless sequence of faults from a seed, with all kinds equally frequent. */
 public final class Schedule {
     private static final double LONGEST_SECONDS = 60;
-    /** With one in so many of the other faults, packets get lost, too. */
+    /** On average, one in this many other faults is combined with packet loss. */
     private static final int LOSSY = 3;
 
     private final SplittableRandom random;
@@ -21,11 +21,11 @@ public final class Schedule {
     private final List<Kind> next = new ArrayList<>();
 
     /**
-     * A schedule from its beginning.
+     * Creates a schedule.
      *
-     * @param hosts how many there are, at least 3
-     * @param kinds of which faults
-     * @param suspicion how long a node is suspected before it is taken for gone, so that pauses and cuts are shorter and longer
+     * @param hosts the number of hosts, at least 3
+     * @param kinds the kinds of fault to generate
+     * @param suspicion the suspicion timeout, around which the durations of pauses and partitions are chosen
      */
     public Schedule(long seed, int hosts, Collection<Kind> kinds, Duration suspicion) {
         random = new SplittableRandom(seed);
@@ -34,7 +34,6 @@ public final class Schedule {
         suspicionSeconds = suspicion.toMillis() / 1000.0;
     }
 
-    /** The next one. */
     public Step next() {
         if (next.isEmpty()) {
             next.addAll(kinds);
@@ -51,7 +50,7 @@ public final class Schedule {
     private Duration hold(Kind kind) {
         double seconds = switch (kind) {
             case LOSS -> random.nextDouble(10, 30);
-            // As many short ones as long ones.
+            // Log-uniform, so that short pauses are as frequent as long ones.
             case PAUSE -> Math.exp(random.nextDouble(Math.log(0.2 * suspicionSeconds), Math.log(LONGEST_SECONDS)));
             case KILL -> random.nextDouble(15);
             default -> random.nextDouble(suspicionSeconds, 2 * suspicionSeconds + 25);

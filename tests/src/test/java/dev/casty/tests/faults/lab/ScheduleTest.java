@@ -23,7 +23,7 @@ class ScheduleTest {
     }
 
     @Test
-    void eachKindComesAsOftenAsTheOthers() {
+    void allKindsAreEquallyFrequent() {
         for (int round = 0; round < 10; round++) {
             var kinds = EnumSet.noneOf(Kind.class);
             steps(7, 3, (round + 1) * ALL.size()).subList(round * ALL.size(), (round + 1) * ALL.size()).stream()
@@ -34,7 +34,7 @@ class ScheduleTest {
     }
 
     @Test
-    void whatIsCutIsWhatItsKindSays() {
+    void theCutLinksMatchTheKindOfFault() {
         for (int hosts : List.of(3, 4, 5)) {
             for (var step : steps(hosts, hosts, 400)) {
                 if (step.fault() instanceof Fault.Cut cut) {
@@ -52,7 +52,7 @@ class ScheduleTest {
     }
 
     @Test
-    void conditionsArePutTogetherAndTakenApart() {
+    void conditionsCanBeCombinedAndRemoved() {
         var one = Set.of(new Way(0, 1));
         var other = Set.of(new Way(1, 2));
 

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * A lab with a process on each host: what faults happen to. What the processes write is passed on when {@link #listen} is called. For
- * one thread.
+ * Runs a process on each host of a lab and applies faults to them. {@link #listen} passes their output to the listener.
+ * Not thread-safe.
  */
 public final class Site implements AutoCloseable {
     private final Lab lab;
@@ -22,45 +22,44 @@ public final class Site implements AutoCloseable {
     private Conditions conditions = Conditions.GOOD;
     private boolean over;
 
-    /** What processes run. */
+    /** The program that the processes run. */
     public interface Program {
-        /** The class with a {@code main}. */
+        /** Returns the main class. */
         Class<?> main();
 
-        /** Where the next process finds that class, and Casty. */
+        /** Returns the class path for the next process. */
         default String classPath() {
             return System.getProperty("java.class.path");
         }
 
         /**
-         * What it is given.
+         * Returns the command-line arguments.
          *
-         * @param process its name, see {@link #nameOf}
-         * @param number its host
+         * @param process the process name, see {@link #nameOf}
+         * @param number the number of its host
          */
         List<String> arguments(String process, int number);
     }
 
-    /** Who is told what happens. */
+    /** A callback for the output and the faults of processes. */
     public interface Listener {
         /** A process has written a line. */
         void wrote(String process, String line);
 
-        /** Something was done to a process, and is over. */
+        /** A pause or kill of a process has ended. */
         void happened(Incident incident);
     }
 
     /**
-     * Something that was done to a process. Times are those of {@code System.nanoTime}, which is the same for all processes of a
-     * machine.
+     * A pause or kill of a process. Times are from {@code System.nanoTime}, which all processes on a machine share.
      *
-     * @param process its name
-     * @param killed whether it was killed; else it was paused
-     * @param from when that began
-     * @param to when it was over; of one that was killed, when it was gone
+     * @param process the process name
+     * @param killed true if it was killed, false if it was paused
+     * @param from the start of the fault
+     * @param to the end of the pause, or the time at which the killed process had exited
      */
     public record Incident(String process, boolean killed, long from, long to) {
-        /** For how long a process stood still within a time. */
+        /** Returns how long a process was paused within the given interval. */
         public static long pausedNanos(List<Incident> incidents, String process, long from, long to) {
             return incidents.stream()
                     .filter(each -> each.process().equals(process) && !each.killed())
@@ -70,9 +69,9 @@ public final class Site implements AutoCloseable {
     }
 
     /**
-     * One where nothing runs yet.
+     * Creates a site without starting any process.
      *
-     * @param logs an existing directory, for what the processes write
+     * @param logs an existing directory for the output of the processes
      */
     public Site(Lab lab, Path logs, Program program, Listener listener) {
         this.lab = lab;
@@ -82,12 +81,12 @@ public final class Site implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(hook);
     }
 
-    /** The process that runs on a host now, such as {@code n2.1}: the first one of host 2. */
+    /** Returns the name of a host's current process, such as {@code n2.1} for the first process on host 2. */
     public String nameOf(int number) {
         return "n" + number + "." + runs.get(number);
     }
 
-    /** Starts a process on a host: the first one, or one in place of one that was killed. */
+    /** Starts a host's first process, or a replacement for one that was killed. */
     public synchronized void start(int number) {
         if (over) {
             throw new IllegalStateException("this program is about to end");
@@ -99,7 +98,7 @@ public final class Site implements AutoCloseable {
                 NodeProcess.start(lab, number, logs.resolve(name + ".log"), program, program.arguments(name, number)));
     }
 
-    /** Lets a process end in order, and returns when it has; one that takes long is killed. */
+    /** Stops a process gracefully and waits for it to exit. Kills it if that takes too long. */
     public void stop(int number) {
         var process = of(number);
         var name = nameOf(number);
@@ -108,12 +107,12 @@ public final class Site implements AutoCloseable {
         running.remove(number);
     }
 
-    /** Gives all processes a line to read. */
+    /** Writes a line to the standard input of all processes. */
     public void say(String line) {
         running.values().forEach(each -> each.say(line));
     }
 
-    /** Passes on what has been written. Throws if a process has ended by itself. */
+    /** Passes new output to the listener. Throws if a process has exited unexpectedly. */
     public void listen() {
         for (var process : running.values()) {
             var name = nameOf(process.number());
@@ -122,7 +121,7 @@ public final class Site implements AutoCloseable {
         }
     }
 
-    /** The hosts on which a process runs, or is paused. */
+    /** Returns the hosts that have a running or paused process. */
     public List<Integer> running() {
         return List.copyOf(running.keySet());
     }
@@ -169,9 +168,9 @@ public final class Site implements AutoCloseable {
         return process;
     }
 
-    // ---- its end
+    // ---- shutdown
 
-    /** Ends all processes, and closes the lab. */
+    /** Stops all processes and closes the lab. */
     @Override
     public void close() {
         running.values().parallelStream().forEach(NodeProcess::close);
@@ -179,7 +178,7 @@ public final class Site implements AutoCloseable {
         lab.close();
     }
 
-    /** The same in a hurry, when the JVM is told to end. */
+    /** Kills all processes and closes the lab, when the JVM shuts down. */
     private synchronized void end() {
         over = true;
         running.values().forEach(NodeProcess::kill);

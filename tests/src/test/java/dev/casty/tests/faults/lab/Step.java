@@ -3,17 +3,17 @@ package dev.casty.tests.faults.lab;
 import java.time.Duration;
 
 /**
- * A fault and how long it lasts.
+ * A fault and its duration.
  *
- * @param kind of what kind it is
- * @param fault what goes wrong
- * @param hold how long
- * @param lossy whether packets get lost all the while, too
+ * @param kind the kind of fault
+ * @param fault the fault to inject
+ * @param hold its duration
+ * @param lossy whether packets are dropped at the same time
  */
 public record Step(Kind kind, Fault fault, Duration hold, boolean lossy) {
     private static final Fault LOSS = new Fault.Loss(Kind.LOSS_PERCENT);
 
-    /** Lets it go wrong. */
+    /** Injects the fault. */
     public void begin(Site site) {
         if (lossy) {
             LOSS.begin(site);
@@ -21,7 +21,7 @@ public record Step(Kind kind, Fault fault, Duration hold, boolean lossy) {
         fault.begin(site);
     }
 
-    /** Ends it. */
+    /** Ends the fault. */
     public void end(Site site) {
         fault.end(site);
         if (lossy) {

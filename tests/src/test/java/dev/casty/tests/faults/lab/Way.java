@@ -1,10 +1,10 @@
 package dev.casty.tests.faults.lab;
 
 /**
- * From one host to another.
+ * A directed link between two hosts.
  *
- * @param from the number of the one that sends
- * @param to the number of the one that should hear it
+ * @param from the number of the sending host
+ * @param to the number of the receiving host
  */
 public record Way(int from, int to) {
     @Override

@@ -1,4 +1,4 @@
-/** Processes on hosts of their own, and what can go wrong with them and the network between them, as a seed decides. */
+/** Runs processes on separate hosts, and injects process and network faults according to a seed. */
 @NullMarked
 package dev.casty.tests.faults.lab;
 

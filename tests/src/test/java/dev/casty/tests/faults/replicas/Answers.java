@@ -18,31 +18,34 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
-/** What the clients of all processes were answered. What they had not been when their process was killed is not known. */
+/**
+ * Collects the operations of the clients of all processes. An operation that was pending when its process was killed
+ * has an unknown outcome.
+ */
 final class Answers implements Site.Listener {
-    /** How long an ask takes at most, where processes share few cores. */
+    /** The maximum duration of an ask when the processes share few cores. */
     private static final Duration LONGEST = Duration.ofSeconds(8);
 
-    /** A handler that takes long has not ended well: how often. */
+    /** The outcome under which failed asks to a slow handler are counted. */
     static final String WORK_LOST = "work lost";
 
     private static final String ANSWERED = "answered";
 
-    /** By their ids, in the order in which they were heard of. */
+    /** The operations by id, in the order in which they were logged. */
     private final Map<String, Operation<Record, List<String>>> operations = new LinkedHashMap<>();
 
     private final List<Incident> incidents = new ArrayList<>();
     private final Set<String> ready = new HashSet<>();
     private final Set<String> left = new HashSet<>();
     private final Map<String, Integer> quiet = new HashMap<>();
-    /** When the newest thing was asked that a process was answered. */
+    /** The start time of the latest answered ask, per process. */
     private final Map<String, Long> served = new HashMap<>();
 
-    /** Since when each client waits for its next answer. */
+    /** The time since which each client has been waiting for a reply. */
     private final Map<String, Long> waiting = new HashMap<>();
 
     private final Map<String, Integer> outcomes = new TreeMap<>();
-    /** How long clients had to wait for an answer at most, in milliseconds, by process. */
+    /** The longest wait for a reply in milliseconds, per process. */
     private final Map<String, Long> longest = new TreeMap<>();
 
     private final List<String> violations = new ArrayList<>();
@@ -76,12 +79,12 @@ final class Answers implements Site.Listener {
             }
             case Client.GAVE_UP -> count(Client.GAVE_UP);
             default -> {
-                // A line of the process's own log.
+                // An ordinary log line of the process.
             }
         }
     }
 
-    /** Also when it had to ask again for it. */
+    /** Records a client's wait for a reply, including retries. */
     private void waited(String process, List<String> words) {
         var since = waiting.remove(clientOf(words.get(2)));
         if (since != null) {
@@ -127,13 +130,13 @@ final class Answers implements Site.Listener {
         return ended;
     }
 
-    // ---- what is so now
+    // ---- current state
 
     boolean isReady(String process) {
         return ready.contains(process);
     }
 
-    /** Whether a process has left in order. */
+    /** Whether a process has left gracefully. */
     boolean hasLeft(String process) {
         return left.contains(process);
     }
@@ -142,12 +145,12 @@ final class Answers implements Site.Listener {
         return quiet.getOrDefault(process, 0) == round;
     }
 
-    /** Whether a process was answered something that it has asked since then. */
+    /** Whether a process got a reply to an ask that it started after the given time. */
     boolean isServed(String process, long since) {
         return served.getOrDefault(process, since) - since > 0;
     }
 
-    /** The books of which something is known. */
+    /** Returns the books that have recorded operations. */
     TreeSet<String> books() {
         var books = new TreeSet<String>();
         operations.values().forEach(each -> books.add(each.key()));
@@ -155,8 +158,9 @@ final class Answers implements Site.Listener {
     }
 
     /**
-     * What was done to some books. What nobody knows the outcome of is left out where it explains nothing, which spares the search for an order much: what no
-     * answer shows, and what was asked again and happens only once.
+     * Returns the operations on the given books. To shorten the linearizability search, it omits operations with an
+     * unknown outcome that cannot explain anything: those that no reply reflects, and idempotent ones that were
+     * retried.
      */
     List<Operation<Record, List<String>>> operations(Collection<String> books) {
         var all = operations.values().stream()
@@ -184,16 +188,16 @@ final class Answers implements Site.Listener {
         };
     }
 
-    /** Nothing more is to be known of these books. */
+    /** Discards the operations on these books. */
     void forget(Collection<String> books) {
         operations.values().removeIf(each -> books.contains(each.key()));
     }
 
     /**
-     * How clients were served for a while.
+     * Availability statistics for a period.
      *
-     * @param outcomes how often asks have ended how
-     * @param longest how long clients had to wait for an answer at most, in milliseconds, by process
+     * @param outcomes the number of asks per outcome
+     * @param longest the longest wait for a reply in milliseconds, per process
      */
     record Service(Map<String, Integer> outcomes, Map<String, Long> longest) {
         int answered() {
@@ -206,7 +210,7 @@ final class Answers implements Site.Listener {
         }
     }
 
-    /** Since this was called last. */
+    /** Returns the statistics since the previous call. */
     Service takeService() {
         var taken = new Service(new TreeMap<>(outcomes), new TreeMap<>(longest));
         outcomes.clear();

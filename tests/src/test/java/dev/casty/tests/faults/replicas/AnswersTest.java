@@ -7,7 +7,7 @@ import dev.casty.testkit.history.Report;
 import dev.casty.tests.faults.lab.Site.Incident;
 import org.junit.jupiter.api.Test;
 
-/** What is made of what processes write. */
+/** Tests how the clients' logs are interpreted. */
 class AnswersTest {
     private final Answers answers = new Answers();
 
@@ -22,7 +22,7 @@ class AnswersTest {
     }
 
     @Test
-    void whatWasAnsweredAndIsMissingLaterIsFound() {
+    void aLostAcknowledgedWriteIsDetected() {
         wrote(
                 "CLIENT-ASKED 10 a.1 book sign ada",
                 "CLIENT-ANSWERED 20 a.1 ada",
@@ -32,7 +32,7 @@ class AnswersTest {
     }
 
     @Test
-    void whatWasNeverAnsweredMayBeThereOrNot() {
+    void anUnacknowledgedWriteMayOrMayNotTakeEffect() {
         wrote(
                 "CLIENT-ASKED 10 a.1 book sign ada",
                 "CLIENT-ASKED 11 b.1 book sign bob",
@@ -43,7 +43,7 @@ class AnswersTest {
     }
 
     @Test
-    void whatWasRefusedMustNotBeThere() {
+    void aRejectedWriteMustNotTakeEffect() {
         wrote(
                 "CLIENT-ASKED 10 a.1 book sign ada",
                 "CLIENT-FAILED 20 a.1 OwnerUnavailableException true",
@@ -53,7 +53,7 @@ class AnswersTest {
     }
 
     @Test
-    void whoAsksAgainSignsOnce() {
+    void aRetriedIdempotentWriteMustTakeEffectOnce() {
         wrote(
                 "CLIENT-ASKED 10 a.1 book sign-once ada",
                 "CLIENT-FAILED 20 a.1 QuorumUnavailableException false",
@@ -63,7 +63,7 @@ class AnswersTest {
     }
 
     @Test
-    void anAskThatTakesLongIsAViolationUnlessItsProcessStoodStill() {
+    void aSlowAskIsAViolationUnlessItsProcessWasPaused() {
         answers.happened(new Incident("n0.1", false, 0, 20_000_000_000L));
         wrote("CLIENT-ASKED 10 a.1 book read", "CLIENT-ANSWERED 20000000000 a.1 ");
         assertThat(answers.violations()).isEmpty();

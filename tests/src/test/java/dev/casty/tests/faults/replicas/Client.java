@@ -16,17 +16,17 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * Asks guestbooks, one thing after the other, and writes down what it asks before it does, and what it is answered after that. If it is patient, it asks
- * until it has an answer what may be asked again.
+ * Sends asks to guestbooks sequentially, logging each before it starts and after it completes. A retrying client
+ * repeats idempotent asks until it gets a reply.
  */
 final class Client {
-    /** It asks: {@code operation book message guest}. */
+    /** An ask starts: {@code operation book message guest}. */
     static final String ASKED = "CLIENT-ASKED";
-    /** It has an answer: {@code operation guests}. */
+    /** An ask got a reply: {@code operation guests}. */
     static final String ANSWERED = "CLIENT-ANSWERED";
-    /** It has none: {@code operation exception}, and whether that says that nobody has handled it. */
+    /** An ask failed: {@code operation exception}, and whether the exception guarantees that it was not handled. */
     static final String FAILED = "CLIENT-FAILED";
-    /** It has asked again for long, and does so no more: {@code book}. */
+    /** The client has stopped retrying: {@code book}. */
     static final String GAVE_UP = "CLIENT-GAVE-UP";
 
     static final String SIGN = "sign";
@@ -34,20 +34,20 @@ final class Client {
     static final String SIGN_SLOWLY = "sign-slowly";
     static final String READ = "read";
 
-    /** So long something is asked again. */
+    /** How long an ask is retried. */
     static final Duration PATIENCE = Duration.ofSeconds(40);
 
     private static final long PAUSE_NANOS = 200_000_000;
-    /** A new book is begun so often, so that none gets so full that its history takes long to judge. */
+    /** The interval at which a new book is started, which keeps each history short enough to check quickly. */
     private static final long PERIOD_NANOS = 3_000_000_000L;
-    /** So many books are in use at a time: each for longer than it takes another node to take it over. */
+    /** The number of books in use at a time, chosen so that each is in use for longer than a failover takes. */
     private static final int BOOKS = 8;
 
     private static final String BOOK = "book-";
-    /** Between the number of a book and the client whose own it is. */
+    /** Separates the number of a private book from the name of its client. */
     private static final String OWN = "-";
 
-    /** What an ask may fail with; what may be asked twice can be asked again after each. */
+    /** The exceptions that an ask may fail with. An idempotent ask can be retried after any of them. */
     private static final Set<Class<?>> EXPECTED = Set.of(
             AskTimeoutException.class,
             QuorumUnavailableException.class,
@@ -61,10 +61,10 @@ final class Client {
     private int operations;
 
     /**
-     * One for one thread.
+     * Creates a client for use by one thread.
      *
-     * @param patient whether it asks again; others go on to books that may have a quorum
-     * @param over whether the system ends, so that asks may fail in any way
+     * @param patient whether to retry, instead of moving on to books that may have a quorum
+     * @param over whether the system is shutting down, in which case asks may fail in any way
      */
     Client(ClusterSystem system, String name, boolean patient, BooleanSupplier over) {
         this.system = system;
@@ -73,7 +73,7 @@ final class Client {
         this.over = over;
     }
 
-    /** Asks something of a book that is in use. */
+    /** Sends a random ask to a book that is in use. */
     void askSomething() {
         var random = ThreadLocalRandom.current();
         var book = BOOK + (newestBook() - random.nextInt(BOOKS));
@@ -85,17 +85,17 @@ final class Client {
         LockSupport.parkNanos(random.nextLong(PAUSE_NANOS));
     }
 
-    /** Has a book that nobody else knows signed, by a handler that takes so long. */
+    /** Signs a private book with a handler that takes the given time. */
     void askForWork(Duration work) {
         ask(BOOK + newestBook() + OWN + guest(), new Guestbook.SignSlowly(guest(), work));
     }
 
-    /** All processes of a machine have the same time. */
+    /** All processes on a machine share the same clock. */
     private static long newestBook() {
         return System.nanoTime() / PERIOD_NANOS;
     }
 
-    /** Whether no client begins to ask a book any more. */
+    /** Whether clients have stopped starting asks to a book. */
     static boolean isOutOfUse(String book) {
         var number = book.substring(BOOK.length()).split(OWN, 2)[0];
         return Long.parseLong(number) <= newestBook() - BOOKS;
@@ -105,7 +105,7 @@ final class Client {
         return name + "." + operations;
     }
 
-    /** Asks, and again for as long as its patience lasts. Whether there was an answer. */
+    /** Asks, retrying until the retry timeout if this client retries. Returns whether it got a reply. */
     boolean insist(String book, Record message) {
         long begin = System.nanoTime();
         while (!ask(book, message)) {
@@ -121,7 +121,7 @@ final class Client {
         return true;
     }
 
-    /** Whether there is an answer. */
+    /** Returns whether the ask got a reply. */
     private boolean ask(String book, Record message) {
         var operation = name + "." + ++operations;
         NodeLog.write(ASKED, operation, book, textOf(message));

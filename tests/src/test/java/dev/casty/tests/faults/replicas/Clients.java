@@ -9,19 +9,19 @@ import java.util.List;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.stream.IntStream;
 
-/** The clients of a process, each with its thread. */
+/** The clients of a process, each on its own thread. */
 final class Clients {
-    /** Some of them are patient, others are not. */
+    /** Half of the clients retry. */
     private static final int COUNT = Depth.stride() == 1 ? 8 : 2;
 
     private final List<Client> clients;
-    /** Asks for the thread that tells what to do. */
+    /** Reads books on the thread that executes commands. */
     private final Client reader;
-    /** Always waits for a handler that takes long. */
+    /** Always has an ask to a slow handler pending. */
     private final Client worker;
 
     private final Duration work;
-    /** They share it while they ask. Fair, so that who wants them to hold still does not wait for long. */
+    /** Clients hold the read lock while they ask. The lock is fair, so that a request to pause them is not starved. */
     private final ReentrantReadWriteLock asking = new ReentrantReadWriteLock(true);
 
     private final List<Thread> threads = new ArrayList<>();
@@ -29,9 +29,9 @@ final class Clients {
     private volatile boolean over;
 
     /**
-     * Those of one process.
+     * Creates the clients of a process.
      *
-     * @param work how long the handler takes for which one more client asks; if zero, there is no such client
+     * @param work the duration of the slow handler that one additional client calls, or zero for no such client
      */
     Clients(ClusterSystem system, String process, Duration work) {
         this.work = work;
@@ -64,7 +64,10 @@ final class Clients {
         }
     }
 
-    /** Waits until all have ended what they have begun, and reads these books. The same thread has to let them {@link #go} on. */
+    /**
+     * Pauses the clients once their asks have completed, and reads these books. The same thread must call {@link #go}
+     * to resume them.
+     */
     void hold(String round, List<String> books) {
         asking.writeLock().lock();
         for (var each : books) {
@@ -79,7 +82,10 @@ final class Clients {
         asking.writeLock().unlock();
     }
 
-    /** The system is about to end; what is asked may fail in any way, but for the handler that takes long: that is waited for. */
+    /**
+     * Prepares for shutdown. From now on asks may fail in any way, except the ask to the slow handler, which this
+     * method awaits.
+     */
     void end() throws InterruptedException {
         over = true;
         if (work.isPositive()) {

@@ -7,17 +7,17 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Knows who has signed, in which order, and tells all of it each time. */
+/** A durable list of guests that replies to every message with the whole list. */
 @Actor
 @Durable
 final class Guestbook {
-    /** Signs, however often that guest has signed before. */
+    /** Adds the guest, even if already present. */
     record Sign(String guest) {}
 
-    /** Signs if that guest has not yet: may be asked again. */
+    /** Adds the guest unless already present, so it is idempotent. */
     record SignOnce(String guest) {}
 
-    /** Signs at the end of a handler that takes so long. */
+    /** Adds the guest at the end of a handler that takes the given time. */
     record SignSlowly(String guest, Duration work) {}
 
     record Read() {}

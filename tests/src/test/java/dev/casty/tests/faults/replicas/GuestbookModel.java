@@ -4,7 +4,7 @@ import dev.casty.testkit.history.Model;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a {@link Guestbook} does that nothing happens to. */
+/** The sequential specification of a {@link Guestbook}. */
 final class GuestbookModel implements Model<List<String>, Record, List<String>> {
     @Override
     public List<String> initial() {
@@ -29,7 +29,7 @@ final class GuestbookModel implements Model<List<String>, Record, List<String>> 
         return new Step<>(after, after);
     }
 
-    /** Nothing is ever taken away. */
+    /** The list is append-only. */
     @Override
     public boolean mayAnswer(List<String> state, Record input, List<String> answer) {
         return answer.size() >= state.size() && answer.subList(0, state.size()).equals(state);

@@ -2,7 +2,10 @@ package dev.casty.tests.faults.replicas;
 
 import dev.casty.cluster.ClusterSystem;
 
-/** Waits for a node, as whoever restarts nodes in turn does before the next one. A class of its own, because {@link ReleasedProgram} has to do without it. */
+/**
+ * Waits until a node is ready, as a rolling restart does. This is a separate class so that {@link ReleasedProgram} can
+ * replace it.
+ */
 final class Readiness {
     private static final long POLL_MILLIS = 50;
 

@@ -13,11 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** {@link ReplicaNode} as a user has built it with a released version of Casty. */
+/** Builds {@link ReplicaNode} against a released version of Casty. */
 final class ReleasedProgram {
     private static final List<Class<?>> CLASSES =
             List.of(ReplicaNode.class, Clients.class, Client.class, Guestbook.class, NodeLog.class, Pace.class);
-    /** The first version does not say whether a node is ready. */
+    /** The first release has no readiness check. */
     private static final String READINESS = """
         package dev.casty.tests.faults.replicas;
 
@@ -29,14 +29,14 @@ final class ReleasedProgram {
     private ReleasedProgram() {}
 
     /**
-     * Compiles it, and returns its class path.
+     * Compiles the program and returns its class path.
      *
-     * @param jars a folder with those of Casty
-     * @param folder an empty one, for the classes
+     * @param jars the directory with the released jars
+     * @param folder an empty directory for the classes
      */
     static String compile(Path jars, Path folder) throws IOException, InterruptedException {
         var libraries = libraries(jars);
-        // A process of its own: a compiler in this JVM would find the present processor first.
+        // Use a separate process, because a compiler in this JVM would find the current processor first.
         var javac = Path.of(System.getProperty("java.home"), "bin", "javac");
         var command = new ArrayList<>(List.of("" + javac, "-proc:full", "-cp", libraries, "-d", "" + folder));
         command.add("" + Files.writeString(folder.resolve("Readiness.java"), READINESS));

@@ -16,14 +16,14 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * A cluster of processes with replicated actors, whose journals are files. {@code -Dcasty.faults.seconds=600} for a long run of all kinds of faults, of
- * which {@link Faults} names the other properties.
+ * Injects faults into a cluster of processes with replicated actors and file journals. Set
+ * {@code -Dcasty.faults.seconds=600} for a long run with all kinds of fault; {@link Faults} lists the other properties.
  */
 class ReplicaFaultsTest {
     private final Faults faults = Faults.ofProperties(Pace.LOCAL);
 
     @Test
-    void whateverHappensClientsAreAnsweredAsByOneActor() throws IOException {
+    void historiesAreLinearizableUnderAnyFault() throws IOException {
         if (faults.length().isZero()) {
             faults.run(ReplicaRun::new, some(new SplittableRandom(faults.seed()), faults.nodes()));
         } else {
@@ -31,7 +31,7 @@ class ReplicaFaultsTest {
         }
     }
 
-    /** Some that take little time, though enough for others to take over. */
+    /** Returns a few faults that are short, but long enough to cause a failover. */
     private static List<Step> some(SplittableRandom random, int nodes) {
         int one = random.nextInt(nodes);
         int other = (one + 1) % nodes;
@@ -48,7 +48,7 @@ class ReplicaFaultsTest {
 
     @Test
     @Slow
-    void whetherNodesAreRestartedInTurnOrAllAreKilledWhoAsksAgainIsAnswered() throws IOException {
+    void retriedAsksSucceedAcrossRollingRestartsAndFullCrashes() throws IOException {
         var work = faults.length().isZero() ? Duration.ZERO : Duration.ofSeconds(5);
         Faults.Maker<ReplicaRun> maker = (lab, logs, nodes, pace) -> new ReplicaRun(lab, logs, nodes, pace, work);
         faults.play(maker, (lab, run) -> {

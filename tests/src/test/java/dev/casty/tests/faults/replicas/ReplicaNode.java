@@ -13,19 +13,19 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * One process of a cluster with replicated actors. Its clients ask from its start to its end, but for the time between {@code HOLD round books}, when they
- * end what they have begun and each of these books is read once more, and {@code GO}.
+ * The main class of a node with replicated actors. Its clients run continuously, except between the commands
+ * {@code HOLD round books}, which pauses them and reads each of the books once more, and {@code GO}.
  */
 final class ReplicaNode {
     static final int PORT = 7100;
-    /** It has left the cluster, in order. */
+    /** The node has left the cluster gracefully. */
     static final String LEFT = "LEFT";
 
     private ReplicaNode() {}
 
     /**
-     * With its name, its number, the {@link Pace}, a folder for its journal, how long a handler takes for which it always waits, and the hosts of all nodes,
-     * which are founders.
+     * Takes the process name, the node number, the {@link Pace}, the journal directory, the duration of the slow
+     * handler, and the hosts of all nodes, which are the founders.
      */
     public static void main(String[] args) throws IOException, InterruptedException {
         var hosts = List.of(args).subList(5, args.length);

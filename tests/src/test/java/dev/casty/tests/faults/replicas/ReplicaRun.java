@@ -19,13 +19,13 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * A cluster of real processes with replicated actors to which one fault after the other happens, while clients ask. After each one all is read once more,
- * by all processes, and each answer since then is to be one that a single actor could have given.
+ * Injects a series of faults into a cluster of real processes with replicated actors under load. After each fault, all
+ * processes read all books, and the history must be linearizable.
  */
 final class ReplicaRun implements Faults.Cluster {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final long LOOK_NANOS = 5_000_000;
-    /** So many books of each round are read again in all later ones. */
+    /** The number of books from each round that all later rounds read again. */
     private static final int KEPT = 2;
 
     private final Lab lab;
@@ -41,12 +41,12 @@ final class ReplicaRun implements Faults.Cluster {
     private int round;
     private long answered;
 
-    /** One where nothing runs yet. Journals are in the folder, too. */
+    /** Creates a run without starting any process. The directory holds both logs and journals. */
     ReplicaRun(Lab lab, Path folder, int nodes, Pace pace) {
         this(lab, folder, nodes, pace, Duration.ZERO);
     }
 
-    /** The same in which a client of each process always waits for a handler that takes so long. */
+    /** Creates a run in which one client of each process keeps calling a handler that takes the given time. */
     ReplicaRun(Lab lab, Path folder, int nodes, Pace pace, Duration work) {
         this.work = work;
         this.lab = lab;
@@ -56,7 +56,7 @@ final class ReplicaRun implements Faults.Cluster {
         site = new Site(lab, folder, new Program(), answers);
     }
 
-    /** How a {@link ReplicaNode} is started. */
+    /** The command line of a {@link ReplicaNode}. */
     private final class Program implements Site.Program {
         @Override
         public Class<?> main() {
@@ -77,7 +77,7 @@ final class ReplicaRun implements Faults.Cluster {
         }
     }
 
-    /** Processes that start from now on run this version. */
+    /** Sets the version for processes that start from now on. */
     ReplicaRun version(String newClassPath) {
         classPath = newClassPath;
         return this;
@@ -88,11 +88,11 @@ final class ReplicaRun implements Faults.Cluster {
         long begin = System.nanoTime();
         IntStream.range(0, nodes).forEach(site::start);
         awaitService(begin);
-        // What clients had to wait for until all founders had met is no fault's.
+        // Don't attribute the wait for the founders to meet to the first fault.
         System.out.println("started: " + judge());
     }
 
-    /** In the middle of every other fault of the network a process is killed, too, and has to find its way back while that lasts. */
+    /** Halfway through every other network fault, also kills a process, which must rejoin while the fault lasts. */
     @Override
     public Faults.Outcome perform(Step step) {
         step.begin(site);
@@ -117,9 +117,9 @@ final class ReplicaRun implements Faults.Cluster {
     }
 
     /**
-     * Ends the processes in order, one after the other, and starts another one in the place of each, with its journal.
+     * Performs a rolling restart: stops each process gracefully and starts a replacement with the same journal.
      *
-     * @param between for how long clients go on before each of them ends
+     * @param between how long the clients run before each stop
      */
     Tally restartInTurn(Duration between) {
         for (int node = 0; node < nodes; node++) {
@@ -143,7 +143,7 @@ final class ReplicaRun implements Faults.Cluster {
         return tally;
     }
 
-    /** Kills all processes in the middle of their work, and starts others in their places, with their journals. */
+    /** Kills all processes under load and starts replacements with the same journals. */
     Tally killAll() {
         hold(Duration.ofSeconds(2));
         var kills = IntStream.range(0, nodes).mapToObj(Fault.Kill::new).toList();
@@ -153,7 +153,7 @@ final class ReplicaRun implements Faults.Cluster {
         return judge();
     }
 
-    /** What came of a round. */
+    /** The result of a round. */
     record Tally(Answers.Service service, Report report) {
         @Override
         public String toString() {
@@ -161,7 +161,7 @@ final class ReplicaRun implements Faults.Cluster {
         }
     }
 
-    /** Lets clients hold still, has all processes read all there is, and judges what is known. */
+    /** Pauses the clients, has all processes read all books, and checks the history. */
     private Tally judge() {
         int now = ++round;
         var books = answers.books();
@@ -178,7 +178,7 @@ final class ReplicaRun implements Faults.Cluster {
         return tally;
     }
 
-    /** Of the books that are out of use. */
+    /** Only books that are out of use are discarded. */
     private void forgetAllBut(int more, TreeSet<String> books) {
         books.removeAll(kept);
         books.removeIf(each -> !Client.isOutOfUse(each));

@@ -10,17 +10,18 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The processes of a released version are replaced in turn by those of this one, while clients ask. {@code -Dcasty.released} names the folder with its jars. With
- * {@code -Dcasty.faults.seconds=600} one cluster after the other goes through that.
+ * Performs a rolling upgrade from a released version to this one under load. {@code -Dcasty.released} names the
+ * directory with the released jars. With {@code -Dcasty.faults.seconds=600} the upgrade is repeated on new clusters for
+ * that long.
  */
 @EnabledIfSystemProperty(named = "casty.released", matches = ".+", disabledReason = "-Dcasty.released names no jars")
 class RolloutTest {
     private final Faults faults = Faults.ofProperties(Pace.LOCAL);
-    /** For how long clients are served by each mix of versions. */
+    /** How long each mix of versions serves clients. */
     private final Duration mixed = Duration.ofSeconds(faults.length().isZero() ? 2 : 15);
 
     @Test
-    void clientsAreAnsweredAsByOneActorWhileTheVersionChanges(@TempDir Path classes)
+    void historiesAreLinearizableDuringARollingUpgrade(@TempDir Path classes)
             throws IOException, InterruptedException {
         var released = ReleasedProgram.compile(Path.of(System.getProperty("casty.released")), classes);
         Faults.Maker<ReplicaRun> maker =

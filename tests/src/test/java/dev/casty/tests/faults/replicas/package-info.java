@@ -1,4 +1,4 @@
-/** Replicated actors in real processes under faults: whatever happens, clients are answered as by one actor. */
+/** Checks that replicated actors in real processes are linearizable under faults. */
 @NullMarked
 package dev.casty.tests.faults.replicas;
 
