@@ -20,7 +20,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The arrows between the packages. */
+/** Enforces the allowed dependencies between the cluster's packages. */
 class ArchitectureTest {
     private static final String ROOT = "dev.casty.cluster";
 
@@ -86,10 +86,10 @@ class ArchitectureTest {
                             "view",
                             "wire")));
 
-    /** Only it sees all. */
+    /** The only package that may depend on all others. */
     private static final String WIRING = "node";
 
-    /** What users start nodes with: the only classes that know the wiring. */
+    /** The entry points for starting nodes, which are the only classes that may depend on the wiring. */
     private static final DescribedPredicate<JavaClass> DOORS =
             belongToAnyOf(ClusterSystem.class, DevelopmentCluster.class);
 
@@ -106,7 +106,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void eachPackageSeesWhatItsArrowsSayAndNoMore() {
+    void eachPackageHasExactlyItsDeclaredDependencies() {
         var seen = new TreeMap<String, Set<String>>();
         for (var type : CLASSES) {
             if (!DOORS.test(type) && !packageOf(type).equals(WIRING)) {
@@ -123,7 +123,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void noPackagesGoInCircles() {
+    void packagesAreFreeOfCycles() {
         slices().assignedFrom(new SliceAssignment() {
                     @Override
                     public SliceIdentifier getIdentifierOf(JavaClass type) {
@@ -142,7 +142,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void oneNameMeansOneThing() {
+    void topLevelClassNamesAreUnique() {
         var names = CLASSES.stream()
                 .filter(each -> each.isTopLevelClass() && !each.getSimpleName().equals("package-info"))
                 .collect(Collectors.groupingBy(JavaClass::getSimpleName, TreeMap::new, Collectors.counting()));

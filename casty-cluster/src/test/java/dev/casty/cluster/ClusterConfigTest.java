@@ -9,11 +9,11 @@ import org.junit.jupiter.api.Test;
 class ClusterConfigTest {
     private static final List<NodeAddress> TWO = List.of(new NodeAddress("node-1", 7100), new NodeAddress("::1", 7101));
 
-    /** What an environment variable that is not set gives. */
+    /** The value of an unset environment variable. */
     private static final String NOT_SET = System.getenv("CASTY_TEST_OF_A_VARIABLE_THAT_IS_NOT_SET");
 
     @Test
-    void seedsAreWrittenAsAVariableOfTheEnvironmentHasThem() {
+    void seedsCanBeParsedFromAnEnvironmentVariable() {
         for (var text : List.of("node-1:7100,[::1]:7101", "node-1:7100 [::1]:7101", " node-1:7100 ,\n [::1]:7101, ")) {
             assertThat(ClusterConfig.lan().seeds(text).build().seeds()).isEqualTo(TWO);
         }
@@ -30,21 +30,21 @@ class ClusterConfigTest {
     }
 
     @Test
-    void nothingIsNoSeed() {
+    void aNullOrBlankStringMeansNoSeeds() {
         assertThat(ClusterConfig.lan().seeds(NOT_SET).build().seeds()).isEmpty();
         assertThat(ClusterConfig.lan().seeds("").build().seeds()).isEmpty();
         assertThat(ClusterConfig.lan().seeds(" , ").build().seeds()).isEmpty();
     }
 
     @Test
-    void whatIsNoAddressIsNamedAlone() {
+    void theErrorNamesOnlyTheInvalidAddress() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> ClusterConfig.lan().seeds("node-1:7100,node-2"))
                 .withMessageStartingWith("'node-2' is no address of a node");
     }
 
     @Test
-    void othersReachANodeWhereItSays() {
+    void theAdvertisedAddressCanDifferFromTheBindAddress() {
         var config = ClusterConfig.local().port(7100);
         assertThat(config.build().advertisedAddress()).hasToString("127.0.0.1:7100");
         assertThat(config.advertisedPort(30_100).build().advertisedAddress()).hasToString("127.0.0.1:30100");
@@ -56,7 +56,7 @@ class ClusterConfigTest {
     }
 
     @Test
-    void aNodeThatListensEverywhereIsToldToSayWhereItIs() {
+    void aWildcardBindAddressRequiresAnAdvertisedHost() {
         var everywhere = ClusterConfig.lan().bindHost("0.0.0.0").port(0).insecure();
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> ClusterSystem.start(everywhere.build()))

@@ -38,9 +38,9 @@ class HashRingTest {
                 .count();
     }
 
-    /** Computed by another program. */
+    /** The expected values were computed by an independent program. */
     @Test
-    void everyJvmGivesTheSameAnswers() {
+    void placementIsTheSameOnEveryJvm() {
         var ring = new HashRing();
         List.of("d", "a", "c", "b").forEach(ring::addNode);
         assertThat(ring.preferenceList("user-1", 4)).containsExactly("c", "a", "b", "d");
@@ -68,7 +68,7 @@ class HashRingTest {
     }
 
     @Test
-    void aNodeThatComesTakesItsShareAndNothingElseMoves() {
+    void addingANodeMovesOnlyItsShareOfTheKeys() {
         for (int nodes : List.of(2, 5, 20)) {
             var ring = ring(nodes);
             var before = owners(ring);
@@ -82,7 +82,7 @@ class HashRingTest {
     }
 
     @Test
-    void aNodeThatGoesLeavesItsKeysToTheNextOnesAndNothingElseMoves() {
+    void removingANodeMovesOnlyItsKeysToTheirNextNodes() {
         var ring = ring(10);
         var before = owners(ring);
         var next = new HashMap<String, String>();
@@ -94,12 +94,12 @@ class HashRingTest {
     }
 
     @Test
-    void sharesDifferByATenthOrTwoAndByLessWithMorePlaces() {
+    void moreVirtualNodesReduceTheImbalance() {
         assertThat(spread(new HashRing())).isBetween(0.12, 0.25);
         assertThat(spread(new HashRing(3_000))).isLessThan(0.12);
     }
 
-    /** How far the share of a node is from the mean, at most. */
+    /** Returns the largest relative deviation of a node's share from the mean. */
     private static double spread(HashRing ring) {
         IntStream.range(0, 10).forEach(each -> ring.addNode("node-" + each));
         var counts = new HashMap<String, Integer>();
@@ -112,7 +112,7 @@ class HashRingTest {
     }
 
     @Test
-    void aPreferenceListBeginsWithTheOwnerAndIsWhatIsLeftWhenTheFirstOnesGo() {
+    void aPreferenceListStartsWithTheOwnerAndFollowsTheFailoverOrder() {
         for (var key : KEYS.subList(0, 200)) {
             var ring = ring(8);
             var list = ring.preferenceList(key, 8);
@@ -126,14 +126,14 @@ class HashRingTest {
     }
 
     @Test
-    void aPreferenceListHasNoMoreThanThereAre() {
+    void aPreferenceListIsLimitedByTheNumberOfNodes() {
         assertThat(ring(3).preferenceList("key", 10)).hasSize(3);
         assertThat(ring(3).preferenceList("key", 0)).isEmpty();
         assertThat(ring(0).preferenceList("key", 3)).isEmpty();
     }
 
     @Test
-    void withoutNodesAKeyBelongsToNobody() {
+    void anEmptyRingHasNoOwners() {
         var ring = ring(1);
         ring.removeNode("node-0");
         assertThat(ring.nodeOf("key")).isEmpty();
@@ -141,7 +141,7 @@ class HashRingTest {
     }
 
     @Test
-    void aNodeIsThereOnceOrNotAtAll() {
+    void addingAndRemovingNodesIsIdempotent() {
         var ring = ring(3);
         var before = owners(ring);
         ring.addNode("node-1");
@@ -153,7 +153,7 @@ class HashRingTest {
     }
 
     @Test
-    void wrongArgumentsAreNamed() {
+    void invalidArgumentsAreNamed() {
         assertThatIllegalArgumentException().isThrownBy(() -> new HashRing(0)).withMessageContaining("not 0");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new HashRing(100_001))
@@ -169,7 +169,7 @@ class HashRingTest {
     }
 
     @Test
-    void whoReadsMeanwhileSeesTheRingBeforeOrAfterAChange() throws Exception {
+    void concurrentReadersSeeTheRingBeforeOrAfterAChange() throws Exception {
         var ring = ring(4);
         var without = ring.preferenceList("key", 10);
         ring.addNode("fifth");
@@ -195,7 +195,7 @@ class HashRingTest {
     }
 
     @Test
-    void writersDoNotUndoEachOther() throws Exception {
+    void concurrentWritersLoseNoUpdates() throws Exception {
         var ring = new HashRing(10);
         try (var writers = Executors.newFixedThreadPool(2)) {
             var results = IntStream.range(0, 2)
@@ -210,7 +210,7 @@ class HashRingTest {
     }
 
     @Test
-    void aCopyStaysAsItIsWhenTheOtherChanges() {
+    void aCopyIsIndependentOfTheOriginal() {
         var ring = ring(3);
         var copy = new HashRing(ring);
         assertThat(copy.nodes()).isEqualTo(ring.nodes());

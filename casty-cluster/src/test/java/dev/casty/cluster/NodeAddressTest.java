@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class NodeAddressTest {
     @Test
-    void whatIsWrittenCanBeRead() {
+    void parseReversesToString() {
         for (var address : List.of(
                 new NodeAddress("10.0.0.5", 7100),
                 new NodeAddress("node-1.example", 1),
@@ -21,14 +21,14 @@ class NodeAddressTest {
     }
 
     @Test
-    void anAddressWithColonsStandsInBrackets() {
+    void anIpv6HostIsEnclosedInBrackets() {
         assertThat(new NodeAddress("2001:db8::7", 7100)).hasToString("[2001:db8::7]:7100");
         assertThat(NodeAddress.parse("[2001:db8::7]:7100")).isEqualTo(new NodeAddress("2001:db8::7", 7100));
         assertThat(NodeAddress.parse("[localhost]:7100")).isEqualTo(new NodeAddress("localhost", 7100));
     }
 
     @Test
-    void whatIsNoAddressIsNamedAndItIsSaidHowToWriteOne() {
+    void anInvalidAddressIsReportedWithTheExpectedFormat() {
         for (var text : List.of(
                 "",
                 ":",
@@ -63,7 +63,7 @@ class NodeAddressTest {
     }
 
     @Test
-    void aPortHasABound() {
+    void thePortMustBeInRange() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> NodeAddress.parse("host:65536"))
                 .withMessage("a port is between 0 and 65535, not 65536");
@@ -73,7 +73,7 @@ class NodeAddressTest {
     }
 
     @Test
-    void anAddressHasAHost() {
+    void theHostMustNotBeBlank() {
         for (var host : List.of("", "  ")) {
             assertThatIllegalArgumentException()
                     .as(host)

@@ -5,11 +5,11 @@ import io.netty.buffer.Unpooled;
 import java.util.HexFormat;
 import java.util.function.Consumer;
 
-/** Buffers for tests. */
+/** Helpers for writing, reading and printing bytes in tests. */
 final class Bytes {
     private Bytes() {}
 
-    /** What is written. */
+    /** Returns the bytes that the action writes. */
     static byte[] written(Consumer<Packer> writing) {
         var buffer = Unpooled.buffer();
         writing.accept(new Packer(buffer));
@@ -24,7 +24,7 @@ final class Bytes {
         return new Unpacker(Unpooled.wrappedBuffer(bytes));
     }
 
-    /** Of bytes in hexadecimal, as in {@code "c4 01 ff"}. */
+    /** Returns a reader of hexadecimal bytes, such as {@code "c4 01 ff"}. */
     static Unpacker reader(String hex) {
         return reader(bytes(hex));
     }

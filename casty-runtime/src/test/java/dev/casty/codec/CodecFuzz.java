@@ -3,8 +3,8 @@ package dev.casty.codec;
 import java.util.Arrays;
 
 /**
- * A target for Jazzer (profile {@code fuzz}). The first byte of an input is a codec, the second says whether the rest is read as
- * it is or changes one of the values that the codec has written.
+ * A Jazzer target (profile {@code fuzz}) for the built-in codecs. The first byte of an input selects a codec, and the
+ * second selects whether the rest is decoded directly or mutates one of the codec's sample values.
  */
 public final class CodecFuzz {
     private static final int FEWEST = 3;
@@ -22,7 +22,7 @@ public final class CodecFuzz {
         HostileBytesTest.read(sample, which == 0 ? rest : changed(written.get(which - 1), rest), "Jazzer");
     }
 
-    /** With another byte in each place that a step tells: how far from the one before, and which byte. */
+    /** Mutates the bytes. Each pair of steps gives the distance from the previous mutation and the new value. */
     private static byte[] changed(byte[] original, byte[] steps) {
         var bytes = original.clone();
         int at = 0;

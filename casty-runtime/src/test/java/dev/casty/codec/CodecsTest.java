@@ -59,7 +59,7 @@ class CodecsTest {
 
     @ParameterizedTest
     @MethodSource("samples")
-    <T> void everyValueComesBack(Sample<T> sample) {
+    <T> void everyValueRoundTrips(Sample<T> sample) {
         for (T value : sample.values()) {
             assertComesBack(sample.codec(), value, Unpooled.buffer());
         }
@@ -67,7 +67,7 @@ class CodecsTest {
 
     @ParameterizedTest
     @MethodSource("samples")
-    <T> void everyValueComesBackThroughABufferWithoutAnArray(Sample<T> sample) {
+    <T> void everyValueRoundTripsThroughADirectBuffer(Sample<T> sample) {
         for (T value : sample.values()) {
             var buffer = Unpooled.directBuffer(1);
             assertComesBack(sample.codec(), value, buffer);
@@ -77,7 +77,7 @@ class CodecsTest {
 
     @ParameterizedTest
     @MethodSource("samples")
-    <T> void everyValueFillsABufferToTheLastByte(Sample<T> sample) {
+    <T> void everyValueFitsABufferOfItsExactSize(Sample<T> sample) {
         for (T value : sample.values()) {
             int size = Bytes.written(sample.codec(), value).length;
             assertComesBack(sample.codec(), value, Unpooled.buffer(size, size));
@@ -86,7 +86,7 @@ class CodecsTest {
 
     @ParameterizedTest
     @MethodSource("samples")
-    <T> void everyValueComesBackFromTheMiddleOfABuffer(Sample<T> sample) {
+    <T> void everyValueRoundTripsAtANonZeroOffset(Sample<T> sample) {
         for (T value : sample.values()) {
             var buffer = Unpooled.buffer().writeLong(-1).readerIndex(8);
             assertComesBack(sample.codec(), value, buffer);
@@ -105,7 +105,7 @@ class CodecsTest {
         assertThat(Bytes.written(codec, read)).isEqualTo(bytes);
     }
 
-    /** Queues are equal only if they are the same. */
+    /** Converts queues to lists, because queues use identity equality. */
     private static Object comparable(Object value) {
         return value instanceof Queue<?> queue && !(value instanceof List) ? new ArrayList<>(queue) : value;
     }
@@ -120,7 +120,7 @@ class CodecsTest {
 
     @ParameterizedTest
     @MethodSource("samples")
-    <T> void nullComesBackAsNull(Sample<T> sample) {
+    <T> void nullRoundTrips(Sample<T> sample) {
         assertThat(Bytes.reader(Bytes.written(sample.codec(), null)).unpackNullable(sample.codec()))
                 .isNull();
     }
@@ -135,7 +135,7 @@ class CodecsTest {
         "enumeration, 0, a6 4d 4f 4e 44 41 59",
         "record, 0, 83 a6 61 6d 6f 75 6e 74 01 a5 70 72 69 63 65 02 a4 6e 6f 74 65 a5 74 68 72 65 65"
     })
-    void theBytesAreThose(String name, int index, String expected) {
+    void valuesHaveTheExpectedEncoding(String name, int index, String expected) {
         var written = switch (name) {
             case "INSTANT" -> Bytes.written(Codecs.INSTANT, Instant.ofEpochSecond(-1, 999_999_999));
             default ->
@@ -151,7 +151,7 @@ class CodecsTest {
     }
 
     @Test
-    void theBitsOfNotANumberAreKept() {
+    void theBitsOfNanArePreserved() {
         float single = Float.intBitsToFloat(0x7fc0_1234);
         double twice = Double.longBitsToDouble(0xfff8_0000_1234_5678L);
 
@@ -168,7 +168,7 @@ class CodecsTest {
     }
 
     @Test
-    void whatIsDeclaredByAnInterfaceComesBackInTheCommonClass() {
+    void anInterfaceTypeIsReadAsItsDefaultImplementation() {
         var text = Codecs.STRING;
         var ab = List.of("b", "a");
 
@@ -212,7 +212,7 @@ class CodecsTest {
     }
 
     @Test
-    void aComparatorOfTheUsersCannotBeWritten() {
+    void aCustomComparatorCannotBeWritten() {
         var text = Codecs.STRING;
         var byLength = Comparator.comparing(String::length);
         var set = new TreeSet<>(byLength);
@@ -231,7 +231,7 @@ class CodecsTest {
     }
 
     @Test
-    void theOrderOfAFieldIsThatOfItsConstructor() {
+    void aFieldMayUseAComparatorFromItsConstructor() {
         var set = new TreeSet<>(Comparator.comparing(String::length));
         set.add("a");
         var out = Unpooled.buffer();
@@ -243,9 +243,9 @@ class CodecsTest {
                 .isInstanceOf(CodecException.class);
     }
 
-    /** Headers of HTTP are kept so. A map that is declared as a {@code Map} finds what it has wherever it is read, too. */
+    /** HTTP headers are stored like this. Lookups must still ignore case when the map is declared as a {@code Map}. */
     @Test
-    void keysThatDifferInCaseStayOneKey() {
+    void caseInsensitiveCollectionsStayCaseInsensitive() {
         var map = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
         map.put("Content-Type", "text/plain");
         var set = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
@@ -280,9 +280,9 @@ class CodecsTest {
         return readBack((Codec<Object>) codec, value);
     }
 
-    /** 1.0 and 1.00 are one key of a sorted map, and two of others. */
+    /** 1.0 and 1.00 are the same key in a sorted map, but different keys in a hash map. */
     @Test
-    void decimalsOfOneValueStayOneKey() {
+    void decimalsWithTheSameValueStayOneKey() {
         var map = new TreeMap<BigDecimal, Integer>(Map.of(new BigDecimal("1.0"), 1));
 
         var read = (Map<?, ?>) readBackAny(Codecs.map(Codecs.BIG_DECIMAL, Codecs.INTEGER), map);
@@ -290,7 +290,7 @@ class CodecsTest {
     }
 
     @Test
-    void reverseOrderStaysWhereNothingElseIsDeclared() {
+    void reverseOrderIsKeptIfTheDeclaredTypeIsNotSorted() {
         var map = new TreeMap<String, Integer>(Comparator.reverseOrder());
         map.putAll(Map.of("a", 1, "b", 2, "c", 3));
 
@@ -301,9 +301,9 @@ class CodecsTest {
         assertRefused(Codecs.treeMap(Codecs.STRING, Codecs.INTEGER), map, "TreeMap", "comparator");
     }
 
-    /** What is marked has the same count and the same elements: older nodes read it as they did. */
+    /** The marker changes neither the count nor the elements, so older nodes can still read the map. */
     @Test
-    void olderVersionsReadAMapThatIgnoresCaseAsAnyOther() {
+    void olderVersionsReadACaseInsensitiveMapAsAPlainMap() {
         var map = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
         map.put("Accept", "*/*");
 
@@ -314,7 +314,7 @@ class CodecsTest {
     }
 
     @Test
-    void naturalOrderIsNoComparatorOfItsOwn() {
+    void naturalOrderIsNotACustomComparator() {
         var set = new TreeSet<String>(Comparator.naturalOrder());
         set.add("a");
 
@@ -322,17 +322,17 @@ class CodecsTest {
     }
 
     @Test
-    void aPriorityQueueIsNotWrittenAsAnyQueue() {
+    void aPriorityQueueIsNotWrittenAsAPlainQueue() {
         assertRefused(Codecs.queue(Codecs.STRING), new PriorityQueue<>(), "PriorityQueue", "declare it");
     }
 
     @Test
-    void aMapOfIdentitiesIsRefused() {
+    void anIdentityHashMapIsRejected() {
         assertRefused(Codecs.map(Codecs.STRING, Codecs.STRING), new IdentityHashMap<>(), "IdentityHashMap", "HashMap");
     }
 
     @Test
-    void whatChangesWhileItIsWrittenIsRefused() {
+    void aCollectionThatChangesWhileItIsWrittenIsRejected() {
         var changing = new AbstractList<String>() {
             @Override
             public String get(int index) {
@@ -354,7 +354,7 @@ class CodecsTest {
     }
 
     @Test
-    void numbersThatWouldExplodeAreNotWritten() {
+    void oversizedNumbersAreNotWritten() {
         assertRefused(Codecs.BIG_INTEGER, BigInteger.TWO.pow(8 * BigNumbers.MAX_BYTES - 1), "65536 bits", "8192 bytes");
         assertRefused(Codecs.BIG_DECIMAL, new BigDecimal("1e20001"), "scale -20001", "20000");
         assertRefused(Codecs.BIG_DECIMAL, new BigDecimal("1e-20001"), "scale 20001", "20000");
@@ -367,14 +367,14 @@ class CodecsTest {
     }
 
     @Test
-    void numbersThatWouldExplodeAreNotRead() {
+    void oversizedNumbersAreNotRead() {
         assertUnreadable(Codecs.BIG_DECIMAL, "92 01 d2 80 00 00 00", "scale", "20000", "-2147483648");
         assertUnreadable(Codecs.BIG_INTEGER, "c4 00", "1 to 8192 bytes", "found 0");
         assertUnreadable(Codecs.BIG_INTEGER, "c5 20 01" + "01".repeat(8193), "1 to 8192 bytes", "found 8193");
     }
 
     @Test
-    void valuesThatTheirTypeDoesNotHaveAreRefused() {
+    void valuesThatAreInvalidForTheirTypeAreRejected() {
         assertUnreadable(Codecs.LOCAL_DATE, "cf 7f ff ff ff ff ff ff ff", "DateTimeException", "offset 9");
         assertUnreadable(Codecs.INSTANT, "92 00 ce 3b 9a ca 00", "999999999 ns", "1000000000");
         assertUnreadable(Codecs.MONTH_DAY, "92 02 1e", "FEBRUARY");
@@ -386,17 +386,17 @@ class CodecsTest {
     }
 
     @Test
-    void anUnknownConstantIsNamedBesideTheKnownOnes() {
+    void anUnknownConstantIsReportedWithTheKnownOnes() {
         assertUnreadable(DAY, "a4 44 4f 4f 4d", "java.time.DayOfWeek", "DOOM", "[MONDAY, TUESDAY", "offset 5");
     }
 
     @Test
-    void aConstantIsFoundWhateverFormItsNameComesIn() {
+    void aConstantIsFoundInAnyStringEncoding() {
         assertThat(Bytes.reader("d9 06 4d 4f 4e 44 41 59").unpack(DAY)).isEqualTo(DayOfWeek.MONDAY);
     }
 
     @Test
-    void whatComesTwiceIsRefused() {
+    void duplicateElementsAndKeysAreRejected() {
         assertUnreadable(Codecs.set(Codecs.INTEGER), "92 01 01", "twice", "offset 3");
         assertUnreadable(Codecs.treeSet(Codecs.INTEGER), "92 01 01", "twice");
         assertUnreadable(Codecs.map(Codecs.INTEGER, Codecs.INTEGER), "82 01 02 01 03", "twice", "offset 5");
@@ -405,7 +405,7 @@ class CodecsTest {
     }
 
     @Test
-    void nullIsRefusedWhereTheClassHasNone() {
+    void nullIsRejectedIfTheCollectionCannotHoldIt() {
         assertUnreadable(Codecs.arrayDeque(Codecs.INTEGER), "91 c0", "ArrayDeque can't hold null");
         assertUnreadable(Codecs.priorityQueue(Codecs.INTEGER), "91 c0", "PriorityQueue can't hold null");
         assertUnreadable(Codecs.treeSet(Codecs.INTEGER), "91 c0", "TreeSet can't hold null");
@@ -413,7 +413,7 @@ class CodecsTest {
     }
 
     @Test
-    void whatAnInsideCodecThrowsIsTheCause() {
+    void anExceptionFromANestedCodecBecomesTheCause() {
         var failure = new IllegalStateException("no such amount");
         Codec<Integer> broken = new Codec<>() {
             @Override
@@ -462,7 +462,7 @@ class CodecsTest {
     }
 
     @Test
-    void aZonedTimeKeepsItsInstantWhenTheRulesOfTheZoneAreOthers() {
+    void aZonedTimeKeepsItsInstantWhenTheZoneRulesChange() {
         var noon = Bytes.written(out -> {
             out.packArrayHeader(4);
             out.packLong(LocalDate.of(2026, 1, 1).toEpochDay());
@@ -476,7 +476,7 @@ class CodecsTest {
     }
 
     @Test
-    void whatIsTooDeepToBeReadIsNotWritten() {
+    void aValueThatIsTooDeepToReadIsNotWritten() {
         var codec = new TreeCodec();
         assertThat(readBack(codec, Tree.deep(32))).isEqualTo(Tree.deep(32));
 
@@ -484,7 +484,7 @@ class CodecsTest {
     }
 
     @Test
-    void theDepthMayBeChosen() {
+    void theMaximumDepthIsConfigurable() {
         var buffer = Unpooled.buffer();
         new TreeCodec().write(new Packer(buffer, 100), Tree.deep(100));
         var bytes = ByteBufUtil.getBytes(buffer);
@@ -497,7 +497,7 @@ class CodecsTest {
     }
 
     @Test
-    void fieldsMayComeInAnyOrderBeUnknownOrMissing() {
+    void fieldsMayBeReorderedUnknownOrMissing() {
         var bytes = Bytes.written(out -> {
             out.packMapHeader(3);
             out.packString("note");

@@ -13,12 +13,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * What an earlier build has written with each codec, one line a value: the sample, the value, its bytes. Every later build reads the same value and
- * writes the same bytes. {@code -Dcasty.rewrite=true} adds lines for samples that have none, and never changes one.
+ * Checks the built-in codecs against golden bytes from an earlier build, with one line per sample, value and bytes.
+ * {@code -Dcasty.rewrite=true} adds lines for new samples but never changes an existing line.
  */
 class GoldenBytesTest {
     private static final Path FILE = Path.of("src/test/resources/golden/codecs.txt");
-    /** Of a value that gets a line. Long ones only repeat what short ones show. */
+    /** Longer values are left out of the file, because they add no coverage. */
     private static final int MAX_BYTES = 64;
 
     private record Golden(String sample, String value, String hex) {
@@ -31,7 +31,7 @@ class GoldenBytesTest {
             return new Golden(sample.name(), shown(value), Bytes.hex(Bytes.written(sample.codec(), value)));
         }
 
-        /** What these bytes are today. */
+        /** Decodes and re-encodes this line's bytes with the current codec. */
         <T> Golden read(Sample<T> as) {
             return of(as, Bytes.reader(hex).unpack(as.codec()));
         }
@@ -78,7 +78,7 @@ class GoldenBytesTest {
                 : List.of();
     }
 
-    /** In ASCII, on one line; arrays with their elements. */
+    /** Renders the value, including array elements, as a single line of ASCII. */
     private static String shown(Object value) {
         var shown = new StringBuilder();
         Arrays.deepToString(new Object[] {value})

@@ -18,20 +18,22 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Whatever bytes come in, a value or a {@link CodecException} comes out, soon and without much memory. A failure names the seed;
- * {@code -Dcasty.seed} begins there again.
+ * Checks that any input yields a value or a {@link CodecException}, in bounded time and memory. A failure reports its
+ * seed, which {@code -Dcasty.seed} replays.
  */
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 class HostileBytesTest {
     private static final int INPUTS = Depth.isNight() ? 10_000_000 : Depth.scaled(150_000);
 
-    /** What may be allocated for each byte, and for anything: the exception, the rules of a time zone that are loaded once. */
+    /** The allocation limit per input byte. The fixed allowance below covers the exception and time zone rules. */
     private static final long BYTES_PER_BYTE = 160;
 
     private static final long BYTES_ANYWAY = 256 << 10;
     private static final long LONGEST_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** What is too much once may be a class that a fuzzer loads, and changes meanwhile. */
+    /**
+     * An input is measured again if it exceeds the limit, because a fuzzer may have loaded and instrumented a class.
+     */
     private static final int ATTEMPTS = 3;
 
     private static final List<String> PATTERNS =
@@ -51,7 +53,7 @@ class HostileBytesTest {
                 .toList();
     }
 
-    /** Reads, and holds what happens to the promise. Says whether there was a value. */
+    /** Decodes the bytes, checks the limits, and returns whether they held a value. */
     static boolean read(Sample<?> sample, byte[] bytes, String origin) {
         return read(sample, bytes, origin, BYTES_ANYWAY + BYTES_PER_BYTE * bytes.length);
     }
@@ -69,7 +71,7 @@ class HostileBytesTest {
             sample.codec().read(in);
             length = in.offset();
         } catch (CodecException expected) {
-            // the other promised end
+            // the other permitted outcome
         } catch (Throwable e) {
             fail(describe(sample, bytes, origin), e);
         }
@@ -87,7 +89,7 @@ class HostileBytesTest {
         return length >= 0;
     }
 
-    /** How far skipping goes; -1 if it refuses. */
+    /** Returns the number of bytes that {@code skip} consumes, or -1 if it rejects them. */
     private static int skipped(byte[] bytes) {
         var in = Bytes.reader(bytes);
         try {
@@ -103,7 +105,7 @@ class HostileBytesTest {
     }
 
     @Test
-    void randomAndMutatedBytesEndInAValueOrACodecException() {
+    void randomAndMutatedBytesYieldAValueOrACodecException() {
         long firstSeed = Seeds.first();
         var written = samples().stream().map(Sample::written).toList();
         int values = 0;
@@ -125,7 +127,7 @@ class HostileBytesTest {
 
     @ParameterizedTest
     @MethodSource("samples")
-    <T> void everyFirstByteEndsInAValueOrACodecException(Sample<T> sample) {
+    <T> void everyFirstByteYieldsAValueOrACodecException(Sample<T> sample) {
         int[] lengths = {1, 2, 5, 9, 40};
         int[] fillers = {0x00, 0x90, 0xc0, 0xff};
         for (int i = samples().indexOf(sample) % Depth.stride(); i < 256 * 20; i += Depth.stride()) {
@@ -138,7 +140,7 @@ class HostileBytesTest {
 
     @ParameterizedTest
     @MethodSource("samples")
-    <T> void aValueThatIsCutAnywhereIsRefused(Sample<T> sample) {
+    <T> void aTruncatedValueIsRejected(Sample<T> sample) {
         for (var bytes : sample.written()) {
             int step = Math.max(1, bytes.length / 1_000);
             for (int length = 0; length < bytes.length; length += step * Depth.stride()) {
@@ -150,10 +152,10 @@ class HostileBytesTest {
         }
     }
 
-    /** A mebibyte of the same few bytes: of what is small when written and may be large when read. */
+    /** Repeats a short pattern for 1 MiB, using values that are small when encoded but may be large when decoded. */
     @ParameterizedTest
     @MethodSource("samples")
-    <T> void muchOfTheSameTakesLittleMemory(Sample<T> sample) {
+    <T> void repetitiveInputUsesBoundedMemory(Sample<T> sample) {
         int all = HEADERS.size() * PATTERNS.size();
         for (int i = samples().indexOf(sample) % Depth.stride(); i < all; i += Depth.stride()) {
             readMuchOf(sample, HEADERS.get(i % HEADERS.size()), PATTERNS.get(i / HEADERS.size()));
@@ -171,10 +173,10 @@ class HostileBytesTest {
         read(sample, bytes, header + " and much of " + pattern);
     }
 
-    /** But for arrays of primitives, which take what the bytes that are left could become. */
+    /** Primitive arrays are excluded, because they preallocate as much as the remaining bytes could fill. */
     @ParameterizedTest
     @MethodSource("samplesWithoutArraysOfPrimitives")
-    <T> void whatIsAnnouncedTakesNoMemoryBeforeItComes(Sample<T> sample) {
+    <T> void aDeclaredLengthDoesNotPreallocateMemory(Sample<T> sample) {
         for (var announced :
                 List.of("dd 00 0f 00 00", "dd 00 0f 00 00".repeat(31), "df 00 07 00 00", "df 00 07 00 00".repeat(31))) {
             var start = Bytes.bytes(announced);

@@ -2,5 +2,5 @@ package dev.casty.codec;
 
 import org.jspecify.annotations.Nullable;
 
-/** A record with a codec as the processor writes them. */
+/** A record whose codec resembles a generated one. */
 record Line(int amount, long price, @Nullable String note) {}

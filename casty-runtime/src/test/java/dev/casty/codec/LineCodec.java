@@ -1,6 +1,6 @@
 package dev.casty.codec;
 
-/** Like generated code: a map from names to values, read in order as long as they come in order. */
+/** Encodes a map from names to values as generated code does, with a fast path for fields that arrive in order. */
 final class LineCodec implements Codec<Line> {
     private static final Key AMOUNT = Key.of("amount");
     private static final Key PRICE = Key.of("price");

@@ -26,9 +26,9 @@ import org.msgpack.core.MessagePack;
 import org.msgpack.core.MessageUnpacker;
 import org.quicktheories.core.Gen;
 
-/** Byte for byte what msgpack-core writes, and read by it as by us. */
+/** Checks that the encoding matches msgpack-core byte for byte, and that both implementations can read it. */
 class MessagePackTest {
-    /** Of strings, binary data, arrays and maps: where their formats change. */
+    /** The lengths at which strings, binary data, arrays and maps change their format. */
     private static final int[] LENGTHS = {0, 1, 15, 16, 31, 32, 255, 256, 65_535, 65_536, 100_000};
 
     private interface ReferenceWriting {
@@ -48,7 +48,7 @@ class MessagePackTest {
         }
     }
 
-    /** Both write the same bytes, and both read the value out of them. */
+    /** Asserts that both implementations write the same bytes and read the same value. */
     private static <T> boolean agree(
             T value,
             Consumer<Packer> ours,
@@ -96,7 +96,7 @@ class MessagePackTest {
                 MessageUnpacker::unpackString);
     }
 
-    /** Around every power of two, positive and negative. */
+    /** Returns the values around every positive and negative power of two. */
     private static LongStream boundaries() {
         return IntStream.range(0, 64)
                 .mapToLong(power -> 1L << power)
@@ -104,14 +104,14 @@ class MessagePackTest {
     }
 
     @Test
-    void longsHaveTheReferencesBytes() {
+    void longsMatchTheReference() {
         boundaries().forEach(MessagePackTest::agreeOnLong);
         LongStream.rangeClosed(-70_000, 70_000).forEach(MessagePackTest::agreeOnLong);
         qt().withFixedSeed(Seeds.first()).forAll(longs().all()).check(MessagePackTest::agreeOnLong);
     }
 
     @Test
-    void intsHaveTheReferencesBytes() {
+    void intsMatchTheReference() {
         boundaries().filter(value -> value == (int) value).forEach(value -> agreeOnInt((int) value));
         qt().withFixedSeed(Seeds.first()).forAll(integers().all()).check(MessagePackTest::agreeOnInt);
     }
@@ -125,7 +125,7 @@ class MessagePackTest {
     }
 
     @Test
-    void floatsHaveTheReferencesBytes() {
+    void floatsMatchTheReference() {
         qt().withFixedSeed(Seeds.first())
                 .forAll(floats().any())
                 .check(value -> agree(
@@ -137,7 +137,7 @@ class MessagePackTest {
     }
 
     @Test
-    void doublesHaveTheReferencesBytes() {
+    void doublesMatchTheReference() {
         qt().withFixedSeed(Seeds.first())
                 .forAll(doubles().any())
                 .check(value -> agree(
@@ -149,7 +149,7 @@ class MessagePackTest {
     }
 
     @Test
-    void booleansAndNilHaveTheReferencesBytes() {
+    void booleansAndNilMatchTheReference() {
         for (boolean value : new boolean[] {true, false}) {
             agree(
                     value,
@@ -163,7 +163,7 @@ class MessagePackTest {
     }
 
     @Test
-    void stringsHaveTheReferencesBytes() {
+    void stringsMatchTheReference() {
         for (int length : LENGTHS) {
             agreeOnString("a".repeat(length));
             agreeOnString("\u00e9".repeat(length / 2) + "a".repeat(length % 2));
@@ -179,7 +179,7 @@ class MessagePackTest {
                         agreeOnString(points.stream().map(Character::toString).collect(Collectors.joining())));
     }
 
-    /** All that UTF-8 has a form for, of every size. */
+    /** Generates valid code points of every UTF-8 length. */
     private static Gen<Integer> codePoints() {
         return integers()
                 .between(0, 0x7f)
@@ -190,7 +190,7 @@ class MessagePackTest {
     }
 
     @Test
-    void binaryDataHasTheReferencesBytes() {
+    void binaryDataMatchesTheReference() {
         var random = new Random(1);
         for (int length : LENGTHS) {
             var value = new byte[length];
@@ -205,7 +205,7 @@ class MessagePackTest {
     }
 
     @Test
-    void arraysHaveTheReferencesBytes() {
+    void arraysMatchTheReference() {
         for (int length : LENGTHS) {
             var value = IntStream.range(0, length).toArray();
             agree(
@@ -229,7 +229,7 @@ class MessagePackTest {
     }
 
     @Test
-    void mapsHaveTheReferencesHeaders() {
+    void mapHeadersMatchTheReference() {
         for (int length : LENGTHS) {
             var bytes = Bytes.written(out -> out.packMapHeader(length));
             assertThat(bytes).isEqualTo(reference(out -> out.packMapHeader(length)));
@@ -248,7 +248,7 @@ class MessagePackTest {
     }
 
     @Test
-    void theTypeThatIsNextIsTheReferences() throws IOException {
+    void nextTypeMatchesTheReference() throws IOException {
         for (int first = 0; first < 256; first++) {
             var bytes = new byte[40];
             bytes[0] = (byte) first;
@@ -266,7 +266,7 @@ class MessagePackTest {
     }
 
     @Test
-    void extensionsOfOthersAreSkipped() {
+    void unknownExtensionsAreSkipped() {
         for (int length : LENGTHS) {
             var bytes = reference(out -> out.packExtensionTypeHeader((byte) 5, length)
                     .writePayload(new byte[length])

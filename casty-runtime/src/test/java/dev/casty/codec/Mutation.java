@@ -3,9 +3,9 @@ package dev.casty.codec;
 import java.util.Arrays;
 import java.util.Random;
 
-/** Bytes that nobody wrote. */
+/** Generates malformed input for decoders. */
 public final class Mutation {
-    /** First bytes of long and of nested values. */
+    /** Format bytes that start long or nested values. */
     private static final int[] HEADERS = {
         0x8f, 0x91, 0x9f, 0xbf, 0xc0, 0xc1, 0xc4, 0xc6, 0xc9, 0xcb, 0xcf, 0xd3, 0xd8, 0xdb, 0xdc, 0xdd, 0xde, 0xdf, 0xff
     };
@@ -14,14 +14,14 @@ public final class Mutation {
 
     private Mutation() {}
 
-    /** Random bytes. */
+    /** Returns random bytes. */
     public static byte[] random(Random random) {
         var bytes = new byte[random.nextInt(MOST_RANDOM)];
         random.nextBytes(bytes);
         return bytes;
     }
 
-    /** Something else in place of these bytes. */
+    /** Returns a copy of the bytes with one to three random mutations. */
     public static byte[] of(byte[] original, Random random) {
         byte[] bytes = original.clone();
         for (int count = 1 + random.nextInt(3); count > 0; count--) {

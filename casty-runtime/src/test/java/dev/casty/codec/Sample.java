@@ -2,9 +2,9 @@ package dev.casty.codec;
 
 import java.util.List;
 
-/** A codec of {@link Codecs}, and values at the ends of what it can write. */
+/** One of the {@link Codecs}, with boundary values for it. */
 record Sample<T>(String name, Codec<T> codec, List<T> values) {
-    /** As a test's name. */
+    /** Used as the display name of parameterized tests. */
     @Override
     public String toString() {
         return name;

@@ -41,7 +41,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
-/** At least one sample for every constant and method of {@link Codecs}, and some of codecs inside of codecs. */
+/** At least one sample for every constant and method of {@link Codecs}, plus some for nested codecs. */
 final class Samples {
     private static final BigInteger LARGEST =
             BigInteger.TWO.pow(8 * BigNumbers.MAX_BYTES - 1).subtract(BigInteger.ONE);
@@ -49,7 +49,7 @@ final class Samples {
     private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
     private static final Codec<DayOfWeek> DAY = Codecs.enumeration(DayOfWeek.class, DayOfWeek.values());
 
-    /** What holds nothing. */
+    /** A record without components. */
     record Nothing() {}
 
     static final List<Sample<?>> ALL = new ArrayList<>();

@@ -6,7 +6,7 @@ import java.util.List;
 record Tree(List<Tree> children) {
     static final Tree LEAF = new Tree(List.of());
 
-    /** So many trees inside of each other, counting the outermost. */
+    /** Returns a tree with the given number of levels. */
     static Tree deep(int levels) {
         var tree = LEAF;
         for (int level = 1; level < levels; level++) {

@@ -1,6 +1,6 @@
 package dev.casty.codec;
 
-/** A tree is the array of its children. */
+/** Encodes a tree as the array of its children. */
 final class TreeCodec implements Codec<Tree> {
     @Override
     public void write(Packer out, Tree value) {

@@ -37,7 +37,7 @@ class UnpackerTest {
                 "d2 00 00 00 05",
                 "d3 00 00 00 00 00 00 00 05"
             })
-    void aNumberIsReadFromWhateverFormItCameIn(String hex) {
+    void aNumberIsReadFromAnyEncoding(String hex) {
         assertThat(Bytes.reader(hex).unpackByte()).isEqualTo((byte) 5);
         assertThat(Bytes.reader(hex).unpackShort()).isEqualTo((short) 5);
         assertThat(Bytes.reader(hex).unpackChar()).isEqualTo((char) 5);
@@ -49,7 +49,7 @@ class UnpackerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"ff", "d0 ff", "d1 ff ff", "d2 ff ff ff ff", "d3 ff ff ff ff ff ff ff ff"})
-    void aNegativeNumberIsReadFromWhateverFormItCameIn(String hex) {
+    void aNegativeNumberIsReadFromAnyEncoding(String hex) {
         assertThat(Bytes.reader(hex).unpackByte()).isEqualTo((byte) -1);
         assertThat(Bytes.reader(hex).unpackShort()).isEqualTo((short) -1);
         assertThat(Bytes.reader(hex).unpackInt()).isEqualTo(-1);
@@ -60,7 +60,7 @@ class UnpackerTest {
     }
 
     @Test
-    void aNumberThatDoesNotFitIsRefused() {
+    void aNumberThatDoesNotFitIsRejected() {
         assertRefused("cd 01 2c", Unpacker::unpackByte, "300 does not fit a byte, at offset 0");
         assertRefused("cc 80", Unpacker::unpackByte, "128 does not fit a byte, at offset 0");
         assertRefused("d1 ff 7f", Unpacker::unpackByte, "-129 does not fit a byte, at offset 0");
@@ -74,7 +74,7 @@ class UnpackerTest {
     }
 
     @Test
-    void anIntegerThatIsNoFloatingPointNumberIsRefused() {
+    void anIntegerWithoutAnExactFloatingPointValueIsRejected() {
         assertThat(Bytes.reader("ce 01 00 00 00").unpackFloat()).isEqualTo(1 << 24);
         assertRefused("ce 01 00 00 01", Unpacker::unpackFloat, "16777217 is not exactly a float, at offset 0");
         assertThat(Bytes.reader("cf 00 20 00 00 00 00 00 00").unpackDouble()).isEqualTo(0x1p53);
@@ -93,7 +93,7 @@ class UnpackerTest {
     }
 
     @Test
-    void aFloatIsADoubleAndADoubleIsAFloatIfItIsOneExactly() {
+    void floatsWidenToDoublesAndDoublesNarrowOnlyIfExact() {
         assertThat(Bytes.reader("ca 3d cc cc cd").unpackDouble()).isEqualTo((double) 0.1f);
         assertThat(Bytes.reader("cb bf e0 00 00 00 00 00 00").unpackFloat()).isEqualTo(-0.5f);
         assertThat(Bytes.reader("cb 80 00 00 00 00 00 00 00").unpackFloat()).isEqualTo(-0f);
@@ -102,13 +102,13 @@ class UnpackerTest {
     }
 
     @Test
-    void theMessageSaysWhatWasExpectedWhatWasFoundAndWhere() {
+    void errorsReportTheExpectedTypeTheActualTypeAndTheOffset() {
         assertRefused("c0", Unpacker::unpackInt, "expected an integer, found nil, at offset 0");
         assertRefused("91 a0", Codecs.INT_ARRAY::read, "expected an integer, found a string, at offset 1");
     }
 
     @Test
-    void everyKindOfValueIsCalledByItsName() {
+    void errorsNameEveryValueType() {
         assertRefused("07", Unpacker::unpackBoolean, "expected a boolean, found an integer, at offset 0");
         assertRefused("80", Unpacker::unpackString, "expected a string, found a map, at offset 0");
         assertRefused("dd", Unpacker::unpackString, "expected a string, found an array, at offset 0");
@@ -124,9 +124,9 @@ class UnpackerTest {
                 "c1", Unpacker::skip, "expected a value, found the byte c1, which MessagePack never uses, at offset 0");
     }
 
-    /** Of all 256 first bytes, what is said to be next is what can be read; nothing is read by asking. */
+    /** For all 256 first bytes, {@code nextType} reports the type that can be read, and consumes nothing. */
     @Test
-    void theTypeThatIsNextIsWhatCanBeRead() {
+    void nextTypeReportsTheReadableType() {
         for (int first = 0; first < 256; first++) {
             var bytes = new byte[100];
             bytes[0] = (byte) first;
@@ -157,7 +157,7 @@ class UnpackerTest {
     }
 
     @Test
-    void offsetsCountFromWhereReadingBegan() {
+    void offsetsAreRelativeToTheStartOfReading() {
         var in = new Unpacker(Unpooled.wrappedBuffer(Bytes.bytes("c0 c0 c0 01")).readerIndex(2));
 
         assertThat(in.tryNil()).isTrue();
@@ -173,7 +173,7 @@ class UnpackerTest {
         "d9, a byte",
         "da 00, 2 bytes"
     })
-    void aStringIsNotLongerThanWhatIsLeft(String hex, String expected) {
+    void aStringLongerThanTheRemainingInputIsRejected(String hex, String expected) {
         assertThatThrownBy(() -> Bytes.reader(hex).unpackString())
                 .isInstanceOf(CodecException.class)
                 .hasMessageContainingAll("expected " + expected, "found the end");
@@ -182,7 +182,7 @@ class UnpackerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"c6 ff ff ff ff 61", "c5 00 02 61", "c4 02 61", "c6 00 00 00"})
-    void binaryDataIsNotLongerThanWhatIsLeft(String hex) {
+    void binaryDataLongerThanTheRemainingInputIsRejected(String hex) {
         assertThatThrownBy(() -> Bytes.reader(hex).unpackBinary())
                 .isInstanceOf(CodecException.class)
                 .hasMessageContaining("found the end");
@@ -190,7 +190,7 @@ class UnpackerTest {
     }
 
     @Test
-    void thereAreNoMoreElementsThanBytesLeft() {
+    void anArrayWithMoreElementsThanRemainingBytesIsRejected() {
         assertThat(Bytes.reader("92 00 00").unpackArrayHeader()).isEqualTo(2);
         assertRefused(
                 "92 00", Unpacker::unpackArrayHeader, "expected 2 values, found the end after 1 bytes, at offset 1");
@@ -201,7 +201,7 @@ class UnpackerTest {
     }
 
     @Test
-    void thereAreNoMoreEntriesThanHalfTheBytesLeft() {
+    void aMapWithMoreEntriesThanHalfTheRemainingBytesIsRejected() {
         assertThat(Bytes.reader("82 00 00 00 00").unpackMapHeader()).isEqualTo(2);
         assertRefused(
                 "82 00 00 00",
@@ -226,7 +226,7 @@ class UnpackerTest {
         "ff, a1 ff",
         "a pair as two surrogates, a6 ed a0 bd ed b8 80"
     })
-    void bytesThatAreNoStringAreRefused(String what, String hex) {
+    void malformedUtf8IsRejected(String what, String hex) {
         assertThatThrownBy(() -> Bytes.reader(hex).unpackString())
                 .as(what)
                 .isInstanceOf(CodecException.class)
@@ -234,14 +234,14 @@ class UnpackerTest {
     }
 
     @Test
-    void surrogatesWithoutAPartnerTakeThreeBytes() {
+    void unpairedSurrogatesTakeThreeBytes() {
         assertThat(Bytes.hex(Bytes.written(Codecs.STRING, "a\ud83d"))).isEqualTo("a4 61 ed a0 bd");
         assertThat(Bytes.reader("a4 61 ed a0 bd").unpackString()).isEqualTo("a\ud83d");
         assertThat(Bytes.reader("a6 ed b8 80 ed a0 bd").unpackString()).isEqualTo("\ude00\ud83d");
     }
 
     @Test
-    void everyCodePointComesBack() {
+    void everyCodePointRoundTrips() {
         for (int point = 0; point <= Character.MAX_CODE_POINT; point++) {
             var text = Character.toString(point);
             if (!Bytes.reader(Bytes.written(Codecs.STRING, text)).unpackString().equals(text)) {
@@ -251,7 +251,7 @@ class UnpackerTest {
     }
 
     @Test
-    void surrogatesWithoutAPartnerComeBackFromStringsOfEveryLength() {
+    void unpairedSurrogatesRoundTripInStringsOfEveryLength() {
         for (int length = 0; length < 300; length++) {
             for (var text : List.of("\ud83d" + "a".repeat(length), "?".repeat(length) + "\ude00\u20ac")) {
                 assertThat(Bytes.reader(Bytes.written(Codecs.STRING, text)).unpackString())
@@ -261,7 +261,7 @@ class UnpackerTest {
     }
 
     @Test
-    void everyStringComesBackWhateverItsChars() {
+    void randomStringsRoundTrip() {
         var alphabet = "a\u00e9\u20ac\ufffd\ud83d\ude00".toCharArray();
         qt().withFixedSeed(Seeds.first())
                 .forAll(lists().of(integers().between(0, alphabet.length - 1)).ofSizeBetween(0, 40))
@@ -275,7 +275,7 @@ class UnpackerTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 6, 7, 8, 14, 15, 16, 17, 23, 24, 30, 31, 32, 255, 256})
-    void aKeyIsTakenOnlyWhenAllOfItIsNext(int length) {
+    void aKeyIsConsumedOnlyIfItMatchesCompletely(int length) {
         var name = "abcdefghij".repeat(26).substring(0, length);
         var key = Key.of(name);
         var bytes = Bytes.written(out -> out.packKey(key));
@@ -294,7 +294,7 @@ class UnpackerTest {
     }
 
     @Test
-    void aKeyIsNoOtherThatBeginsAlike() {
+    void aKeyDoesNotMatchALongerStringWithTheSamePrefix() {
         var in = Bytes.reader(Bytes.written(out -> out.packString("priced")));
 
         assertThat(in.tryKey(Key.of("price"))).isFalse();
@@ -302,7 +302,7 @@ class UnpackerTest {
     }
 
     @Test
-    void aKeyNeedsNoMoreRoomThanItTakes() {
+    void aKeyFitsABufferOfItsExactSize() {
         for (int room = 3; room < 20; room++) {
             var buffer = Unpooled.buffer(room, room);
             new Packer(buffer).packKey(Key.of("id"));
@@ -311,7 +311,7 @@ class UnpackerTest {
     }
 
     @Test
-    void skippingIsNoDeeperThanReading() {
+    void skippingHasTheSameDepthLimitAsReading() {
         var deepest = "91".repeat(32) + "00";
         var in = Bytes.reader(deepest);
         in.skip();

@@ -11,7 +11,7 @@ import java.net.http.HttpResponse;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What probes are told. */
+/** Tests the responses to readiness and liveness probes. */
 class HealthServerTest {
     private final ActorSystem system = ActorSystem.create();
     private final HealthServer server = HealthServer.start(system, 0);
@@ -35,21 +35,21 @@ class HealthServerTest {
     }
 
     @Test
-    void aSystemThatServesIsReadyAndAlive() throws Exception {
+    void aRunningSystemIsReadyAndLive() throws Exception {
         assertThat(answer("GET", "/ready")).isEqualTo("200 ok");
         assertThat(answer("GET", "/live")).isEqualTo("200 ok");
         assertThat(answer("HEAD", "/live")).isEqualTo("200");
     }
 
     @Test
-    void aClosedSystemSaysWhyItIsNot() throws Exception {
+    void aClosedSystemReportsWhyItIsUnavailable() throws Exception {
         system.close();
         assertThat(answer("GET", "/ready")).startsWith("503 since ").contains("closed");
         assertThat(answer("GET", "/live")).startsWith("503 since ");
     }
 
     @Test
-    void itListensAtTheLoopbackAddressUnlessTold() {
+    void theServerBindsToLoopbackByDefault() {
         assertThat(server.address().getAddress().isLoopbackAddress()).isTrue();
     }
 
@@ -63,7 +63,7 @@ class HealthServerTest {
     }
 
     @Test
-    void aPageThatThrowsIsAnError() throws Exception {
+    void aPageThatThrowsReturnsAServerError() throws Exception {
         server.page("/metrics", "text/plain", () -> {
             throw new IllegalStateException("on purpose");
         });

@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What holds of a journal in files, beside what {@code JournalRule} of the test kit says of every journal. */
+/** Tests the file journal's own behavior, beyond the contract that the test kit's {@code JournalRule} checks. */
 class FileJournalTest {
     @TempDir
     Path directory;
@@ -28,7 +28,7 @@ class FileJournalTest {
         return FileJournal.at(directory).segmentBytes(FileJournal.MIN_SEGMENT_BYTES);
     }
 
-    /** Completes when the entry is safe. */
+    /** Appends an entry, and returns a future that completes when it is durable. */
     private static CompletableFuture<Void> append(
             OpenJournal journal, String key, long sequence, Kind kind, String text) {
         var done = new CompletableFuture<Void>();
@@ -52,9 +52,9 @@ class FileJournalTest {
                 .toList();
     }
 
-    /** Of those deleted last the numbers are kept; whoever has deleted another may begin with 1, or go on. */
+    /** Only recently deleted keys keep their sequence numbers. An older one may restart at 1 or continue. */
     @Test
-    void whoeverHasDeletedAKeyLongAgoMayGoOnCountingOrBeginAnew() {
+    void aKeyDeletedLongAgoMayContinueOrRestartItsSequence() {
         try (var open = journal().open()) {
             CompletableFuture<Void> last = null;
             for (int i = 0; i < 2_000; i++) {
@@ -75,7 +75,7 @@ class FileJournalTest {
     }
 
     @Test
-    void whoDeletesTheLockOfARunningSystemDoesNotGetItsJournal() throws IOException {
+    void deletingTheLockFileDoesNotUnlockAnOpenJournal() throws IOException {
         try (var open = journal().open()) {
             Files.delete(directory.resolve("lock"));
             assertThatThrownBy(() -> journal().open()).hasMessageContaining("is locked");
@@ -85,7 +85,7 @@ class FileJournalTest {
     }
 
     @Test
-    void whoFindsItsDirectoryInUseIsToldWhatToDo() {
+    void aDirectoryInUseIsReportedWithAFix() {
         try (var open = journal().open()) {
             assertThat(open.keys()).isEmpty();
             assertThatThrownBy(() -> journal().open())
@@ -97,7 +97,7 @@ class FileJournalTest {
     }
 
     @Test
-    void aSegmentHas4KibibytesTo16Mebibytes() {
+    void theSegmentSizeMustBeBetween4KibAnd16Mib() {
         for (int bytes : new int[] {4095, (16 << 20) + 1}) {
             assertThatThrownBy(() -> FileJournal.at(directory).segmentBytes(bytes))
                     .isInstanceOf(IllegalArgumentException.class)
@@ -106,7 +106,7 @@ class FileJournalTest {
     }
 
     @Test
-    void afterItWasRefusedForDamageItOpensAsSoonAsItIsRepaired() throws IOException {
+    void aCorruptJournalOpensAgainOnceItIsRepaired() throws IOException {
         try (var open = journal().open()) {
             append(open, "/a", 1, Kind.CHANGE, "one").join();
         }
@@ -127,7 +127,7 @@ class FileJournalTest {
     }
 
     @Test
-    void aFileInThePlaceOfItsDirectoryIsCalledOne() throws IOException {
+    void aFileInPlaceOfTheDirectoryIsReported() throws IOException {
         var file = Files.writeString(directory.resolve("notes.txt"), "mine");
 
         assertThatThrownBy(() -> FileJournal.at(file).open())
@@ -138,7 +138,7 @@ class FileJournalTest {
     }
 
     @Test
-    void aDirectoryOfAnotherUserIsCalledOneThatMayNotBeWritten() {
+    void aReadOnlyDirectoryIsReported() {
         assertThat(directory.toFile().setWritable(false)).isTrue();
         assumeFalse(Files.isWritable(directory), "root may write everywhere");
 
@@ -148,7 +148,7 @@ class FileJournalTest {
     }
 
     @Test
-    void aFileOfAnotherUserIsCalledOneThatMayNotBeWritten() throws IOException {
+    void aReadOnlyFileIsReported() throws IOException {
         var mark = Files.createFile(directory.resolve("safe.mark"));
         assertThat(mark.toFile().setWritable(false)).isTrue();
         assumeFalse(Files.isWritable(mark), "root may write everywhere");
@@ -159,7 +159,7 @@ class FileJournalTest {
     }
 
     @Test
-    void aKeyOfUpTo32767BytesIsTakenAndALongerOneIsRefusedForItsLength() {
+    void keysLongerThan32767BytesAreRejected() {
         var longest = "k".repeat(Short.MAX_VALUE);
         try (var open = FileJournal.at(directory).segmentBytes(64 << 10).open()) {
             append(open, longest, 1, Kind.CHANGE, "").join();
@@ -173,7 +173,7 @@ class FileJournalTest {
         }
     }
 
-    /** Holds up the journal's thread, which brings it. */
+    /** A receipt that blocks the journal's thread. */
     private static final class Stuck implements Receipt {
         final CountDownLatch begun = new CountDownLatch(1);
         final CountDownLatch over = new CountDownLatch(1);
@@ -195,7 +195,7 @@ class FileJournalTest {
     }
 
     @Test
-    void whoAppendsWaitsWhileMoreThan16MebibytesWaitForTheDisk() throws InterruptedException {
+    void appendBlocksWhileMoreThan16MibArePending() throws InterruptedException {
         var stuck = new Stuck();
         var appended = new AtomicInteger();
         try (var open = FileJournal.at(directory).open()) {
@@ -221,7 +221,7 @@ class FileJournalTest {
     }
 
     @Test
-    void whatIsSupersededDoesNotStayOnDisk() {
+    void supersededEntriesAreRemovedFromDisk() {
         int updates = Depth.scaled(100_000);
         var payload = "x".repeat(20);
         int segment = 64 << 10;

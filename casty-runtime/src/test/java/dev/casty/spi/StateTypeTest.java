@@ -16,13 +16,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** What generated code does with the collections that it reads. */
+/** Tests how generated code restores recovered collections into an actor's fields. */
 class StateTypeTest {
     private static final List<String> GUEST = List.of("guest");
     private static final List<String> ADMIN = List.of("admin", "root");
 
     @Test
-    void aCollectionThatTheConstructorSharesIsNotWrittenInto() {
+    void aCollectionThatTheConstructorSharesIsNotModified() {
         for (Collection<String> shared : List.<Collection<String>>of(
                 new ArrayList<>(GUEST),
                 new LinkedList<>(GUEST),
@@ -37,7 +37,7 @@ class StateTypeTest {
     }
 
     @Test
-    void aMapThatTheConstructorSharesIsNotWrittenInto() {
+    void aMapThatTheConstructorSharesIsNotModified() {
         for (Map<String, Integer> shared :
                 List.<Map<String, Integer>>of(new HashMap<>(Map.of("guest", 1)), new TreeMap<>(Map.of("guest", 1)))) {
             var own = StateType.refilled(shared, new HashMap<>(Map.of("admin", 2)));
@@ -47,9 +47,9 @@ class StateTypeTest {
         }
     }
 
-    /** It was put into the field after the constructor had made another one. */
+    /** The actor replaced the constructor's collection with a sorted one. */
     @Test
-    void anOrderThatTheConstructorDoesNotGiveStays() {
+    void aStoredOrderingIsKeptIfTheConstructorHasNone() {
         Map<String, Integer> sizes = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         sizes.put("Admin", 2);
         Collection<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
@@ -63,7 +63,7 @@ class StateTypeTest {
     }
 
     @Test
-    void whatWasEmptyCanBeAddedToWhateverTheConstructorGives() {
+    void aRecoveredEmptyCollectionIsMutableEvenIfTheConstructorsIsNot() {
         Collection<String> names = StateType.refilled(Collections.emptyList(), new ArrayList<>());
         Map<String, Integer> sizes = StateType.refilled(Collections.emptyMap(), new HashMap<>());
 

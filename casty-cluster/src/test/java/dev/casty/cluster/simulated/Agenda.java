@@ -3,29 +3,29 @@ package dev.casty.cluster.simulated;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 
-/** What will happen, and the time, which moves only from one thing to the next. */
+/** A queue of scheduled actions with a virtual clock, which jumps from one action to the next. */
 public final class Agenda {
     private final PriorityQueue<Item> items =
             new PriorityQueue<>(Comparator.comparingLong(Item::at).thenComparingLong(Item::order));
     private long now;
     private long added;
 
-    /** With nothing to happen. */
+    /** Creates an empty queue. */
     public Agenda() {}
 
     private record Item(long at, long order, Runnable action) {}
 
-    /** Nanoseconds since the simulation began. */
+    /** Returns the nanoseconds since the simulation started. */
     public long now() {
         return now;
     }
 
-    /** Lets something happen after this time. */
+    /** Schedules an action after the given delay. */
     public void after(long nanos, Runnable action) {
         items.add(new Item(now + nanos, added++, action));
     }
 
-    /** Lets all happen that is due until then. */
+    /** Runs all actions that are due by the given time. */
     public void runUntil(long time) {
         for (var next = items.peek(); next != null && next.at <= time; next = items.peek()) {
             items.remove();

@@ -15,7 +15,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
-/** A disk that takes its time: what is not synced when the power goes is lost, and now and then an entry is refused. */
+/** A simulated journal with sync latency, which loses unsynced entries in a crash and can reject entries at random. */
 public final class CrashJournal implements OpenJournal {
     private static final long MAX_SYNC_NANOS = 3_000_000;
 
@@ -35,18 +35,18 @@ public final class CrashJournal implements OpenJournal {
         private final List<Entry> entries = new ArrayList<>();
     }
 
-    /** An empty one. */
+    /** Creates an empty journal. */
     public CrashJournal(Agenda agenda, SplittableRandom random) {
         this.agenda = agenda;
         this.random = random;
     }
 
-    /** From now on this share of entries is refused. */
+    /** Rejects this fraction of entries from now on. */
     public void refuse(double share) {
         refusals = share;
     }
 
-    /** The power goes: what was not synced is gone, and nobody is told. */
+    /** Simulates a power failure, which discards unsynced entries without completing their receipts. */
     public void crash() {
         power++;
         syncing = false;
@@ -54,7 +54,7 @@ public final class CrashJournal implements OpenJournal {
         state.clear();
     }
 
-    /** What the log amounts to, made anew when it was cut. */
+    /** Returns the state of each key, and rebuilds it from the log after a crash. */
     private Map<String, Kept> state() {
         if (state.isEmpty()) {
             log.forEach(this::keep);
@@ -128,6 +128,6 @@ public final class CrashJournal implements OpenJournal {
 
     @Override
     public void close() {
-        // The test reads it again.
+        // Stay open, because the test reads the journal again.
     }
 }

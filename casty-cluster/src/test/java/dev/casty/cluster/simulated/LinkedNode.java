@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 
-/** A node of which there are only its links to others: what arrives goes to a part that is tested. */
+/** A simulated node that consists only of its peer links, and passes received items to the component under test. */
 public final class LinkedNode implements Transport.Receiver, PeerLinks.Listener {
     private static final int MAX_ITEM_BYTES = 1024 * 1024;
     private static final long SECOND = 1_000_000_000;
@@ -31,7 +31,7 @@ public final class LinkedNode implements Transport.Receiver, PeerLinks.Listener 
     private LinkedNode(SimulatedTransport transport, long uid) {
         this.transport = transport;
         self = new Peer(transport.address(), uid);
-        // It knows no members, so nobody helps it.
+        // The view has no members, so no peer can relay for this node.
         var view = new MembershipView(transport, self, SWIM, new SplittableRandom(uid), null);
         links = new PeerLinks(
                 transport,
@@ -43,43 +43,43 @@ public final class LinkedNode implements Transport.Receiver, PeerLinks.Listener 
         transport.start(self, this);
     }
 
-    /** The only node of a new network. */
+    /** Creates the first node of a new network. */
     public static LinkedNode first(Agenda agenda) {
         return new LinkedNode(SimulatedTransport.first(agenda), 1);
     }
 
-    /** One more node of the same network. */
+    /** Adds another node to this node's network. */
     public LinkedNode another() {
         var added = transport.another();
         return new LinkedNode(added, added.address().port());
     }
 
-    /** What takes the items that arrive. */
+    /** Sets the handler for received items. */
     public void onItem(BiConsumer<PeerLink, ByteBuf> part) {
         items = part;
     }
 
-    /** This process. */
+    /** Returns this node's identity. */
     public Peer self() {
         return self;
     }
 
-    /** Its network. */
+    /** Returns this node's transport. */
     public SimulatedTransport transport() {
         return transport;
     }
 
-    /** Its links. */
+    /** Returns this node's links to its peers. */
     public PeerLinks links() {
         return links;
     }
 
-    /** The link to another node. */
+    /** Returns the link to another node. */
     public PeerLink to(LinkedNode other) {
         return links.to(other.self);
     }
 
-    /** The items that were given up. */
+    /** Returns the items that could not be delivered. */
     public List<byte[]> lost() {
         return lost;
     }
@@ -91,12 +91,12 @@ public final class LinkedNode implements Transport.Receiver, PeerLinks.Listener 
 
     @Override
     public void connected(Peer peer) {
-        // There are no connections.
+        // The simulated transport has no connections.
     }
 
     @Override
     public void refused(NodeAddress address) {
-        // Everybody listens.
+        // Every simulated node is listening.
     }
 
     @Override
@@ -111,6 +111,6 @@ public final class LinkedNode implements Transport.Receiver, PeerLinks.Listener 
 
     @Override
     public void forgottenBy(PeerLink peer) {
-        // Nobody forgets.
+        // Simulated nodes never forget their peers.
     }
 }

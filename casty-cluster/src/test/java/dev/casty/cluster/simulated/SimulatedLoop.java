@@ -6,7 +6,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** A node's loop in virtual time, which can stand still, and end when the node does. */
+/** A node's event loop in virtual time, which can be paused or terminated. */
 public final class SimulatedLoop implements Loop {
     private final Agenda agenda;
     private long slept;
@@ -15,7 +15,7 @@ public final class SimulatedLoop implements Loop {
     private boolean paused;
     private boolean ended;
 
-    /** One that runs. */
+    /** Creates a running loop. */
     public SimulatedLoop(Agenda agenda) {
         this.agenda = agenda;
     }
@@ -70,12 +70,12 @@ public final class SimulatedLoop implements Loop {
         return slept;
     }
 
-    /** The machine sleeps so long, by the clocks of others. */
+    /** Simulates a suspended machine, for a duration measured by the other nodes' clocks. */
     public void sleep(long nanos) {
         slept += nanos;
     }
 
-    /** Lets it stand still, or go on. */
+    /** Pauses or resumes the loop. */
     public void pause(boolean on) {
         paused = on;
         if (!on) {
@@ -83,12 +83,12 @@ public final class SimulatedLoop implements Loop {
         }
     }
 
-    /** Whether it stands still. */
+    /** Returns whether the loop is paused. */
     public boolean isPaused() {
         return paused;
     }
 
-    /** Ends it: what it has not done is not done. */
+    /** Terminates the loop, and discards its pending tasks. */
     public void end() {
         ended = true;
         tasks.clear();

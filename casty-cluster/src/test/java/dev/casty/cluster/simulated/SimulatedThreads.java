@@ -3,11 +3,11 @@ package dev.casty.cluster.simulated;
 import dev.casty.runtime.host.HostedSystem;
 import java.lang.reflect.Proxy;
 
-/** The threads of a machine on which there are no actors. */
+/** Creates a stub of a node's actor system that provides only its threading operations. */
 public final class SimulatedThreads {
     private SimulatedThreads() {}
 
-    /** Lets something happen whenever a thread would wait. */
+    /** Returns a stub that runs the action whenever a thread would park. */
     public static HostedSystem thatWaitFor(Runnable something) {
         return (HostedSystem) Proxy.newProxyInstance(
                 HostedSystem.class.getClassLoader(),

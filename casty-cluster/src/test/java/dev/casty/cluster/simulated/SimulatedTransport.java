@@ -10,7 +10,7 @@ import io.netty.buffer.ByteBuf;
 import java.util.HashMap;
 import java.util.Map;
 
-/** One node's end of a network in virtual time: frames take a moment, and get lost while the node is cut off. */
+/** One node's endpoint of a simulated network, which delays frames and drops them while the node is isolated. */
 public final class SimulatedTransport implements Transport {
     private static final long DELAY_NANOS = 1_000_000;
 
@@ -30,17 +30,17 @@ public final class SimulatedTransport implements Transport {
         network.put(address, this);
     }
 
-    /** The only node of a new network. */
+    /** Creates the first endpoint of a new network. */
     public static SimulatedTransport first(Agenda agenda) {
         return new SimulatedTransport(agenda, new NodeAddress("node", 1), new HashMap<>());
     }
 
-    /** One more node of the same network. */
+    /** Adds another endpoint to this network. */
     public SimulatedTransport another() {
         return new SimulatedTransport(agenda, new NodeAddress("node", network.size() + 1), network);
     }
 
-    /** Cuts the node off from all others, or connects it again. */
+    /** Isolates the node from all others, or reconnects it. */
     public void cut(boolean on) {
         cut = on;
     }

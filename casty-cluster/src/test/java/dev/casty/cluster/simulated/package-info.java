@@ -1,4 +1,4 @@
-/** What simulations of pure cores have in common: time, a disk, a node's loop. */
+/** Shared fixtures for simulating protocol code: virtual time, a journal, an event loop and a network. */
 @NullMarked
 package dev.casty.cluster.simulated;
 

@@ -25,7 +25,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/** Asks whose asker doesn't wait, or is kept from waiting. */
+/** Tests asynchronous asks, and asks whose wait is cut short. */
 class AskAsyncTest {
     @Test
     void theFutureHoldsTheReply() {
@@ -65,7 +65,7 @@ class AskAsyncTest {
     }
 
     @Test
-    void aCallbackMayAskTheActorWhoseReplyItHas() {
+    void aCallbackCanAskTheActorThatReplied() {
         try (var system = PatientSystem.create()) {
             var puppet = system.actor("puppet", PuppetRef.spec(new Script()));
             var go = new CountDownLatch(1);
@@ -77,7 +77,7 @@ class AskAsyncTest {
     }
 
     @Test
-    void aCallbackThatBlocksHoldsNobodyUp() {
+    void aBlockingCallbackDoesNotDelayTheActor() {
         try (var system = PatientSystem.create()) {
             var puppet = system.actor("puppet", PuppetRef.spec(new Script()));
             var never = new CountDownLatch(1);
@@ -126,7 +126,7 @@ class AskAsyncTest {
     }
 
     @Test
-    void aTimeOutIsLongerThanZero() {
+    void aTimeoutMustBePositive() {
         Simulations.forEachSeed(sim -> {
             var puppet = sim.system().actor("puppet", PuppetRef.spec(new Script()));
             for (var bad : new Duration[] {Duration.ZERO, Duration.ofNanos(-1), Duration.ofSeconds(Long.MIN_VALUE)}) {
@@ -142,7 +142,7 @@ class AskAsyncTest {
     }
 
     @Test
-    void theBuilderSetsTheDefaultTimeOut() {
+    void theBuilderSetsTheDefaultTimeout() {
         try (var system =
                 ActorSystem.builder().askTimeout(Duration.ofMillis(30)).build()) {
             var puppet = system.actor("puppet", PuppetRef.spec(new Script()));
@@ -181,7 +181,7 @@ class AskAsyncTest {
     }
 
     @Test
-    void anAskOfAClosedSystemsActorEndsInTime() {
+    void aPendingAskStillTimesOutAfterTheSystemCloses() {
         var system = PatientSystem.create();
         var puppet = system.actor("puppet", PuppetRef.spec(new Script()));
         var forgotten = puppet.askAsync(new Puppet.Defer((ctx, replyTo) -> {}), Duration.ofMillis(300));
@@ -194,7 +194,7 @@ class AskAsyncTest {
     }
 
     @Test
-    void aChainOfFuturesIsAnOrdinaryOne() {
+    void theFutureSupportsChaining() {
         Simulations.forEachSeed(sim -> {
             var puppet = sim.system().actor("puppet", PuppetRef.spec(new Script()));
             CompletableFuture<String> chained =

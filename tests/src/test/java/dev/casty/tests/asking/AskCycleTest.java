@@ -23,10 +23,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/** Circles of actors that wait for each other: found at once where they are, and never where they are not. */
+/** Checks that ask cycles are detected immediately, and without false positives. */
 class AskCycleTest {
     @Test
-    void anActorThatAsksItselfIsTold() {
+    void anActorThatAsksItselfGetsACycleException() {
         Simulations.forEachSeed(sim -> {
             var a = puppet(sim.system(), "a");
             var begin = sim.now();
@@ -37,7 +37,7 @@ class AskCycleTest {
     }
 
     @Test
-    void twoActorsThatAskEachOtherAreTold() {
+    void twoActorsThatAskEachOtherGetACycleException() {
         Simulations.forEachSeed(sim -> {
             var a = puppet(sim.system(), "a");
             var b = puppet(sim.system(), "b");
@@ -51,7 +51,7 @@ class AskCycleTest {
     }
 
     @Test
-    void threeActorsInACircleAreToldOfAllThree() {
+    void theExceptionNamesAllThreeActorsOfACycle() {
         Simulations.forEachSeed(sim -> {
             var a = puppet(sim.system(), "a");
             var b = puppet(sim.system(), "b");
@@ -64,7 +64,7 @@ class AskCycleTest {
     }
 
     @Test
-    void theAskThatWouldCloseTheCircleIsNotDelivered() {
+    void theAskThatWouldCloseTheCycleIsNotDelivered() {
         Simulations.forEachSeed(sim -> {
             var script = new Script();
             var a = sim.system().actor("a", PuppetRef.spec(script));
@@ -76,7 +76,7 @@ class AskCycleTest {
     }
 
     @Test
-    void threadsFindTheCircleToo() {
+    void cyclesAreDetectedOnRealThreads() {
         try (var system = PatientSystem.create()) {
             var a = puppet(system, "a");
             var b = puppet(system, "b");
@@ -86,11 +86,11 @@ class AskCycleTest {
     }
 
     @Test
-    void whoAnswersLaterMayBeAskedMeanwhile() {
+    void anActorThatDefersItsReplyCanBeAskedMeanwhile() {
         Simulations.forEachSeed(sim -> {
             var a = puppet(sim.system(), "a");
             var b = puppet(sim.system(), "b");
-            // b waits for a only until it has asked it: the one who asked b is answered by b's ReplyTo afterwards.
+            // a's handler returns without replying, so b can ask a before it completes the ReplyTo.
             var reply = a.askAsync(new Puppet.Defer((ctx, replyTo) ->
                     b.send(new Puppet.Act(its -> replyTo.send("got " + a.ask(new Puppet.Compute(itself -> 3)))))));
             sim.runUntilIdle();
@@ -99,13 +99,13 @@ class AskCycleTest {
     }
 
     @Test
-    void aCircleThatSomebodyElseCanBreakIsNone() {
+    void aCycleThatAThirdActorCanBreakIsNotReported() {
         Simulations.forEachSeed(sim -> {
             var a = puppet(sim.system(), "a");
             var b = puppet(sim.system(), "b");
             var c = puppet(sim.system(), "c");
             var answer = new AtomicReference<Object>();
-            // b hands the right to answer a to c, and asks a meanwhile: a is free again as soon as c has answered.
+            // b passes a's ReplyTo to c and then asks a, which is unblocked as soon as c replies.
             a.ask(new Puppet.Act(ctx -> b.ask(new Puppet.Defer((its, replyTo) -> {
                 c.send(new Puppet.Act(that -> replyTo.send("from c")));
                 answer.set(a.ask(new Puppet.Compute(self -> "from a")));
@@ -116,7 +116,7 @@ class AskCycleTest {
     }
 
     @Test
-    void asksThatGoOneWayAreNeverTakenForACircle() {
+    void acyclicAsksAreNeverReportedAsACycle() {
         Seeds.forEach(Depth.scaled(300), seed -> {
             Simulation.run(seed, sim -> {
                 var random = new SplittableRandom(sim.seed());
@@ -137,7 +137,7 @@ class AskCycleTest {
         });
     }
 
-    /** Asks ever higher numbers, so that no circle can come about. */
+    /** Only asks actors with a higher index, so that no cycle can form. */
     private static Puppet.Act chain(
             ArrayList<PuppetRef> refs, int from, SplittableRandom random, AtomicInteger answered) {
         return new Puppet.Act(ctx -> {

@@ -23,12 +23,12 @@ import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.Test;
 
-/** Asks that end without a reply: when, and with what. */
+/** Tests when and with which exception an ask fails. */
 class AskFailureTest {
     private static final Puppet.Defer NEVER = new Puppet.Defer((ctx, replyTo) -> {});
 
     @Test
-    void aTimeOutNamesTheActorTheMessageAndTheTime() {
+    void aTimeoutNamesTheActorTheMessageAndTheDuration() {
         Simulations.forEachSeed(sim -> {
             var puppet = puppet(sim);
             var begin = sim.now();
@@ -41,7 +41,7 @@ class AskFailureTest {
     }
 
     @Test
-    void withoutATimeOutAnAskWaitsForTheDefaultOfFiveSeconds() {
+    void theDefaultTimeoutIsFiveSeconds() {
         Simulations.forEachSeed(sim -> {
             var puppet = puppet(sim);
             var begin = sim.now();
@@ -52,7 +52,7 @@ class AskFailureTest {
     }
 
     @Test
-    void aTimeOutOfMoreThanTheClocksRangeIsNoError() {
+    void aTimeoutBeyondTheClocksRangeIsAccepted() {
         Simulations.forEachSeed(sim -> {
             var puppet = puppet(sim);
             Object reply = puppet.ask(new Puppet.Compute(ctx -> 7), Duration.ofSeconds(Long.MAX_VALUE));
@@ -101,7 +101,7 @@ class AskFailureTest {
     }
 
     @Test
-    void aFailureReachesTheAskerAtOnceWithItsCause() {
+    void aFailureReachesTheCallerImmediatelyWithItsCause() {
         Simulations.forEachSeed(sim -> {
             var puppet = puppet(sim);
             var begin = sim.now();
@@ -114,7 +114,7 @@ class AskFailureTest {
     }
 
     @Test
-    void theStackOfAFailureShowsWhoAskedAndWhoThrew() {
+    void theStackTraceShowsBothTheCallerAndTheHandler() {
         Simulation.run(1, sim -> {
             var puppet = puppet(sim);
             var failure = catchThrowableOfType(
@@ -128,7 +128,7 @@ class AskFailureTest {
     }
 
     @Test
-    void aStoppedActorFailsTheAskAtOnce() {
+    void askingAStoppedActorFailsImmediately() {
         Simulations.forEachSeed(sim -> {
             var puppet = puppet(sim);
             sim.system().stop(puppet);
@@ -156,7 +156,7 @@ class AskFailureTest {
     }
 
     @Test
-    void anActorThatHadRecoveredWasNotStoppedByItsOldFailure() {
+    void aFailureThatTheActorRecoveredFromIsNotReportedAsTheCauseOfItsStop() {
         Simulations.forEachSeed(sim -> {
             var puppet = puppet(sim);
             puppet.send(failing(new IllegalStateException("long ago")));
@@ -170,7 +170,7 @@ class AskFailureTest {
     }
 
     @Test
-    void anAskThatWaitedWhenTheActorStoppedFailsAtOnce() {
+    void aQueuedAskFailsImmediatelyWhenTheActorStops() {
         Simulations.forEachSeed(sim -> {
             var puppet = puppet(sim);
             puppet.send(new Puppet.Act(ctx -> ctx.stop()));
@@ -182,7 +182,7 @@ class AskFailureTest {
     }
 
     @Test
-    void whatTheBehaviourDoesNotHandleFailsAtOnce() {
+    void anAskThatTheBehaviorDoesNotHandleFailsImmediately() {
         Simulations.forEachSeed(sim -> {
             var events = new Recorder(sim.system());
             var script = new Script();
@@ -204,7 +204,7 @@ class AskFailureTest {
     }
 
     @Test
-    void aVoidFallbackThatForgetsTheReplyIsNamed() {
+    void aVoidFallbackThatDoesNotReplyIsNamedInTheFailure() {
         Simulations.forEachSeed(sim -> {
             var puppet = puppet(sim);
             var begin = sim.now();
@@ -219,7 +219,7 @@ class AskFailureTest {
     }
 
     @Test
-    void aForgottenReplyReachesWhoeverChainsToItAlsoWhenTheActorStopsRightAfterwards() {
+    void aMissingReplyFailsChainedStagesEvenIfTheActorStopsRightAfterwards() {
         Simulations.forEachSeed(sim -> {
             var puppet = puppet(sim);
             var failure = puppet.askAsync(new Puppet.Mute()).handle((reply, thrown) -> thrown);
@@ -232,7 +232,7 @@ class AskFailureTest {
     }
 
     @Test
-    void anExceptionThatCanNotEvenBeShownStillReachesTheAsker() {
+    void anExceptionWhoseGetMessageThrowsStillReachesTheCaller() {
         Simulations.forEachSeed(sim -> {
             var puppet = puppet(sim);
             var cause = new Unspeakable();
@@ -246,7 +246,7 @@ class AskFailureTest {
     }
 
     @Test
-    void aReplyToThatFailsWithSuchAnExceptionDoesTheSame() {
+    void anExceptionWhoseGetMessageThrowsCanBePassedToReplyToFail() {
         Simulations.forEachSeed(sim -> {
             var puppet = puppet(sim);
             var cause = new Unspeakable();
@@ -257,7 +257,7 @@ class AskFailureTest {
         });
     }
 
-    /** Computes its message when it is asked for it, and fails at that. */
+    /** An exception whose {@code getMessage} throws. */
     private static final class Unspeakable extends RuntimeException {
         private static final long serialVersionUID = 1;
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Interrupts of those who wait for a reply, on real threads. */
+/** Tests interrupts of real threads that are waiting for a reply. */
 @Timeout(600)
 class AskInterruptTest {
     private static final Puppet.Defer NEVER = new Puppet.Defer((ctx, replyTo) -> {});
@@ -31,7 +31,7 @@ class AskInterruptTest {
     private final PuppetRef asked = system.actor("asked", PuppetRef.spec(new Script()));
     private final PuppetRef asker = system.actor("asker", PuppetRef.spec(new Script()));
 
-    /** How an ask ended, and whether the flag of its thread was up then. */
+    /** The outcome of an ask, and whether its thread's interrupt flag was set afterwards. */
     private record End(Object reply, Throwable failure, boolean interrupted) {
         static End of(Callable<Object> ask) {
             var reply = new AtomicReference<Object>();
@@ -54,14 +54,14 @@ class AskInterruptTest {
     // ---- interrupted before the ask
 
     @Test
-    void onAPlainThreadAnAskThatBeginsInterruptedEndsAndKeepsTheFlag() {
+    void onAPlatformThreadAPendingInterruptEndsTheAskAndKeepsTheFlag() {
         Thread.currentThread().interrupt();
 
         End.of(() -> asked.ask(NEVER)).isInterrupted();
     }
 
     @Test
-    void inAHandlerAnAskThatBeginsInterruptedEndsAndKeepsTheFlag() {
+    void inAHandlerAPendingInterruptEndsTheAskAndKeepsTheFlag() {
         Object end = asker.ask(new Puppet.Compute(ctx -> {
             Thread.currentThread().interrupt();
             return End.of(() -> asked.ask(NEVER));
@@ -70,10 +70,10 @@ class AskInterruptTest {
         ((End) end).isInterrupted();
     }
 
-    // ---- interrupted while it waits
+    // ---- interrupted while waiting
 
     @Test
-    void onAPlainThreadAnInterruptEndsTheWaitAndKeepsTheFlag() throws Exception {
+    void onAPlatformThreadAnInterruptEndsTheWaitAndKeepsTheFlag() throws Exception {
         var task = new FutureTask<>(() -> End.of(() -> asked.ask(NEVER)));
         var thread = Thread.ofPlatform().start(task);
         interruptWhileItWaits(thread);
@@ -91,7 +91,7 @@ class AskInterruptTest {
     }
 
     @Test
-    void inAHandlerAnInterruptEndsTheWaitAndKeepsTheFlagAndTheActorGoesOn() throws Exception {
+    void inAHandlerAnInterruptEndsTheWaitAndKeepsTheFlagAndTheActorContinues() throws Exception {
         var handling = new AtomicReference<Thread>();
         var end = asker.askAsync(new Puppet.Compute(ctx -> {
             handling.set(Thread.currentThread());
@@ -114,10 +114,10 @@ class AskInterruptTest {
         thread.interrupt();
     }
 
-    // ---- a reply in the same moment
+    // ---- an interrupt that races with the reply
 
     @Test
-    void onAPlainThreadEveryAskEndsWithItsOwnReplyOrTheInterrupt() {
+    void onAPlatformThreadEveryAskEndsWithItsOwnReplyOrTheInterrupt() {
         try (var nuisance = new Nuisance(Thread.currentThread())) {
             askOverAndOver(nuisance);
         }
@@ -149,7 +149,7 @@ class AskInterruptTest {
     }
 
     @Test
-    void aReplyThatIsThereBeforeTheInterruptWinsAndTheFlagIsKept() {
+    void aReplyThatPrecedesTheInterruptWinsAndTheFlagIsKept() {
         var asking = Thread.currentThread();
         for (int round = 0; round < ROUNDS; round++) {
             var reply = "reply " + round;
@@ -160,14 +160,14 @@ class AskInterruptTest {
 
             assertThat(end.failure()).isNull();
             assertThat(end.reply()).isEqualTo(reply);
-            // It comes, at the latest with the end of the handler; and must not reach the next ask.
+            // The interrupt arrives by the end of the handler. Consume it so that it can't affect the next ask.
             while (!Thread.interrupted()) {
                 Thread.onSpinWait();
             }
         }
     }
 
-    /** Interrupts a thread again and again. */
+    /** Interrupts a thread repeatedly. */
     private static final class Nuisance implements AutoCloseable {
         private final AtomicBoolean over = new AtomicBoolean();
         private final Thread thread;
@@ -194,7 +194,7 @@ class AskInterruptTest {
                     thread.join();
                     ended = true;
                 } catch (InterruptedException e) {
-                    // The last of them.
+                    // One of the last interrupts; keep waiting.
                 }
             }
             Thread.interrupted();

@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/** How handlers answer: at once, later, elsewhere, twice, not at all. */
+/** Tests the ways a handler can reply: immediately, later, from another thread, twice or not at all. */
 class ReplyTest {
     @Test
     void ctxReplyAnswersInAVoidFallback() {
@@ -37,7 +37,7 @@ class ReplyTest {
     }
 
     @Test
-    void ctxReplyOfAnotherTypeIsRefused() {
+    void ctxReplyWithTheWrongTypeIsRejected() {
         Simulations.forEachSeed(sim -> {
             var failure = catchThrowableOfType(
                     ActorFailedException.class, () -> puppet(sim).ask(new Puppet.Ask(ctx -> ctx.reply(5))));
@@ -50,7 +50,7 @@ class ReplyTest {
     }
 
     @Test
-    void ctxReplyToWhatIsOnlyAcknowledgedIsRefused() {
+    void ctxReplyToAMessageWithoutAReplyTypeIsRejected() {
         Simulations.forEachSeed(sim -> {
             var failure = catchThrowableOfType(
                     ActorFailedException.class, () -> puppet(sim).ask(new Puppet.Act(ctx -> ctx.reply("hm"))));
@@ -61,7 +61,7 @@ class ReplyTest {
     }
 
     @Test
-    void ctxReplyTwiceIsRefusedAndTheFirstReplyStands() {
+    void aSecondCtxReplyIsRejectedAndTheFirstOneCounts() {
         Simulations.forEachSeed(sim -> {
             var second = new AtomicReference<Throwable>();
             var reply = puppet(sim).ask(new Puppet.Ask(ctx -> {
@@ -93,7 +93,7 @@ class ReplyTest {
     }
 
     @Test
-    void ctxRefuseOfWhatWasSentDoesNothing() {
+    void ctxRefuseDoesNothingForASentMessage() {
         Simulations.forEachSeed(sim -> {
             var puppet = puppet(sim);
             puppet.send(new Puppet.Act(ctx -> ctx.refuse(new IllegalStateException("closed"))));
@@ -102,7 +102,7 @@ class ReplyTest {
     }
 
     @Test
-    void ctxReplyInAHookIsRefused() {
+    void ctxReplyInAHookIsRejected() {
         Simulations.forEachSeed(sim -> {
             var thrown = new AtomicReference<Throwable>();
             var script = new Script();
@@ -116,7 +116,7 @@ class ReplyTest {
     }
 
     @Test
-    void ctxReplyToWhatWasSentIsDropped() {
+    void ctxReplyToASentMessageIsDropped() {
         Simulations.forEachSeed(sim -> {
             var script = new Script();
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
@@ -127,7 +127,7 @@ class ReplyTest {
     }
 
     @Test
-    void aStageRepliesWhenItIsDoneAndHoldsNobodyUpMeanwhile() {
+    void aStageRepliesOnCompletionWithoutBlockingTheActor() {
         Simulations.forEachSeed(sim -> {
             var script = new Script();
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
@@ -160,7 +160,7 @@ class ReplyTest {
     }
 
     @Test
-    void aFailedStageThatNobodyAskedForIsReported() {
+    void aFailedStageOfASentMessageIsReported() {
         Simulations.forEachSeed(sim -> {
             var events = new Recorder(sim.system());
             var cause = new IllegalStateException("no answer");
@@ -253,7 +253,7 @@ class ReplyTest {
     }
 
     @Test
-    void aReplyToThatFailsWithNothingSaysSo() {
+    void replyToFailRejectsANullCause() {
         Simulations.forEachSeed(sim -> {
             var thrown = new AtomicReference<Throwable>();
             puppet(sim).ask(new Puppet.Defer((ctx, replyTo) -> {
@@ -285,7 +285,7 @@ class ReplyTest {
     }
 
     @Test
-    void repliesToWhatWasSentBecomeDeadLetters() {
+    void repliesToSentMessagesBecomeDeadLetters() {
         Simulations.forEachSeed(sim -> {
             var events = new Recorder(sim.system());
             var puppet = puppet(sim);
@@ -297,7 +297,7 @@ class ReplyTest {
     }
 
     @Test
-    void aReplyAfterTheTimeOutBecomesADeadLetter() {
+    void aReplyAfterTheTimeoutBecomesADeadLetter() {
         Simulations.forEachSeed(sim -> {
             var events = new Recorder(sim.system());
             var kept = new AtomicReference<ReplyTo<String>>();
@@ -314,7 +314,7 @@ class ReplyTest {
     }
 
     @Test
-    void whatAHandlerReturnsAfterTheTimeOutBecomesADeadLetter() {
+    void aValueReturnedAfterTheTimeoutBecomesADeadLetter() {
         Simulations.forEachSeed(sim -> {
             var events = new Recorder(sim.system());
             var puppet = puppet(sim);

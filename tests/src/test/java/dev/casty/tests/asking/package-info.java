@@ -1,2 +1,2 @@
-/** Asks and their replies: every way in which they end. */
+/** Tests of asks and replies, covering every way an ask can end. */
 package dev.casty.tests.asking;

@@ -29,7 +29,7 @@ import java.util.SortedMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** An actor whose messages and replies are made of everything that can be written, and of one thing that can't. */
+/** An actor whose messages and replies use every serializable type, and one type that is not serializable. */
 @Actor
 final class Courier {
     record Primitives(boolean a, byte b, short c, char d, int e, long f, float g, double h) {}

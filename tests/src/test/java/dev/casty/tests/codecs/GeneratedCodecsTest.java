@@ -17,7 +17,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.msgpack.core.MessagePack;
 
-/** Messages and replies are written as MessagePack, and read back, whatever bytes come. */
+/** Checks that generated codecs round-trip messages and replies as MessagePack, and reject malformed input. */
 class GeneratedCodecsTest {
     private static final long SEED = Seeds.first();
     private static final int RUNS = 500;
@@ -45,7 +45,7 @@ class GeneratedCodecsTest {
     }
 
     @Test
-    void everyMessageComesBackInItsOrder() {
+    void everyMessageRoundTripsWithItsElementOrder() {
         for (int run = 0; run < RUNS; run++) {
             for (var message : new Parcels(SEED + run).all()) {
                 var codec = codecs.message(numberOf(message));
@@ -56,17 +56,17 @@ class GeneratedCodecsTest {
     }
 
     @Test
-    void theReferenceReadsTheSameAndWritesTheSameBytes() throws IOException {
+    void theReferenceImplementationReadsAndWritesTheSameBytes() throws IOException {
         for (int run = 0; run < RUNS; run++) {
             for (var message : new Parcels(SEED + run).all()) {
                 var bytes = write(codecs.message(numberOf(message)), message);
                 try (var reference = MessagePack.newDefaultUnpacker(bytes);
                         var packer = MessagePack.newDefaultBufferPacker()) {
-                    var value = reference.unpackValue(); // bytes of our own: nothing hostile
+                    var value = reference.unpackValue(); // safe, because the bytes are our own
                     assertThat(reference.hasNext()).isFalse();
                     packer.packValue(value);
                     var again = packer.toByteArray();
-                    if (!(message instanceof Courier.Primitives)) { // the reference knows no float
+                    if (!(message instanceof Courier.Primitives)) { // the reference widens floats to doubles
                         assertThat(again).as("seed %d: %s", SEED + run, value).isEqualTo(bytes);
                     }
                     assertThat(Parcels.inOrder(read(codecs.message(numberOf(message)), again)))
@@ -109,7 +109,7 @@ class GeneratedCodecsTest {
     }
 
     @Test
-    void aMessageThatCannotTravelSaysWhyWhenItIsToBeWritten() {
+    void aMessageThatIsNotSerializableExplainsWhyWhenItIsWritten() {
         int number = codecs.numberOf(Courier.Print.class.getName());
 
         assertThat(codecs.isEncodable(number)).isFalse();
@@ -123,7 +123,7 @@ class GeneratedCodecsTest {
     }
 
     @Test
-    void anyBytesAreAMessageOrACodecException() {
+    void anyInputYieldsAMessageOrACodecException() {
         Seeds.once(seed -> {
             var random = new Random(seed);
             var messages = new Parcels(seed).all();

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Bytes that an earlier build has written, one line each: the message, the bytes, the value. Every later build reads them as
- * the same. {@code -Dcasty.rewrite=true} adds lines for messages that have none, and never changes one.
+ * Checks generated codecs against golden bytes from an earlier build, with one line per message name, bytes and value.
+ * {@code -Dcasty.rewrite=true} adds lines for new messages but never changes an existing line.
  */
 class GoldenBytesTest {
     private static final Path FILE = Path.of("src/test/resources/golden/courier.txt");
@@ -28,7 +28,7 @@ class GoldenBytesTest {
 
     private final MessageCodecs codecs = CourierDispatch.TYPE.codecs();
 
-    /** One line. */
+    /** One line of the golden file. */
     private record Golden(String message, String hex, String value) {
         static Golden parse(String line) {
             var parts = line.split("\t", -1);
@@ -95,7 +95,7 @@ class GoldenBytesTest {
         return HexFormat.of().formatHex(bytes);
     }
 
-    /** In ASCII, on one line. */
+    /** Renders the message as a single line of ASCII. */
     private static String shown(Object message) {
         var shown = new StringBuilder();
         message.toString()

@@ -28,13 +28,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * All that the guide's samples write: each message, reply and field of a state, and the bytes that an earlier build has written of it. Every later build
- * reads them, and writes the same. {@code -Dcasty.rewrite=true} adds lines for what has none, and never changes one.
+ * Checks every message, reply and state field of the guide's samples against golden bytes from an earlier build.
+ * {@code -Dcasty.rewrite=true} adds missing lines but never changes an existing line.
  */
 @Slow
 class GoldenSamplesTest {
     private static final Path FILE = Path.of("src/test/resources/golden/samples.txt");
-    /** It needs a framework that is not here. */
+    /** This sample is skipped, because Spring is not on the class path. */
     private static final Path WITH_SPRING = Path.of("../samples/shop-service");
 
     private static final String ADVICE =
@@ -44,7 +44,7 @@ class GoldenSamplesTest {
     @TempDir
     static Path folder;
 
-    /** What can be written, by its name. */
+    /** The serializable messages, replies and fields, by name. */
     private static final Map<String, Form> FORMS = new TreeMap<>();
 
     private record Form(Codec<Object> codec, Object value) {
@@ -59,7 +59,7 @@ class GoldenSamplesTest {
         }
     }
 
-    /** A field, as part of its actor. */
+    /** Encodes one field of an actor. */
     private record FieldCodec(StateType<Object> state, int field, Class<?> actor) implements Codec<Object> {
         @Override
         public void write(Packer out, Object value) {
@@ -95,7 +95,7 @@ class GoldenSamplesTest {
         }
     }
 
-    /** From the generated class itself: of two versions of an actor, only one is listed. */
+    /** Reads the type from the generated class, because the index lists only one version of each actor. */
     private static ActorType<?, ?> typeOf(ClassLoader loader, Path file) {
         var name = file.toString().replace(".class", "").replace(File.separatorChar, '.');
         try {
@@ -140,7 +140,7 @@ class GoldenSamplesTest {
     }
 
     @Test
-    void whatAnEarlierBuildHasWrittenIsReadAndWrittenAgainAsItWas() throws IOException {
+    void goldenBytesRoundTripUnchanged() throws IOException {
         assertThat(FORMS).as(ADVICE).containsKeys(golden().keySet().toArray(String[]::new));
         assertThat(golden())
                 .allSatisfy((name, hex) -> assertThat(FORMS.get(name).rewritten(hex))
@@ -149,7 +149,7 @@ class GoldenSamplesTest {
     }
 
     @Test
-    void allThatSamplesWriteHasGoldenBytes() throws IOException {
+    void everySerializableTypeOfTheSamplesHasGoldenBytes() throws IOException {
         var golden = golden();
         var missing = FORMS.entrySet().stream()
                 .filter(each -> !golden.containsKey(each.getKey()))

@@ -46,7 +46,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Messages for the {@link Courier}, as a seed decides. */
+/** Generates random messages for the {@link Courier} from a seed. */
 final class Parcels {
     private final Random random;
 
@@ -54,7 +54,7 @@ final class Parcels {
         random = new Random(seed);
     }
 
-    /** One of each kind that can be written. */
+    /** Returns one message of each serializable type. */
     List<Object> all() {
         return List.of(
                 new Primitives(
@@ -153,12 +153,12 @@ final class Parcels {
         return new BigDecimal(new BigInteger(random.nextInt(100), random), random.nextInt(20) - 10);
     }
 
-    /** Of every size in which numbers are written. */
+    /** Returns numbers of every encoded width. */
     private int number() {
         return random.nextInt() >> random.nextInt(32);
     }
 
-    /** Whole characters only: msgpack-core takes no halves. */
+    /** Avoids unpaired surrogates, which msgpack-core doesn't accept. */
     private String text() {
         return IntStream.generate(() -> random.nextInt(10) == 0 ? random.nextInt(0x10ffff) : 'a' + random.nextInt(26))
                 .filter(each -> each < Character.MIN_SURROGATE || each > Character.MAX_SURROGATE)
@@ -167,7 +167,7 @@ final class Parcels {
                 .toString();
     }
 
-    /** Values that are equal only if they are in the same order. */
+    /** Converts sets and maps to lists, so that equality takes their order into account. */
     static Object inOrder(Object message) {
         return message instanceof Containers containers
                 ? List.of(

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Values of the types that the samples use, the same each time. */
+/** Creates deterministic values of the types that the samples use. */
 final class SampleValues {
     private static final Map<Type, Object> SIMPLE = Map.of(
             int.class,
@@ -33,11 +33,11 @@ final class SampleValues {
             Currency.class,
             Currency.getInstance("EUR"),
             List.class,
-            List.of()); // of a reply only this is known
+            List.of()); // a reply's type is only known as a raw type
 
     private SampleValues() {}
 
-    /** A value of this type; null of one that is only known in a running system, such as a ref. */
+    /** Returns a value of this type, or null if it needs a running system, as a ref does. */
     static @Nullable Object of(Type type) {
         if (type instanceof ParameterizedType generic) {
             var values = Arrays.stream(generic.getActualTypeArguments())
@@ -63,7 +63,7 @@ final class SampleValues {
                 : SIMPLE.get(type);
     }
 
-    /** An actor whose fields hold something, where that is possible. */
+    /** Creates an actor and populates its fields where possible. */
     static Object actor(Class<?> type) {
         var actor = make(type, type.getDeclaredConstructors()[0].getGenericParameterTypes());
         for (var field : type.getDeclaredFields()) {

@@ -1,4 +1,4 @@
-/** The codecs that the processor writes for messages and replies. */
+/** Tests of the codecs that the processor generates for messages and replies. */
 @NullMarked
 package dev.casty.tests.codecs;
 

@@ -9,10 +9,10 @@ import dev.casty.tests.puppet.Script;
 import dev.casty.tests.puppet.Simulations;
 import org.junit.jupiter.api.Test;
 
-/** The stack of behaviours. */
+/** Tests the behavior stack. */
 class BehaviorsTest {
     @Test
-    void aNewBehaviourHandlesTheNextMessage() {
+    void aNewBehaviorHandlesTheNextMessage() {
         with((puppet, script) -> {
             puppet.send(act(ctx -> ctx.become(new Puppet.Loud(script))));
             puppet.ask(new Puppet.Note("hi"));
@@ -21,7 +21,7 @@ class BehaviorsTest {
     }
 
     @Test
-    void unbecomeReturnsToTheOneBelow() {
+    void unbecomeReturnsToThePreviousBehavior() {
         with((puppet, script) -> {
             puppet.send(act(ctx -> ctx.become(named(script, "a"))));
             puppet.send(act(ctx -> ctx.become(named(script, "b"))));
@@ -44,7 +44,7 @@ class BehaviorsTest {
     }
 
     @Test
-    void replaceLeavesTheOneBelowInPlace() {
+    void replaceKeepsThePreviousBehavior() {
         with((puppet, script) -> {
             puppet.send(act(ctx -> ctx.become(named(script, "a"))));
             puppet.send(act(ctx -> ctx.become(named(script, "b"))));
@@ -68,7 +68,7 @@ class BehaviorsTest {
     }
 
     @Test
-    void severalChangesInOneHandlerAllCount() {
+    void severalChangesInOneHandlerAllApply() {
         with((puppet, script) -> {
             puppet.send(act(ctx -> {
                 ctx.become(named(script, "a"));
@@ -103,7 +103,7 @@ class BehaviorsTest {
     }
 
     @Test
-    void theStartHookMayChooseTheBehaviour() {
+    void theStartHookMayChooseTheBehavior() {
         Simulations.forEachSeed(sim -> {
             var script = new Script();
             script.onStart = ctx -> ((PuppetContext) ctx).become(named(script, "first"));

@@ -11,10 +11,10 @@ import dev.casty.tests.puppet.Simulations;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** An actor's children, as it sees them. */
+/** Tests an actor's view of its children. */
 class ChildrenTest {
     @Test
-    void childrenAreListedInTheOrderInWhichTheyWereSpawned() {
+    void childrenAreListedInSpawnOrder() {
         Simulations.forEachSeed(sim -> {
             var parent = sim.system().actor("parent", PuppetRef.spec(new Script()));
             parent.ask(new Puppet.Act(ctx -> {
@@ -30,7 +30,7 @@ class ChildrenTest {
     }
 
     @Test
-    void whoHasStoppedIsNoChildAnyMore() {
+    void aStoppedChildIsNoLongerListed() {
         Simulations.forEachSeed(sim -> {
             var parent = sim.system().actor("parent", PuppetRef.spec(new Script()));
             parent.ask(new Puppet.Act(ctx -> {
@@ -54,7 +54,7 @@ class ChildrenTest {
     }
 
     @Test
-    void aRestartedActorHasNoneUntilItSpawnsSome() {
+    void aRestartedActorStartsWithoutChildren() {
         Simulations.forEachSeed(sim -> {
             var its = new Script();
             var parent = sim.system().actor("parent", PuppetRef.spec(new Script()));

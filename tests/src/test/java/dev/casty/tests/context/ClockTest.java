@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-/** What time it is for actors. */
+/** Tests the clock that actors see. */
 class ClockTest {
     private static Instant timeOf(ActorSystem system) {
         var puppet = system.actor("puppet", PuppetRef.spec(new Script()));
@@ -20,7 +20,7 @@ class ClockTest {
     }
 
     @Test
-    void actorsOfASimulationHaveItsTime() {
+    void actorsInASimulationUseVirtualTime() {
         Simulation.run(1, sim -> {
             var before = timeOf(sim.system());
             sim.advance(Duration.ofMinutes(30));
@@ -31,7 +31,7 @@ class ClockTest {
     }
 
     @Test
-    void nodesOfASimulatedClusterHaveItsTime() {
+    void nodesOfASimulatedClusterUseVirtualTime() {
         ClusterSimulation.run(1, 1, cluster -> {
             var before = timeOf(cluster.node(0));
             cluster.advance(Duration.ofMinutes(1));
@@ -40,7 +40,7 @@ class ClockTest {
     }
 
     @Test
-    void elsewhereTheyHaveTheMachines() {
+    void actorsOutsideASimulationUseTheSystemClock() {
         try (var system = ActorSystem.create()) {
             var before = Instant.now();
             assertThat(timeOf(system)).isBetween(before, Instant.now());

@@ -15,10 +15,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
-/** Going on, on the actor, with what was done elsewhere. */
+/** Tests {@code pipeToSelf}, which runs a continuation on the actor when a stage completes. */
 class PipeToSelfTest {
     @Test
-    void theResultComesBackLikeAMessage() {
+    void theResultIsQueuedLikeAMessage() {
         Simulations.forEachSeed(sim -> {
             var script = new Script();
             var stage = new CompletableFuture<String>();
@@ -32,7 +32,7 @@ class PipeToSelfTest {
     }
 
     @Test
-    void aResultOfNullIsAResult() {
+    void aNullResultIsDelivered() {
         Simulations.forEachSeed(sim -> {
             var script = new Script();
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
@@ -43,7 +43,7 @@ class PipeToSelfTest {
     }
 
     @Test
-    void aFailureComesUnwrapped() {
+    void aFailureIsUnwrapped() {
         Simulations.forEachSeed(sim -> {
             var script = new Script();
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
@@ -60,12 +60,12 @@ class PipeToSelfTest {
     }
 
     @Test
-    void itGoesOnOnTheActorsOwnThread() {
+    void theContinuationRunsOnTheActorsThread() {
         try (var system = PatientSystem.create()) {
             var stage = new CompletableFuture<String>();
             var result = new AtomicReference<Object>();
             var puppet = system.actor("puppet", PuppetRef.spec(new Script()));
-            // Only on its own thread may an actor use its context.
+            // The context only works on the actor's own thread.
             puppet.ask(new Puppet.Act(
                     ctx -> ctx.pipeToSelf(stage, (self, text) -> result.set(ctx.children()), (self, failure) -> {})));
             Thread.ofPlatform().start(() -> stage.complete("done"));
@@ -74,7 +74,7 @@ class PipeToSelfTest {
     }
 
     @Test
-    void whatItThrowsIsAFailureOfTheActor() {
+    void anExceptionInTheContinuationFailsTheActor() {
         Simulations.forEachSeed(sim -> {
             var events = new Recorder(sim.system());
             var script = new Script();
@@ -109,7 +109,7 @@ class PipeToSelfTest {
     }
 
     @Test
-    void anAskOfAnotherCanBePiped() {
+    void anAsyncAskCanBePiped() {
         Simulations.forEachSeed(sim -> {
             var script = new Script();
             var other = sim.system().actor("other", PuppetRef.spec(new Script()));

@@ -22,10 +22,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/** Messages put aside and brought back. */
+/** Tests stashing and unstashing messages. */
 class StashTest {
     @Test
-    void stashedMessagesComeBackInTheirOrderBeforeAllOthers() {
+    void unstashedMessagesAreHandledInOrderBeforeAllOthers() {
         Simulations.forEachSeed(sim -> {
             var script = new Script();
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
@@ -45,7 +45,7 @@ class StashTest {
     }
 
     @Test
-    void whatIsStashedAgainStaysInOrder() {
+    void restashedMessagesKeepTheirOrder() {
         Simulations.forEachSeed(sim -> {
             var script = new Script();
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
@@ -65,7 +65,7 @@ class StashTest {
     }
 
     @Test
-    void unstashBringsBackTheOneThatWasStashedFirst() {
+    void unstashReleasesTheOldestMessage() {
         Simulations.forEachSeed(sim -> {
             var script = new Script();
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
@@ -90,7 +90,7 @@ class StashTest {
     }
 
     @Test
-    void whatUnstashBringsBackAndIsStashedAgainComesBackFirst() {
+    void aMessageThatIsUnstashedAndStashedAgainStaysFirst() {
         Simulations.forEachSeed(sim -> {
             var script = new Script();
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
@@ -192,7 +192,7 @@ class StashTest {
     }
 
     @Test
-    void aStashHoldsAtLeastOneMessage() {
+    void theStashCapacityMustBePositive() {
         assertThatThrownBy(() -> PuppetRef.spec(new Script()).stashCapacity(0))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("at least 1")
@@ -200,7 +200,7 @@ class StashTest {
     }
 
     @Test
-    void thereIsNothingToStashInAHook() {
+    void stashingInAHookIsRejected() {
         Simulations.forEachSeed(sim -> {
             var thrown = new AtomicReference<Throwable>();
             var script = new Script();
@@ -222,7 +222,7 @@ class StashTest {
     }
 
     @Test
-    void whatIsStashedBecomesDeadLettersWhenTheActorStops() {
+    void stashedMessagesBecomeDeadLettersWhenTheActorStops() {
         Simulations.forEachSeed(sim -> {
             var events = new Recorder(sim.system());
             var script = new Script();
@@ -243,7 +243,7 @@ class StashTest {
     }
 
     @Test
-    void whatIsStashedIsKeptThroughARestart() {
+    void stashedMessagesSurviveARestart() {
         Simulations.forEachSeed(sim -> {
             var script = new Script();
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));

@@ -15,13 +15,13 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/** Messages that come later, and receive time-outs. */
+/** Tests scheduled messages, ticks and receive timeouts. */
 class TimersTest {
     private Script script = new Script();
     private boolean open;
 
     @Test
-    void aScheduledMessageComesOnceAndWhenItIsDue() {
+    void aScheduledMessageArrivesOnceWhenItIsDue() {
         each((sim, puppet) -> {
             puppet.ask(act(ctx -> ctx.schedule(Duration.ofMillis(30), new Puppet.Note("ring"))));
             sim.advance(Duration.ofMillis(29));
@@ -34,7 +34,7 @@ class TimersTest {
     }
 
     @Test
-    void aDelayOfZeroIsSoon() {
+    void aZeroDelayFiresImmediately() {
         each((sim, puppet) -> {
             puppet.ask(act(ctx -> ctx.schedule(Duration.ZERO, new Puppet.Note("ring"))));
             sim.runUntilIdle();
@@ -43,7 +43,7 @@ class TimersTest {
     }
 
     @Test
-    void aTickComesFirstAfterOneIntervalAndThenAtAFixedRate() {
+    void aTickFiresAfterOneIntervalAndThenAtAFixedRate() {
         each((sim, puppet) -> {
             puppet.ask(act(ctx -> ctx.tick(Duration.ofMillis(10), timed(sim))));
             sim.advance(Duration.ofMillis(45));
@@ -52,11 +52,11 @@ class TimersTest {
     }
 
     @Test
-    void aTickThatIsLateDoesNotShiftTheOnesAfterIt() {
+    void aLateTickDoesNotShiftLaterOnes() {
         each((sim, puppet) -> {
             var other = sim.system().actor("other", PuppetRef.spec(new Script()));
             puppet.ask(act(ctx -> ctx.tick(Duration.ofMillis(10), timed(sim))));
-            // Busy from 5 to 17: the tick of 10 comes at 17, the next at 20.
+            // The actor is busy from 5 to 17 ms, so the tick due at 10 runs at 17, and the next at 20.
             sim.advance(Duration.ofMillis(5));
             puppet.send(busyFor(other, 12));
             sim.advance(Duration.ofMillis(30));
@@ -65,7 +65,7 @@ class TimersTest {
     }
 
     @Test
-    void noMoreThanOneTickWaits() {
+    void atMostOneTickIsQueued() {
         each((sim, puppet) -> {
             var other = sim.system().actor("other", PuppetRef.spec(new Script()));
             puppet.ask(act(ctx -> ctx.tick(Duration.ofMillis(10), timed(sim))));
@@ -77,7 +77,7 @@ class TimersTest {
     }
 
     @Test
-    void aCancelledTimerDoesNotCome() {
+    void aCancelledTimerDoesNotFire() {
         each((sim, puppet) -> {
             var timer = timer(puppet, Duration.ofMillis(10), false);
             var tick = timer(puppet, Duration.ofMillis(10), true);
@@ -91,7 +91,7 @@ class TimersTest {
     }
 
     @Test
-    void aTimerThatWaitsInTheMailboxCanStillBeCancelled() {
+    void aQueuedTimerMessageCanStillBeCancelled() {
         each((sim, puppet) -> {
             var other = sim.system().actor("other", PuppetRef.spec(new Script()));
             var timer = timer(puppet, Duration.ofMillis(10), false);
@@ -130,7 +130,7 @@ class TimersTest {
     }
 
     @Test
-    void timersThatWaitInTheMailboxDoNotReachTheNewInstanceEither() {
+    void queuedTimerMessagesDoNotReachTheNewInstance() {
         each((sim, puppet) -> {
             var other = sim.system().actor("other", PuppetRef.spec(new Script()));
             timer(puppet, Duration.ofMillis(10), false);
@@ -145,7 +145,7 @@ class TimersTest {
     }
 
     @Test
-    void aTimersMessageThatWasStashedDoesNotReachTheNewInstanceEither() {
+    void stashedTimerMessagesDoNotReachTheNewInstance() {
         each((sim, puppet) -> {
             puppet.ask(act(ctx -> {
                 ctx.schedule(Duration.ofMillis(10), stashing("once"));
@@ -162,7 +162,7 @@ class TimersTest {
     }
 
     @Test
-    void aTimersMessageThatWasStashedComesBackToTheSameInstance() {
+    void aStashedTimerMessageReturnsToTheSameInstance() {
         each((sim, puppet) -> {
             puppet.ask(act(ctx -> ctx.schedule(Duration.ofMillis(10), stashing("once"))));
             sim.advance(Duration.ofMillis(20));
@@ -174,7 +174,7 @@ class TimersTest {
     }
 
     @Test
-    void timersThatAreDueWhileTheActorBacksOffAreGone() {
+    void timersThatAreDueDuringBackoffAreDropped() {
         Simulations.forEachSeed(sim -> {
             script = new Script();
             var puppet = sim.system()
@@ -191,7 +191,7 @@ class TimersTest {
     }
 
     @Test
-    void durationsThatMakeNoSenseAreRefused() {
+    void invalidDurationsAreRejected() {
         each((sim, puppet) -> {
             var thrown = new AtomicReference<Throwable>();
             var note = new Puppet.Note("never");
@@ -218,7 +218,7 @@ class TimersTest {
     }
 
     @Test
-    void aDurationBeyondTheClocksRangeIsAsGoodAsNever() {
+    void aDurationBeyondTheClocksRangeNeverFires() {
         each((sim, puppet) -> {
             var forever = Duration.ofSeconds(Long.MAX_VALUE);
             puppet.ask(act(ctx -> {
@@ -232,7 +232,7 @@ class TimersTest {
     }
 
     @Test
-    void theSmallestIntervalDoesNotRunWild() {
+    void theSmallestIntervalDoesNotFloodTheActor() {
         each((sim, puppet) -> {
             var timer = new AtomicReference<Cancellable>();
             puppet.ask(act(ctx -> timer.set(ctx.tick(Duration.ofNanos(1), new Puppet.Note("tick")))));
@@ -243,7 +243,7 @@ class TimersTest {
     }
 
     @Test
-    void aReceiveTimeoutComesWhenNothingElseHasForAWhile() {
+    void aReceiveTimeoutFiresAfterAnIdlePeriod() {
         each((sim, puppet) -> {
             puppet.ask(act(ctx -> ctx.receiveTimeout(Duration.ofMillis(10), timed(sim))));
             for (int i = 0; i < 5; i++) {
@@ -258,7 +258,7 @@ class TimersTest {
     }
 
     @Test
-    void aReceiveTimeoutComesAgainAfterEachQuietTime() {
+    void aReceiveTimeoutFiresAgainAfterEachIdlePeriod() {
         each((sim, puppet) -> {
             puppet.ask(act(ctx -> ctx.receiveTimeout(Duration.ofMillis(10), timed(sim))));
             sim.advance(Duration.ofMillis(35));
@@ -267,7 +267,7 @@ class TimersTest {
     }
 
     @Test
-    void aCancelledReceiveTimeoutDoesNotCome() {
+    void aCancelledReceiveTimeoutDoesNotFire() {
         each((sim, puppet) -> {
             puppet.ask(act(ctx -> ctx.receiveTimeout(Duration.ofMillis(10), new Puppet.Note("quiet"))));
             puppet.ask(act(ctx -> {
@@ -280,7 +280,7 @@ class TimersTest {
     }
 
     @Test
-    void aSecondReceiveTimeoutTakesThePlaceOfTheFirst() {
+    void aSecondReceiveTimeoutReplacesTheFirst() {
         each((sim, puppet) -> {
             puppet.ask(act(ctx -> {
                 ctx.receiveTimeout(Duration.ofMillis(10), new Puppet.Note("first"));

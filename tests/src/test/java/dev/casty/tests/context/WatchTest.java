@@ -17,12 +17,12 @@ import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
-/** Being told of the end of others. */
+/** Tests watching another actor for termination. */
 class WatchTest {
     private static final Puppet.Note GONE = new Puppet.Note("gone");
 
     @Test
-    void theWatcherGetsTheMessageOfItsChoiceWhenTheOtherHasStopped() {
+    void theWatcherReceivesItsChosenMessageWhenTheActorStops() {
         each((sim, watcher, other, script) -> {
             watcher.ask(act(ctx -> ctx.watch(other, GONE)));
             sim.runUntilIdle();
@@ -34,7 +34,7 @@ class WatchTest {
     }
 
     @Test
-    void theOtherHasRunItsStopHookByThen() {
+    void theWatcherIsNotifiedAfterTheStopHook() {
         Simulations.forEachSeed(sim -> {
             var script = new Script();
             var watcher = sim.system().actor("watcher", PuppetRef.spec(script));
@@ -49,7 +49,7 @@ class WatchTest {
     }
 
     @Test
-    void whoHasStoppedBeforeIsToldOfAtOnce() {
+    void watchingAStoppedActorNotifiesImmediately() {
         each((sim, watcher, other, script) -> {
             sim.system().stop(other);
             sim.runUntilIdle();
@@ -60,7 +60,7 @@ class WatchTest {
     }
 
     @Test
-    void aRestartIsNoEnd() {
+    void aRestartDoesNotNotifyWatchers() {
         each((sim, watcher, other, script) -> {
             watcher.ask(act(ctx -> ctx.watch(other, GONE)));
             other.send(failing());
@@ -73,7 +73,7 @@ class WatchTest {
     }
 
     @Test
-    void givingUpIsAnEnd() {
+    void givingUpNotifiesWatchers() {
         Simulations.forEachSeed(sim -> {
             var script = new Script();
             var watcher = sim.system().actor("watcher", PuppetRef.spec(script));
@@ -99,7 +99,7 @@ class WatchTest {
     }
 
     @Test
-    void unwatchEndsIt() {
+    void unwatchCancelsTheWatch() {
         each((sim, watcher, other, script) -> {
             watcher.ask(act(ctx -> {
                 ctx.watch(other, GONE);
@@ -113,7 +113,7 @@ class WatchTest {
     }
 
     @Test
-    void unwatchHoldsBackTheMessageThatWaitsAlready() {
+    void unwatchDropsANotificationThatIsAlreadyQueued() {
         each((sim, watcher, other, script) -> {
             var third = sim.system().actor("third", PuppetRef.spec(new Script()));
             watcher.ask(act(ctx -> ctx.watch(other, GONE)));
@@ -122,7 +122,7 @@ class WatchTest {
                 wait(third);
             }));
             watcher.send(act(ctx -> {}));
-            // The notice lies behind this one, which waited in the mailbox before it.
+            // The notification is queued behind this message, which entered the mailbox first.
             watcher.send(act(ctx -> {
                 wait(third);
                 ctx.unwatch(other);
@@ -133,7 +133,7 @@ class WatchTest {
     }
 
     @Test
-    void watchingAgainAfterUnwatchCounts() {
+    void anActorCanWatchAgainAfterUnwatch() {
         each((sim, watcher, other, script) -> {
             watcher.ask(act(ctx -> {
                 ctx.watch(other, GONE);
@@ -147,7 +147,7 @@ class WatchTest {
     }
 
     @Test
-    void anActorCanNotWatchItself() {
+    void anActorCannotWatchItself() {
         each((sim, watcher, other, script) -> {
             var failure = catchThrowableOfType(
                     ActorFailedException.class, () -> watcher.ask(act(ctx -> ctx.watch(ctx.self(), GONE))));
@@ -159,7 +159,7 @@ class WatchTest {
     }
 
     @Test
-    void aWatcherThatHasStoppedIsNotToldAndLeavesNoDeadLetter() {
+    void aStoppedWatcherIsNotNotifiedAndLeavesNoDeadLetter() {
         each((sim, watcher, other, script) -> {
             var events = new Recorder(sim.system());
             watcher.ask(act(ctx -> ctx.watch(other, GONE)));
@@ -211,7 +211,7 @@ class WatchTest {
         });
     }
 
-    /** Gives all others time to come to rest. */
+    /** Blocks briefly, so that all other actors can become idle. */
     private static void wait(PuppetRef third) {
         quietly(() -> third.ask(new Puppet.Defer((its, to) -> {}), Duration.ofMillis(1)));
     }

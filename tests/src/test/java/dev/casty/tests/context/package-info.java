@@ -1,2 +1,2 @@
-/** What an actor can do with its context, method by method. */
+/** Tests of the actor context's methods. */
 package dev.casty.tests.context;

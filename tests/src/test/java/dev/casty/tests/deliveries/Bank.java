@@ -4,7 +4,7 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
 
-/** Has the money of all buyers. */
+/** Sums up the charges of all buyers, and confirms each with a delivery. */
 @Actor
 @Durable
 final class Bank {
@@ -12,7 +12,7 @@ final class Bank {
 
     record Look() {}
 
-    /** Not a part of its state: how often it is to fail with an amount of 13. */
+    /** How many more times a charge of 13 fails. Static, so that it is not rolled back with the state. */
     static volatile int failures;
 
     static final int UNLUCKY = 13;

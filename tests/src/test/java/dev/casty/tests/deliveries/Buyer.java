@@ -4,13 +4,13 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
 
-/** Orders, and pays for it by way of the {@link Bank}, which says when it has the money. */
+/** Pays for each order with a delivery to the {@link Bank}, and counts the bank's confirmations. */
 @Actor
 @Durable
 final class Buyer {
     record Order(int amount) {}
 
-    /** As {@link Order}, and then the handler fails. */
+    /** Like {@link Order}, but the handler then fails. */
     record OrderAndFail(int amount) {}
 
     record Paid(int number, int amount) {}

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Deliveries from node to node, while nodes die. */
+/** Tests deliveries between nodes while nodes crash. */
 class ClusterDeliveriesTest {
     private static final int NODES = 4;
     private static final int BUYERS = 3;
@@ -34,7 +34,7 @@ class ClusterDeliveriesTest {
             try {
                 buyer(cluster, random.nextInt(BUYERS)).ask(new Buyer.Order(1 + random.nextInt(9)), PATIENT);
             } catch (AskException unknown) {
-                // It may have been handled, or not.
+                // The order may or may not have been handled.
             }
             if (withDeaths && order % 6 == 3) {
                 int node = 1 + random.nextInt(NODES - 1);
@@ -48,7 +48,7 @@ class ClusterDeliveriesTest {
 
     private static void check(ClusterSimulation cluster) {
         for (int number = 0; number < BUYERS; number++) {
-            buyer(cluster, number).ask(new Buyer.Look(), PATIENT); // begins again if its node has died
+            buyer(cluster, number).ask(new Buyer.Look(), PATIENT); // reactivates the buyer
         }
         cluster.advance(Duration.ofMinutes(2));
         int sum = 0;

@@ -5,20 +5,20 @@ import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
 import java.time.Duration;
 
-/** Delivers as much at once as it is told, and counts what comes. */
+/** Sends batches of deliveries on request, and counts those it receives. */
 @Actor
 @Durable
 final class Courier {
-    /** Has so many parcels delivered. */
+    /** Delivers {@code count} parcels. */
     record Ship(CourierRef to, int count, int returns) {}
 
-    /** Goes back to its sender so many more times. */
+    /** A parcel that is sent back another {@code returns} times. */
     record Parcel(CourierRef from, int returns) {}
 
-    /** Has so many calls made. */
+    /** Delivers {@code count} calls to the phone. */
     record Call(PhoneRef phone, int count) {}
 
-    /** Has an order come again and again. */
+    /** Repeats an order with a reminder. */
     record Repeat(Call order, Duration interval) {}
 
     record Answer() {}

@@ -4,7 +4,7 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
 
-/** Pays at a bank outside of the program. */
+/** Pays at an external bank through the {@link Gateway}. */
 @Actor
 @Durable
 final class Customer {

@@ -25,7 +25,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Messages that are as safe as the state of the actor that sends them. */
+/** Checks that deliveries are as durable as the state of their sender. */
 class DeliveriesTest {
     private static final int BUYERS = 3;
     private static final int ORDERS = 6;
@@ -44,7 +44,7 @@ class DeliveriesTest {
         }
     }
 
-    /** Nobody is asked who was not woken by what he has to deliver. */
+    /** Advances the clock before asking, so that pending deliveries alone must reactivate their senders. */
     private static void checkBooks(Simulation simulation, String what) {
         simulation.advance(LONG);
         int sum = 0;
@@ -60,7 +60,7 @@ class DeliveriesTest {
     }
 
     @Test
-    void eachDeliveryTakesEffectOnceWhereverTheMachineStops() {
+    void eachDeliveryTakesEffectOnceDespiteACrashAtAnyEntry() {
         for (int entries = 1; ; entries++) {
             var journal = new StoppingJournal();
             journal.stopAfter(entries);
@@ -77,7 +77,7 @@ class DeliveriesTest {
     }
 
     @Test
-    void eachDeliveryTakesEffectOnceHoweverOftenTheMachineStops() {
+    void eachDeliveryTakesEffectOnceDespiteRepeatedCrashes() {
         Seeds.forEach(SEEDS, seed -> {
             var journal = new StoppingJournal();
             var random = new SplittableRandom(seed);
@@ -91,9 +91,9 @@ class DeliveriesTest {
         });
     }
 
-    /** Each of them answers the other, so both are receivers; one has left its channel to the next run. */
+    /** Buyers and the bank deliver to each other, so both are receivers. The first run leaves a channel open. */
     @Test
-    void receiversAreToldWhenNothingMoreWillCome() {
+    void receiversAreNotifiedWhenAChannelCloses() {
         var journal = new StoppingJournal();
         Simulation.run(1, journal, simulation -> {
             for (int buyer = 0; buyer < BUYERS; buyer++) {
@@ -115,7 +115,7 @@ class DeliveriesTest {
     }
 
     @Test
-    void aReceiverIsNotToldToForgetWhatItsSenderMaySendAgain() {
+    void aChannelStaysOpenWhileItsSenderMayStillRedeliver() {
         var journal = new StoppingJournal();
         Simulation.run(1, journal, simulation -> {
             var bob = simulation.system().actor("bob", CourierRef.spec());
@@ -130,7 +130,7 @@ class DeliveriesTest {
     }
 
     @Test
-    void aReceiverThatCanNotForgetYetIsToldAgain() {
+    void closingAChannelIsRetriedIfTheReceiverCannotWriteIt() {
         var journal = new StoppingJournal();
         Simulation.run(1, journal, simulation -> {
             buyer(simulation.system(), 0).ask(new Buyer.Order(1));
@@ -143,7 +143,7 @@ class DeliveriesTest {
         }
     }
 
-    /** When each channel of a receiver has ended; 0 for one that has not. */
+    /** Returns the time at which each of a receiver's channels was closed, or 0 for an open channel. */
     private static Collection<Long> endsOfChannels(Stored stored) {
         var state = new StoredState();
         stored.entries().forEach(entry -> state.add(entry.payload()));
@@ -159,7 +159,7 @@ class DeliveriesTest {
     }
 
     @Test
-    void anAnswerThatComesWhileTheStateIsReadAnewIsHandledOnce() {
+    void aReplyThatArrivesDuringRecoveryIsHandledOnce() {
         var journal = new StoppingJournal();
         Simulation.run(1, journal, simulation -> {
             var ada = simulation.system().actor("ada", CourierRef.spec());
@@ -173,7 +173,7 @@ class DeliveriesTest {
     }
 
     @Test
-    void aSimulationThatGoesOnWithTheSameSeedDeliversAnew() {
+    void aSecondSimulationWithTheSameSeedCanStillDeliver() {
         var journal = new StoppingJournal();
         for (int life = 0; life < 3; life++) {
             Simulation.run(1, journal, DeliveriesTest::order);
@@ -182,7 +182,7 @@ class DeliveriesTest {
     }
 
     @Test
-    void whatAFailedHandlerHasDeliveredIsNeverSent() {
+    void deliveriesOfAFailedHandlerAreNeverSent() {
         Simulation.run(1, new StoppingJournal(), simulation -> {
             var buyer = buyer(simulation.system(), 0);
             buyer.ask(new Buyer.Order(5));
@@ -194,7 +194,7 @@ class DeliveriesTest {
     }
 
     @Test
-    void aReceiverThatFailsGetsTheMessageAgainBeforeThoseBehindIt() {
+    void aFailedDeliveryIsRetriedBeforeLaterOnes() {
         Bank.failures = 2;
         Simulation.run(1, new StoppingJournal(), simulation -> {
             var buyer = buyer(simulation.system(), 0);
@@ -206,7 +206,7 @@ class DeliveriesTest {
     }
 
     @Test
-    void whatWaitsForTheDiskWhileAllIsSentAnewIsSentAfterwards() {
+    void aDeliveryThatIsUncommittedDuringARetryIsSentAfterwards() {
         Bank.failures = 1;
         var journal = new StoppingJournal();
         Simulation.run(1, journal, simulation -> {
@@ -225,7 +225,7 @@ class DeliveriesTest {
     }
 
     @Test
-    void whatCanNotBeHandledIsPutAsideAndTheRestGoesOn() {
+    void aPoisonMessageIsDeadLetteredAndLaterDeliveriesContinue() {
         Bank.failures = Integer.MAX_VALUE;
         Simulation.run(1, new StoppingJournal(), simulation -> {
             var dead = new ArrayList<Object>();
@@ -241,7 +241,7 @@ class DeliveriesTest {
     }
 
     @Test
-    void aDeliveryHasNoReplyAndNeedsADurableSender() {
+    void aDeliveryRequiresADurableSender() {
         Simulation.run(1, new StoppingJournal(), simulation -> {
             var bank = simulation.system().actor("bank", BankRef.spec());
             var buyer = simulation.system().actor("buyer", BuyerRef.spec(bank).durable(false));
@@ -251,7 +251,7 @@ class DeliveriesTest {
     }
 
     @Test
-    void itGoesOnInTheNextProcessWithAFile(@TempDir Path folder) {
+    void deliveriesResumeFromAFileJournalInTheNextSystem(@TempDir Path folder) {
         try (var system = ActorSystem.builder().journal(FileJournal.at(folder)).build()) {
             for (int i = 0; i < 1_000; i++) {
                 buyer(system, i % BUYERS).send(new Buyer.Order(1));

@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Calls to the world outside by an actor of this node, or of another one. */
+/** Tests calls to an external service through an actor on the same node or on another node. */
 class DistantLineTest {
     private static HostRef host(ActorSystem node, LineRef line) {
         return node.actor(
@@ -21,7 +21,7 @@ class DistantLineTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
-    void aCallIsMadeForAsLongAsItTakesWhereverItsActorIs(int node) {
+    void aCallIsRetriedUntilItSucceedsWhetherItsActorIsLocalOrRemote(int node) {
         ClusterSimulation.run(1, 2, cluster -> {
             var given = new ArrayList<SystemEvent.DeadLetter>();
             cluster.node(0).events().subscribe(SystemEvent.DeadLetter.class, given::add);

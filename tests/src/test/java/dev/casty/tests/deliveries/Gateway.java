@@ -8,12 +8,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Calls a bank outside, which knows payments by their ids. Of three calls one does not get there, and of one the answer is lost. */
+/**
+ * Calls an external bank that deduplicates payments by id. Out of every three calls, one request and one response are
+ * lost.
+ */
 @Actor
 final class Gateway {
     record Pay(int number, int amount) {}
 
-    /** What the bank has, whatever becomes of this program. */
+    /** The external bank's payments, which survive a crash of the actor system. */
     static final Map<String, Integer> BANK = new ConcurrentHashMap<>();
 
     int calls;

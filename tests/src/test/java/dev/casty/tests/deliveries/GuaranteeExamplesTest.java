@@ -21,7 +21,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** The examples of the page "Delivery guarantees". */
+/** The examples from the "Delivery guarantees" page of the guide. */
 class GuaranteeExamplesTest {
     interface SmsService {
         void send(String text, String idempotencyKey);
@@ -90,7 +90,7 @@ class GuaranteeExamplesTest {
     }
 
     @Test
-    void anExceptionThatIsNotWorthRetryingDeadLettersTheDeliveryAtOnce() {
+    void aNonRetryableExceptionDeadLettersTheDeliveryImmediately() {
         Simulation.run(1, new MemoryJournal(), simulation -> {
             var calls = new ArrayList<String>();
             simulation.provide(SmsService.class, (text, key) -> {

@@ -6,7 +6,7 @@ import dev.casty.annotation.On;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Orders a dinner by {@link Line}. */
+/** Orders a dinner with deliveries to a {@link Line}. */
 @Actor
 @Durable
 final class Host {

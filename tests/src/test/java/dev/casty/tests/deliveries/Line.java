@@ -7,12 +7,12 @@ import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Calls a caterer outside, who does not answer the telephone at first. */
+/** Calls an external caterer that doesn't answer the first calls. */
 @Actor
 final class Line {
     record Order(int number) {}
 
-    /** As {@link Order}, with another way to say that nobody has answered. */
+    /** Like {@link Order}, but reports failure through a {@code ReplyTo} instead of a stage. */
     record Question(int number) {}
 
     static final int VAIN_CALLS = 7;

@@ -20,9 +20,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An actor that delivers much is held up, but never for ever, and what it remembers of it does not only grow. */
+/**
+ * Checks that a sender with many pending deliveries is throttled but never deadlocks, and that its delivery state stays
+ * bounded.
+ */
 class ManyDeliveriesTest {
-    /** An actor that has more to deliver is held up. */
+    /** The number of pending deliveries above which a sender is throttled. */
     private static final int LIMIT = 10_000;
 
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -39,7 +42,7 @@ class ManyDeliveriesTest {
         return courier.ask(new Courier.Look());
     }
 
-    /** Gives one order after the other, each when the one before was taken, and counts their calls. */
+    /** Sends the order repeatedly, each time the previous one is acknowledged, and counts the accepted calls. */
     private static void keepCalling(CourierRef courier, Call order, AtomicInteger taken) {
         var unused = courier.askAsync(order, NEVER).thenRun(() -> {
             taken.addAndGet(order.count());
@@ -48,7 +51,7 @@ class ManyDeliveriesTest {
     }
 
     @Test
-    void anActorTakesOrdersAsFastAsItsReceiverAnswers() {
+    void aSenderIsThrottledToTheSpeedOfItsReceiver() {
         Simulation.run(1, journal, simulation -> {
             var phone = simulation.system().actor("phone", PhoneRef.spec(Duration.ofMillis(10)));
             var taken = new AtomicInteger();
@@ -59,7 +62,7 @@ class ManyDeliveriesTest {
     }
 
     @Test
-    void remindersWaitLikeMail() {
+    void remindersAreThrottledLikeMessages() {
         Simulation.run(1, journal, simulation -> {
             var phone = simulation.system().actor("phone", PhoneRef.spec(Duration.ofMillis(100)));
             courier(simulation.system(), "ada").ask(new Courier.Repeat(new Call(phone, 1_000), SECOND));
@@ -83,7 +86,7 @@ class ManyDeliveriesTest {
     }
 
     @Test
-    void anActorWithTooManyCallsToMakeTakesTheirAnswers() {
+    void aThrottledSenderStillHandlesReplies() {
         Simulation.run(1, journal, simulation -> {
             var ada = courier(simulation.system(), "ada");
             ada.send(new Call(simulation.system().actor("phone", PhoneRef.spec(Duration.ofMillis(1))), LIMIT + 1));
@@ -93,7 +96,7 @@ class ManyDeliveriesTest {
     }
 
     @Test
-    void anActorMayDeliverTooMuchToItself() {
+    void anActorCanExceedTheLimitWithDeliveriesToItself() {
         Simulation.run(1, journal, simulation -> {
             var ada = courier(simulation.system(), "ada");
             ada.send(new Ship(ada, LIMIT + 1, 0));
@@ -104,7 +107,7 @@ class ManyDeliveriesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
-    void twoActorsThatHaveTooMuchForEachOtherGoOn(int returns) {
+    void twoActorsThatThrottleEachOtherMakeProgress(int returns) {
         Simulation.run(1, journal, simulation -> {
             var ada = courier(simulation.system(), "ada");
             var bob = courier(simulation.system(), "bob");
@@ -117,7 +120,7 @@ class ManyDeliveriesTest {
 
     @Test
     @Slow
-    void twoActorsOfAClusterThatHaveTooMuchForEachOtherGoOn() {
+    void twoClusteredActorsThatThrottleEachOtherMakeProgress() {
         ClusterSimulation.run(1, 2, cluster -> {
             var pinned = CourierRef.spec().scope(ClusterScope.cluster().onThisNode());
             var ada = cluster.node(0).actor("ada", pinned);
@@ -129,7 +132,7 @@ class ManyDeliveriesTest {
     }
 
     @Test
-    void whatComesBackBehindManyOrdersIsReached() {
+    void returningDeliveriesAreHandledBehindABacklogOfOrders() {
         Simulation.run(1, journal, simulation -> {
             var ada = courier(simulation.system(), "ada");
             var bob = courier(simulation.system(), "bob");
@@ -142,13 +145,13 @@ class ManyDeliveriesTest {
     }
 
     @Test
-    void anActorThatNeverRestsForgetsItsFormerReceivers() {
+    void aConstantlyBusySenderForgetsItsFormerReceivers() {
         Simulation.run(1, journal, simulation -> serveCustomers(simulation, courier(simulation.system(), "ada")));
         assertThat(deliveries("/ada").sequences()).hasSizeBetween(1, 25);
     }
 
     @Test
-    void aReceiverThatHangsKeepsNoOthersInMind() {
+    void aHangingReceiverDoesNotKeepOtherChannelsOpen() {
         Simulation.run(1, journal, simulation -> {
             var ada = courier(simulation.system(), "ada");
             ada.ask(new Call(simulation.system().actor("phone", PhoneRef.spec(NEVER)), 1));
@@ -158,7 +161,7 @@ class ManyDeliveriesTest {
         assertThat(deliveries("/ada").sequences()).hasSize(1);
     }
 
-    /** A new one each second. */
+    /** Delivers to a new customer every second. */
     private static void serveCustomers(Simulation simulation, CourierRef courier) {
         for (int customer = 0; customer < 100; customer++) {
             courier.ask(new Ship(courier(simulation.system(), "customer-" + customer), 1, 0));

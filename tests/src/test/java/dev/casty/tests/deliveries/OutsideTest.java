@@ -6,7 +6,7 @@ import dev.casty.testkit.Simulation;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Deliveries to the world outside, by way of an actor that calls it. */
+/** Tests deliveries to an external service through a non-durable actor that calls it. */
 class OutsideTest {
     private static final int ORDERS = 4;
     private static final Duration LONG = Duration.ofMinutes(10);
@@ -24,7 +24,7 @@ class OutsideTest {
     }
 
     @Test
-    void eachCallHasItsAnswerOnceWhereverTheMachineStops() {
+    void eachCallIsAnsweredOnceDespiteACrashAtAnyEntry() {
         for (int entries = 1; ; entries++) {
             Gateway.BANK.clear();
             var journal = new StoppingJournal();

@@ -5,7 +5,7 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 import java.time.Duration;
 
-/** Is answered after a while. */
+/** Replies to each call after a delay. */
 @Actor
 final class Phone {
     record Ring() {}

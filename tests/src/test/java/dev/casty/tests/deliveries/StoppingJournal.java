@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** A journal that stops before an entry, as a machine does. The next run finds what was written until then. */
+/** A journal that simulates a machine crash before a given entry. The next run recovers the earlier entries. */
 final class StoppingJournal implements Journal {
     private final MemoryJournal memory = new MemoryJournal();
     private int left = Integer.MAX_VALUE;
@@ -27,37 +27,37 @@ final class StoppingJournal implements Journal {
 
     private @Nullable OpenJournal opened;
 
-    /** What the system that runs has written of an actor. */
+    /** Returns the entries that the running system has written for an actor. */
     Stored read(String path) {
         return Objects.requireNonNull(opened, "no system runs").read(path);
     }
 
-    /** Stops after so many entries of the next run. */
+    /** Crashes after this many entries of the next run. */
     void stopAfter(int entries) {
         left = entries;
     }
 
-    /** Has no room for the next entry of this actor. */
+    /** Rejects the next entry of this actor. */
     void refuseNext(String path) {
         refused = path;
     }
 
-    /** As {@link #refuseNext}, and the actor makes a pause before it reads its state again, as for a full disk. */
+    /** Like {@link #refuseNext}, but reports a full disk, so the actor backs off before it recovers its state. */
     void fillUp(String path) {
         full = path;
     }
 
-    /** Lets the entries of this actor wait from now on. */
+    /** Holds back this actor's entries from now on. */
     void hold(String path) {
         held = path;
     }
 
-    /** Writes the first one that waits. */
+    /** Writes the oldest held entry. */
     void write() {
         waiting.remove().run();
     }
 
-    /** Lets none wait any more. */
+    /** Writes all held entries, and stops holding new ones. */
     void goOn() {
         held = "";
         while (!waiting.isEmpty()) {

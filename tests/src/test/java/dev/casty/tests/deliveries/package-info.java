@@ -1,4 +1,4 @@
-/** What durable actors deliver to each other, as users have them do it. */
+/** Tests of reliable delivery between actors, through the public API. */
 @NullMarked
 package dev.casty.tests.deliveries;
 

@@ -4,10 +4,9 @@ import dev.casty.annotation.On;
 
 /** An interface with a handler. */
 interface Chatty {
-    /** Answered by the interface itself. */
+    /** Handled by the interface's default method. */
     record Hello(String name) {}
 
-    /** Greets. */
     @On
     default String hello(Hello msg) {
         return "hello " + msg.name();

@@ -7,7 +7,7 @@ import dev.casty.testkit.Simulation;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Each message reaches the handler that is meant for it. */
+/** Checks that each message is dispatched to the right handler. */
 class DispatchTest {
     @Test
     void manyMessagesReachTheirHandlers() {
@@ -26,14 +26,14 @@ class DispatchTest {
             assertThat(mixed.ask(new Mixed.Open() {})).isEqualTo("open ");
             assertThat(mixed.ask(new Mixed.Opener())).isEqualTo("opener Opener");
             assertThat(mixed.ask(new Mixed.Openest())).isEqualTo("opener Openest");
-            // Whatever the static type of the variable is.
+            // The static type of the variable doesn't matter.
             Mixed.Open hidden = new Mixed.Openest();
             assertThat(mixed.ask(hidden)).isEqualTo("opener Openest");
         });
     }
 
     @Test
-    void subclassesOfAnAbstractClassAreTakenToo() {
+    void subclassesOfAnAbstractClassAreAccepted() {
         with(mixed -> assertThat(mixed.ask(new Mixed.Derived())).isEqualTo("base Derived"));
     }
 

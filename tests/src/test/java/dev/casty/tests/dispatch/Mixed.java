@@ -4,17 +4,17 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 import java.util.List;
 
-/** An actor whose messages are of every kind of class, and whose handlers come from everywhere. */
+/** An actor with messages of every kind of class, and with declared, inherited and default-method handlers. */
 @Actor
 final class Mixed extends Ancestor implements Chatty {
-    /** Anybody may extend it. */
+    /** A non-final message class. */
     static class Open {}
 
     static class Opener extends Open {}
 
     static final class Openest extends Opener {}
 
-    /** An enum whose constants are classes of their own. */
+    /** An enum with a constant that has its own class body. */
     enum Operation {
         PLAIN,
         WITH_BODY {
@@ -37,7 +37,7 @@ final class Mixed extends Ancestor implements Chatty {
 
     record Cat() implements Animal {}
 
-    /** Open again below a sealed type. */
+    /** A non-sealed branch of a sealed type. */
     non-sealed interface Bird extends Animal {}
 
     static final class Owl implements Bird {}

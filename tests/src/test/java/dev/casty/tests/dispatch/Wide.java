@@ -3,7 +3,7 @@ package dev.casty.tests.dispatch;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 
-/** An actor with more messages than one generated method handles, each answered with its number. */
+/** An actor with more message types than fit in one generated method. Each handler replies with its number. */
 @Actor
 final class Wide {
     static final int MESSAGES = 140;

@@ -1,2 +1,2 @@
-/** Which handler a message reaches. */
+/** Tests of message dispatch to handlers. */
 package dev.casty.tests.dispatch;

@@ -13,7 +13,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The project that the archetype makes compiles, prints what its README promises, and has the mistake to try. */
+/**
+ * Checks that the archetype's project compiles, prints what its README says, and reports the compile error that the
+ * README suggests trying.
+ */
 @Slow
 class ArchetypeTest {
     private static final Path PROJECT = Source.ROOT.resolve("casty-archetype/src/main/resources/archetype-resources");
@@ -52,7 +55,7 @@ class ArchetypeTest {
     }
 
     @Test
-    void aForgottenMessageIsAnError() throws IOException {
+    void aMissingHandlerIsACompileError() throws IOException {
         sources.computeIfPresent("main/java/Cart.java", (name, text) -> {
             int method = text.indexOf("    @On\n    int total(");
             return text.substring(0, method) + "}\n";

@@ -18,17 +18,19 @@ import javax.tools.SimpleJavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
-/** What javac makes of some sources, with this test's class path. */
+/** The result of compiling sources with javac against the test class path. */
 public record Compiled(boolean succeeded, String output, Path folder) {
     private static final JavaCompiler JAVAC = ToolProvider.getSystemJavaCompiler();
-    /** For all that {@link #withCasty} compiles: to open the JDK and the libraries takes longer than to compile a class. */
+    /**
+     * Shared by all {@link #withCasty} calls, because opening the JDK and libraries is slower than compiling a class.
+     */
     private static final StandardJavaFileManager FILES = JAVAC.getStandardFileManager(null, Locale.ROOT, null);
 
     /**
-     * Compiles as a user's build does: the compiler looks for processors where the options say.
+     * Compiles as a user's build does, with processor discovery controlled by the options.
      *
-     * @param sources file names and texts
-     * @param options such as {@code -proc:none}
+     * @param sources the source texts, by file name
+     * @param options javac options, such as {@code -proc:none}
      */
     public static Compiled of(Path folder, Map<String, String> sources, String... options) throws IOException {
         try (var files = JAVAC.getStandardFileManager(null, Locale.ROOT, null)) {
@@ -37,10 +39,10 @@ public record Compiled(boolean succeeded, String output, Path folder) {
     }
 
     /**
-     * Compiles with Casty's processor, in a fraction of the time: it is loaded once for all compilations.
+     * Compiles with Casty's processor, which is loaded only once and therefore much faster than {@link #of}.
      *
-     * @param sources file names and texts
-     * @param options none that names a path: it would hold for later compilations, too
+     * @param sources the source texts, by file name
+     * @param options javac options; these must not set a path, because it would persist into later compilations
      */
     public static Compiled withCasty(Path folder, Map<String, String> sources, String... options) {
         var processors = ServiceLoader.load(Processor.class).stream()
@@ -70,7 +72,7 @@ public record Compiled(boolean succeeded, String output, Path folder) {
         return new Compiled(succeeded, output.toString().replace("\r\n", "\n"), folder);
     }
 
-    /** A generated source file. */
+    /** Returns the lines of a generated source file. */
     List<String> generated(String name) throws IOException {
         try (var files = Files.walk(folder)) {
             var file = files.filter(each -> each.getFileName().toString().equals(name + ".java"))
@@ -95,7 +97,7 @@ public record Compiled(boolean succeeded, String output, Path folder) {
             return text;
         }
 
-        /** As javac prints it. */
+        /** Returns the name that javac prints in diagnostics. */
         @Override
         public String getName() {
             return name;

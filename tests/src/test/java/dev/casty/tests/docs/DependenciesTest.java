@@ -10,10 +10,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The page of libraries names what the poms name. */
+/** Checks that the dependencies page lists exactly the libraries in the POMs. */
 class DependenciesTest {
     private static final Path PAGE = Source.ROOT.resolve("docs/decisions/dependencies.md");
-    /** A dependency, or a processor of the compiler: both begin with a group and an artifact. */
+    /** Matches a dependency or an annotation processor path, which both start with a group and an artifact. */
     private static final Pattern LIBRARY =
             Pattern.compile("<(?:dependency|path)>\\s*<groupId>([^<]+)</groupId>\\s*<artifactId>([^<]+)</artifactId>");
 
@@ -22,7 +22,7 @@ class DependenciesTest {
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
     @Test
-    void eachLibraryOfThePomsHasALineAndNoOther() throws IOException {
+    void thePageListsExactlyTheLibrariesOfThePoms() throws IOException {
         var named = FIRST_CELL
                 .matcher(Files.readString(PAGE))
                 .results()

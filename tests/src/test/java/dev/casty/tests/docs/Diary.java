@@ -4,7 +4,7 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
 
-/** An actor whose state is to survive. */
+/** A minimal durable actor. */
 @Actor
 @Durable
 final class Diary {

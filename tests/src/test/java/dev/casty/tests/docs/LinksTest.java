@@ -13,10 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The links between pages, and the way through the guide from its first chapter to its last. */
+/** Checks the links between pages, and the order of the guide's chapters. */
 class LinksTest {
     private static final Path GUIDE = Source.ROOT.resolve("docs/guide");
-    /** A link to a file of the checkout, or to a heading: the file's part and the heading's. */
+    /** Matches a relative link, and captures its file and its anchor. */
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:]*)(?:#([^)]*))?\\)");
 
     private static final Pattern CHAPTER =
@@ -34,7 +34,7 @@ class LinksTest {
 
     @ParameterizedTest
     @MethodSource("pages")
-    void aLinkLeadsToAFileAndAHeadingThatExist(Path page) throws IOException {
+    void everyLinkPointsToAnExistingFileAndHeading(Path page) throws IOException {
         for (var link : LINK.matcher(prose(page)).results().toList()) {
             var target = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1));
             assertThat(target).as("%s in %s", link.group(), page).exists();
@@ -45,7 +45,7 @@ class LinksTest {
     }
 
     @Test
-    void nextLeadsThroughAllChaptersInTheOrderOfTheIndex() throws IOException {
+    void theNextLinksFollowTheOrderOfTheIndex() throws IOException {
         var index = Files.readString(GUIDE.resolve("index.md"));
         var chapters = CHAPTER.matcher(index.substring(0, index.indexOf("\n## Reference")))
                 .results()
@@ -82,12 +82,12 @@ class LinksTest {
         return Files.readAllLines(page).getLast();
     }
 
-    /** A page without its fenced blocks, in which brackets are code. */
+    /** Returns the page without its fenced blocks, whose brackets are not links. */
     private static String prose(Path page) throws IOException {
         return Files.readString(page).replaceAll("(?ms)^```.*?^```$", "");
     }
 
-    /** What GitHub calls the headings of a page in links. */
+    /** Returns the anchors that GitHub generates for the page's headings. */
     private static List<String> headings(Path page) throws IOException {
         return prose(page)
                 .lines()

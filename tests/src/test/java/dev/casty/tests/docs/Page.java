@@ -17,7 +17,7 @@ record Page(Path file, List<String> lines, List<Block> blocks) {
     /**
      * A fenced block.
      *
-     * @param marker where it is said to come from, empty if nothing is said
+     * @param marker the comment that names the block's source, or an empty string
      * @param first the index of the line after the opening fence
      * @param end the index of the closing fence
      */
@@ -57,7 +57,7 @@ record Page(Path file, List<String> lines, List<Block> blocks) {
         return file + ":" + block.first();
     }
 
-    /** What a block's marker says: its kind and what follows. */
+    /** Splits a block's marker into its kind and its argument. */
     static String[] parts(Block block) {
         var matcher = MARKER.matcher(block.marker());
         if (!matcher.matches()) {
@@ -66,7 +66,7 @@ record Page(Path file, List<String> lines, List<Block> blocks) {
         return new String[] {matcher.group(1), matcher.group(2)};
     }
 
-    /** Puts {@code text} in place of the block's, in the file. */
+    /** Replaces the block's content in the file with {@code text}. */
     void rewrite(Block block, List<String> text) throws IOException {
         var changed = new ArrayList<>(lines.subList(0, block.first()));
         changed.addAll(text);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each page shows what is true. {@code -Dcasty.rewrite=true} puts the truth into the pages instead. */
+/** Checks that each page's code blocks match their sources. {@code -Dcasty.rewrite=true} updates the pages instead. */
 class PagesTest {
     @TempDir
     Path folder;
@@ -30,7 +30,7 @@ class PagesTest {
 
     @ParameterizedTest
     @MethodSource("pages")
-    void whatAPageShowsIsWhatItsSourceHolds(Path file) throws IOException {
+    void everyBlockMatchesItsSource(Path file) throws IOException {
         var page = Page.read(file);
         for (int i = 0; i < page.blocks().size(); i++) {
             var block = page.blocks().get(i);
@@ -60,7 +60,7 @@ class PagesTest {
 
     @ParameterizedTest
     @MethodSource("pages")
-    void allJavaOnAPageComesFromSomewhere(Path file) throws IOException {
+    void everyJavaBlockHasASource(Path file) throws IOException {
         var page = Page.read(file);
         assertThat(page.blocks())
                 .filteredOn(block -> block.language().equals("java"))
@@ -68,7 +68,7 @@ class PagesTest {
                         block -> assertThat(block.marker()).as(page.at(block)).isNotEmpty());
     }
 
-    /** The lines shown, in order, are lines of the generated class; {@code // ...} stands for what is left out. */
+    /** Checks that the lines appear in the generated class in this order. {@code // ...} marks an omission. */
     private void checkExcerpt(Page page, Block block, String marker) throws IOException {
         var parts = marker.split(" ");
         var compiled = compile(Source.read(parts[0]).text(), "with", parts[0]);
@@ -85,8 +85,10 @@ class PagesTest {
         }
     }
 
-    /** {@code path without region}: what javac says of the file without this region; {@code path without processor}: the
-     * first that it says of it where none runs. */
+    /**
+     * Returns javac's output. For {@code path without region}, it compiles the file without that region. For
+     * {@code path without processor}, it disables the processor and returns the first error.
+     */
     private List<String> error(String marker) throws IOException {
         var parts = marker.split(" without ");
         var source = Source.read(parts[0]);
@@ -98,7 +100,7 @@ class PagesTest {
         return parts[1].equals("processor") ? firstError(lines) : lines;
     }
 
-    /** The picture that the compiler makes of a file and those beside it. */
+    /** Returns the diagram that the processor prints for a file and its siblings. */
     private List<String> diagram(String path) throws IOException {
         var compiled = compile(Source.read(path).text(), "with", path, "-Acasty.print=diagram");
         var lines = compiled.output()
@@ -121,7 +123,7 @@ class PagesTest {
         return lines.subList(0, second);
     }
 
-    /** Compiles a file, with this text, and those beside it. */
+    /** Compiles a file and its siblings, with {@code text} as the file's content. */
     private Compiled compile(String text, String processor, String path, String... options) throws IOException {
         var sources = new TreeMap<String, String>();
         try (var files = Files.list(Source.ROOT.resolve(path).getParent())) {

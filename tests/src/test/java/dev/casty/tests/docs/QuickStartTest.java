@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The project that the README lets a newcomer paste: it is built outside of the checkout, so no module's build covers it. */
+/** Tests the README's quick-start project, which is built outside the checkout and so by no Maven module. */
 class QuickStartTest {
     private static final Path PROJECT = Source.ROOT.resolve("samples/quick-start");
     private static final Pattern CASTY = Pattern.compile(
@@ -37,7 +37,7 @@ class QuickStartTest {
     }
 
     @Test
-    void itsPomNamesTheVersionThatTheCheckoutInstalls() throws IOException {
+    void thePomUsesTheVersionThatTheCheckoutInstalls() throws IOException {
         var installed = versions(Source.ROOT.resolve("samples/pom.xml")).findFirst();
 
         assertThat(versions(PROJECT.resolve("pom.xml")).distinct()).containsExactly(installed.orElseThrow());
@@ -47,7 +47,7 @@ class QuickStartTest {
         return CASTY.matcher(Files.readString(pom)).results().map(each -> each.group(1));
     }
 
-    /** What a program prints. */
+    /** Runs a program and returns its output. */
     static String run(String classPath, String mainClass) throws IOException, InterruptedException {
         var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         var process = new ProcessBuilder(java, "-cp", classPath, mainClass)

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the set-up page says of javac and processor paths. */
+/** Checks the setup page's claims about javac and processor paths. */
 class SetUpTest {
     private static final Map<String, String> SOURCES = Map.of("Bell.java", """
         import dev.casty.annotation.Actor;
@@ -64,7 +64,7 @@ class SetUpTest {
     }
 
     @Test
-    void aProcessorOnTheClassPathRunsWhereItIsAskedTo() throws IOException {
+    void aProcessorOnTheClassPathRunsWithProcFull() throws IOException {
         var compiled = Compiled.of(folder, SOURCES, "-proc:full");
 
         assertThat(compiled.succeeded()).as(compiled.output()).isTrue();

@@ -9,12 +9,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The shop with Spring Boot can be built in an empty folder, from nothing but its page. */
+/** Checks that the Spring Boot shop can be built in an empty folder from its page alone. */
 class ShopServicePageTest {
     private static final Path SHOP = Source.ROOT.resolve("samples/shop-service");
 
     @Test
-    void thePageHasAllOfItsFiles() throws IOException {
+    void thePageShowsEveryFile() throws IOException {
         var page = Files.readString(Source.ROOT.resolve("docs/guide/spring-boot.md"));
 
         try (var sources = Files.walk(SHOP.resolve("src"))) {
@@ -26,7 +26,7 @@ class ShopServicePageTest {
     }
 
     @Test
-    void itsPomNamesTheVersionsOfTheCheckout() throws IOException {
+    void thePomUsesTheVersionsOfTheCheckout() throws IOException {
         var alone = Files.readString(SHOP.resolve("alone/pom.xml"));
         var sample = Files.readString(SHOP.resolve("pom.xml"));
 

@@ -7,10 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A source file with regions: {@code // region name} to {@code // endregion name}, nested or not, with {@code #} in YAML. Regions are named once.
+ * A source file with uniquely named regions, which may be nested. A region runs from {@code // region name} to
+ * {@code // endregion name}; YAML uses {@code #} instead of the slashes.
  */
 final class Source {
-    /** The root of the checkout: tests run in a module's folder. */
+    /** The root of the checkout, given that tests run in a module's directory. */
     static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
     private final String path;
@@ -29,7 +30,7 @@ final class Source {
         return new Source(path, Files.readAllLines(file));
     }
 
-    /** What a marker {@code path} or {@code path#region} names, moved to the left margin, without the marks of regions. */
+    /** Returns the lines for a marker {@code path} or {@code path#region}, unindented and without region comments. */
     static List<String> snippet(String marker) throws IOException {
         var hash = marker.indexOf('#');
         return hash < 0
@@ -41,7 +42,7 @@ final class Source {
         return trimmed(lines.subList(index("region " + name) + 1, index("endregion " + name)));
     }
 
-    /** All of the file but one region. */
+    /** Returns the file without the given region. */
     String without(String name) {
         var rest = new ArrayList<>(lines.subList(0, index("region " + name)));
         rest.addAll(lines.subList(index("endregion " + name) + 1, lines.size()));
@@ -81,7 +82,7 @@ final class Source {
         return withoutSign(line).startsWith("region ") || withoutSign(line).startsWith("endregion ");
     }
 
-    /** The text of a comment; empty if the line is code. */
+    /** Returns the text of a comment line, or an empty string if the line is code. */
     private static String withoutSign(String line) {
         var text = line.strip();
         return text.startsWith("// ") || text.startsWith("-- ")

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.casty.tests.patience.PatientSystem;
 import org.junit.jupiter.api.Test;
 
-/** A durable actor in a system without a journal, as the guide describes it. */
+/** Checks the guide's description of a durable actor in a system without a journal. */
 class WithoutJournalTest {
     @Test
-    void aDurableActorSaysWhereItsStateCouldBeKept() {
+    void theErrorExplainsHowToConfigureAJournal() {
         try (var system = PatientSystem.create()) {
             assertThatThrownBy(() -> system.actor("diary", DiaryRef.spec()))
                     .isInstanceOf(IllegalStateException.class)
@@ -20,7 +20,7 @@ class WithoutJournalTest {
     }
 
     @Test
-    void aDurableActorRunsWithoutItsJournalWhenTold() {
+    void aDurableActorRunsWithoutAJournalIfDurabilityIsDisabled() {
         try (var system = PatientSystem.create()) {
             DiaryRef diary = system.actor("diary", DiaryRef.spec().durable(false));
 

@@ -1,5 +1,5 @@
 /**
- * The README and the guide, held to what they show: code is taken from the samples, output from their tests, and compile
- * errors from the compiler.
+ * Checks the README and the guide against their sources. Code comes from the samples, output from the samples' tests,
+ * and compile errors from the compiler.
  */
 package dev.casty.tests.docs;

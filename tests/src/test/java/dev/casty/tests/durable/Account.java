@@ -15,7 +15,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 
-/** A durable actor that also talks to others. */
+/** A durable account that also sends to and asks other actors. */
 @Actor
 @Durable
 class Account {
@@ -29,10 +29,10 @@ class Account {
 
     record DepositLater(CompletableFuture<Integer> amount) {}
 
-    /** Deposits what is paid, once that is booked too, and answers. */
+    /** Deposits the amount and replies, once both futures have completed. */
     record DepositWhenPaid(CompletableFuture<Integer> amount, CompletableFuture<Void> booked) {}
 
-    /** Deposits count twice, once that is agreed. */
+    /** Switches to a behavior that doubles deposits, once the future has completed. */
     record Promote(CompletableFuture<Void> agreed) {}
 
     record Balance() {}
@@ -183,7 +183,7 @@ class Account {
         entries.add("stopped");
     }
 
-    /** Takes nothing until it thaws, but remembers how long. */
+    /** Ignores ordinary deposits until it is thawed, and has a stored field of its own. */
     static final class Frozen implements Behavior {
         int until;
 
@@ -196,7 +196,7 @@ class Account {
             return -until;
         }
 
-        /** Not before it is paid. */
+        /** Changes the behavior's field in a continuation. */
         @On
         void depositWhenPaid(DepositWhenPaid message, AccountContext ctx, ReplyTo<Integer> replyTo) {
             ctx.pipeToSelf(
@@ -219,7 +219,7 @@ class Account {
         }
     }
 
-    /** Knows the account's own fields. */
+    /** An inner-class behavior, which accesses the account's fields. */
     final class Promoted implements Behavior {
         @On
         void deposit(Deposit message) {

@@ -12,17 +12,17 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the texts of vaults may be: of each, the states that the journal has written, in order. Not for several threads: in a
- * simulation only one runs at a time.
+ * Records the states that the journal has written for each vault, and checks observed states against them. Not
+ * thread-safe, because a simulation runs one thread at a time.
  */
 final class Chronicle {
-    /** Replies that somebody else has to give. Once or several times: only the first counts. */
+    /** Deferred replies for other actors to send. If one is sent several times, only the first counts. */
     final List<Vault.Promise> promises = new ArrayList<>();
 
     final Map<CompletableFuture<String>, String> stages = new LinkedHashMap<>();
 
     private final Map<String, List<String>> states = new HashMap<>();
-    /** Whether several changes may be written as one. */
+    /** Whether several changes may be coalesced into one entry. */
     private final boolean joint;
 
     private final List<String> violations = new ArrayList<>();
@@ -32,7 +32,7 @@ final class Chronicle {
         this.joint = joint;
     }
 
-    /** A piece of text like no other. */
+    /** Returns a unique piece of text. */
     String mark(String what, boolean large) {
         return "[" + what + " " + ++lastMark + (large ? "x".repeat(3_000) : "") + "]";
     }
@@ -41,12 +41,12 @@ final class Chronicle {
         return states.computeIfAbsent(key, any -> new ArrayList<>(List.of("")));
     }
 
-    /** The last one that was written. */
+    /** Returns the last state that was written. */
     String state(String key) {
         return states(key).getLast();
     }
 
-    /** How many there were. */
+    /** Returns the number of states written so far. */
     int moment(String key) {
         return states(key).size() - 1;
     }
@@ -79,7 +79,7 @@ final class Chronicle {
         return text;
     }
 
-    /** Somebody has seen this text of a vault, after he had known of this moment. */
+    /** Checks that an observed text was written, and is no older than state number {@code since}. */
     void seen(String text, String key, int since, String where) {
         var known = states(key).subList(since, states(key).size());
         if (!known.contains(text) && !(joint && isBetween(known, text))) {
@@ -87,7 +87,7 @@ final class Chronicle {
         }
     }
 
-    /** Whether it was changed further before it was written: then both are safe at once. */
+    /** Whether the text is an intermediate state that became durable as part of a coalesced write. */
     private static boolean isBetween(List<String> known, String text) {
         for (int i = 1; i < known.size(); i++) {
             if (text.startsWith(known.get(i - 1)) && known.get(i).startsWith(text)) {
@@ -97,7 +97,7 @@ final class Chronicle {
         return false;
     }
 
-    /** Somebody relies on it that the state was deleted, after this moment. */
+    /** Checks that an acknowledged deletion was written, no earlier than state number {@code since}. */
     void seenDeleted(String key, int since) {
         seen("", key, since, "an acknowledged deletion");
     }

@@ -19,10 +19,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
-/** What an actor goes on with later, also after a restart, which its instance does not survive. */
+/** Tests continuations of a durable actor, including those that outlive their instance in a restart. */
 class ContinuationTest extends DurableFixture {
     @Test
-    void aContinuationsChangesAreKeptToo() {
+    void aContinuationsChangesArePersisted() {
         var amount = new CompletableFuture<Integer>();
         account().ask(new DepositLater(amount));
         amount.complete(9);
@@ -34,7 +34,7 @@ class ContinuationTest extends DurableFixture {
     }
 
     @Test
-    void noContinuationAcknowledgesWhatItChangesInTheInstanceBeforeARestart() {
+    void changesToAnInstanceFromBeforeARestartAreNeverAcknowledged() {
         var paid = new CompletableFuture<Integer>();
         var booked = new CompletableFuture<Void>();
         var balance = account().askAsync(new DepositWhenPaid(paid, booked));
@@ -48,7 +48,7 @@ class ContinuationTest extends DurableFixture {
     }
 
     @Test
-    void whatTheInstanceBeforeARestartGoesOnWithIsNoFailureOfTheNextOne() {
+    void aStaleContinuationDoesNotFailTheNewInstance() {
         var amount = new CompletableFuture<Integer>();
         for (int i = 0; i < 10; i++) {
             account().ask(new DepositLater(amount));
@@ -66,7 +66,7 @@ class ContinuationTest extends DurableFixture {
     }
 
     @Test
-    void noContinuationTellsWhatIsUndone() {
+    void aContinuationNeverExposesRolledBackState() {
         account().ask(new Deposit(1));
         var when = new CompletableFuture<Void>();
         var balance = account().askAsync(new BalanceThen(when));
@@ -79,7 +79,7 @@ class ContinuationTest extends DurableFixture {
     }
 
     @Test
-    void aBehaviorThatAContinuationBringsAfterARestartKnowsTheNewInstance() {
+    void aBehaviorSetByAContinuationAfterARestartUsesTheNewInstance() {
         var agreed = new CompletableFuture<Void>();
         account().ask(new Promote(agreed));
         assertThatThrownBy(() -> account().ask(new DepositAndFail(100))).isInstanceOf(ActorFailedException.class);
@@ -94,7 +94,7 @@ class ContinuationTest extends DurableFixture {
     }
 
     @Test
-    void aContinuationThatOnlyAnswersDoesSoAfterARestartToo() {
+    void aContinuationThatOnlyRepliesStillWorksAfterARestart() {
         var paid = new CompletableFuture<Integer>();
         var balance = account().askAsync(new DepositWhenPaid(paid, new CompletableFuture<>()));
         assertThatThrownBy(() -> account().ask(new DepositAndFail(100))).isInstanceOf(ActorFailedException.class);
@@ -105,7 +105,7 @@ class ContinuationTest extends DurableFixture {
     }
 
     @Test
-    void aContinuationAnswersAlsoIfTheInstanceBeforeTheRestartHasNoStateToSave() {
+    void aContinuationRepliesEvenIfTheOldInstanceCannotSaveItsState() {
         var scale = system.actor("scale", ScaleRef.spec());
         var word = new CompletableFuture<String>();
         var told = scale.askAsync(new Scale.TellWhenDone(word));
@@ -117,7 +117,7 @@ class ContinuationTest extends DurableFixture {
     }
 
     @Test
-    void noContinuationAcknowledgesWhatItChangesInABehaviourBeforeARestart() {
+    void changesToABehaviorFromBeforeARestartAreNeverAcknowledged() {
         account().ask(new Freeze(3));
         var longer = new CompletableFuture<Integer>();
         var until = account().askAsync(new DepositWhenPaid(longer, new CompletableFuture<>()));

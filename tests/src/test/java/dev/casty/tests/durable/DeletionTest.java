@@ -36,7 +36,7 @@ class DeletionTest extends DurableFixture {
         return new Tear("last", ledger(), false);
     }
 
-    // ---- what is gone
+    // ---- what is deleted
 
     @Test
     void aDeletedStateIsGoneInTheNextSystem() {
@@ -50,7 +50,7 @@ class DeletionTest extends DurableFixture {
     }
 
     @Test
-    void theNextActorOfTheNameBeginsAnew() {
+    void theNextActorWithTheSameNameStartsEmpty() {
         sheet().ask(new Write("one"));
         sheet().ask(tear());
 
@@ -61,7 +61,7 @@ class DeletionTest extends DurableFixture {
     }
 
     @Test
-    void whoTakesTheNameBeforeTheDeletionIsSafeBeginsAnewToo() {
+    void aSuccessorSpawnedBeforeTheDeletionIsDurableStartsEmpty() {
         sheet().ask(new Write("one"));
         journal.hold();
         sheet().send(tear());
@@ -75,7 +75,7 @@ class DeletionTest extends DurableFixture {
     }
 
     @Test
-    void whoTakesTheNameInTheSameMomentNeverFindsTheOldState() {
+    void aSuccessorThatRacesWithTheDeletionNeverSeesTheOldState() {
         for (int round = 0; round < 200; round++) {
             sheet().send(new Write("round " + round));
             sheet().send(tear());
@@ -85,7 +85,7 @@ class DeletionTest extends DurableFixture {
     }
 
     @Test
-    void aFileJournalForgetsItAndGoesOn(@TempDir Path directory) {
+    void aFileJournalDeletesTheStateAndRemainsUsable(@TempDir Path directory) {
         try (var first = open(FileJournal.at(directory))) {
             first.actor("sheet", SheetRef.spec()).ask(new Write("one"));
             first.actor("sheet", SheetRef.spec()).ask(new Tear("last", first.actor("ledger", LedgerRef.spec()), false));
@@ -100,7 +100,7 @@ class DeletionTest extends DurableFixture {
     }
 
     @Test
-    void nothingThatIsChangedWithItOrAfterItIsWritten() {
+    void changesMadeWithOrAfterTheDeletionAreNotWritten() {
         sheet().ask(new Write("one"));
         int before = journal.appends();
 
@@ -112,7 +112,7 @@ class DeletionTest extends DurableFixture {
     }
 
     @Test
-    void whatNeverWasNeedsNoDeletion() {
+    void deletingAStateThatWasNeverWrittenAppendsNothing() {
         sheet().ask(tear());
         assertThat(journal.appends()).isZero();
 
@@ -124,7 +124,7 @@ class DeletionTest extends DurableFixture {
     }
 
     @Test
-    void theStateOfAChildIsItsOwn() {
+    void deletingAParentsStateKeepsItsChildsState() {
         sheet().ask(new Write("one"));
         sheet().ask(new Sheet.TearChild("child"));
         reopen();
@@ -133,10 +133,10 @@ class DeletionTest extends DurableFixture {
         assertThat(sheet().ask(new Lines())).isEmpty();
     }
 
-    // ---- how it ends
+    // ---- how the actor stops
 
     @Test
-    void itStopsAndWhatWaitsInItsMailboxBecomesDeadLetters() {
+    void theActorStopsAndItsQueuedMessagesBecomeDeadLetters() {
         var letters = new CopyOnWriteArrayList<SystemEvent.DeadLetter>();
         system.events().subscribe(SystemEvent.DeadLetter.class, letters::add);
         sheet().ask(new Write("one"));
@@ -154,7 +154,7 @@ class DeletionTest extends DurableFixture {
     }
 
     @Test
-    void itsChildrenStopFirstAndThenItsHookRuns() {
+    void childrenStopBeforeTheStopHookRuns() {
         sheet().ask(new Write("one"));
         var sheet = sheet();
         sheet.ask(new Sheet.TearChild("child"));
@@ -165,7 +165,7 @@ class DeletionTest extends DurableFixture {
     }
 
     @Test
-    void whoWatchesItIsTold() {
+    void watchersAreNotified() {
         var script = new Script();
         var puppet = system.actor("puppet", PuppetRef.spec(script));
         var sheet = sheet();
@@ -178,10 +178,10 @@ class DeletionTest extends DurableFixture {
         assertThat(told).succeedsWithin(Duration.ofMinutes(1)).isEqualTo("gone");
     }
 
-    // ---- what waits
+    // ---- output commit
 
     @Test
-    void replyAndMessagesWaitUntilTheDeletionIsSafe() {
+    void repliesAndMessagesWaitUntilTheDeletionIsDurable() {
         sheet().ask(new Write("one"));
         journal.hold();
         var reply = sheet().askAsync(tear());
@@ -197,7 +197,7 @@ class DeletionTest extends DurableFixture {
     }
 
     @Test
-    void aReplyThatIsGivenLaterWaitsAsWell() {
+    void aDeferredReplyWaitsUntilTheDeletionIsDurable() {
         sheet().ask(new Write("one"));
         journal.hold();
         var replyTo = new CompletableFuture<ReplyTo<String>>();
@@ -209,7 +209,7 @@ class DeletionTest extends DurableFixture {
         assertThat(reply.join()).isEqualTo("deleted");
     }
 
-    // ---- from where
+    // ---- where deleteState may be called
 
     @Test
     void aContinuationCanDelete() {
@@ -234,7 +234,7 @@ class DeletionTest extends DurableFixture {
     }
 
     @Test
-    void withoutItsJournalItStopsAllTheSame() {
+    void withDurabilityDisabledTheActorStillStops() {
         var spec = SheetRef.spec().durable(false);
         var sheet = system.actor("transient", spec);
         sheet.ask(new Write("one"));
@@ -248,7 +248,7 @@ class DeletionTest extends DurableFixture {
     }
 
     @Test
-    void whoseClassIsNotDurableHasNothingToDelete() {
+    void anActorWhoseClassIsNotDurableCannotDeleteItsState() {
         var puppet = system.actor("puppet", PuppetRef.spec(new Script()));
 
         assertThatThrownBy(() -> puppet.ask(new Puppet.Act(ctx -> ctx.deleteState())))
@@ -258,7 +258,7 @@ class DeletionTest extends DurableFixture {
                 .hasMessageContaining("ctx.stop()");
     }
 
-    // ---- what goes wrong
+    // ---- failures
 
     @Test
     void aHandlerThatFailsDeletesNothing() {
@@ -275,7 +275,7 @@ class DeletionTest extends DurableFixture {
     }
 
     @Test
-    void aRefusedDeletionFailsTheAskAndTheStateIsStillThere() {
+    void aRejectedDeletionFailsTheAskAndKeepsTheState() {
         sheet().ask(new Write("one"));
         journal.hold();
         var refused = sheet().askAsync(tear());
@@ -292,7 +292,7 @@ class DeletionTest extends DurableFixture {
     }
 
     @Test
-    void aDeletionBehindARefusedChangeIsRefusedToo() {
+    void aDeletionAfterARejectedChangeIsAlsoRejected() {
         sheet().ask(new Write("one"));
         journal.hold();
         var change = sheet().askAsync(new Write("two"));

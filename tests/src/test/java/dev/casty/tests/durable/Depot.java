@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** Changes fields of every kind together, so that it shows if some of them come back without the others. */
+/** Changes fields of every kind together, so that a partial recovery can be detected. */
 @Actor
 @Durable
 class Depot {
-    /** Puts so many letters somewhere. */
+    /** Stores a string of the given length under a key. */
     record Store(int place, int letters) {}
 
     record StoreLater(Duration delay, Store order) {}
@@ -32,10 +32,10 @@ class Depot {
 
     record Look() {}
 
-    /** What is in it after which change. */
+    /** A hash of the state after a given change. */
     record Contents(int change, int hash) {}
 
-    /** All that any instance has ever held, whether it was written or not. */
+    /** Every state that any instance has held, whether or not it was written. */
     static final class History {
         private final Map<Integer, Contents> all = new HashMap<>();
 
@@ -118,7 +118,7 @@ class Depot {
         return contents(0);
     }
 
-    /** Keeps for later what is to be stored, but for what comes by the back door. */
+    /** Stashes orders for even keys, and stores the others immediately. */
     final class Closed implements Behavior {
         int since;
 

@@ -17,8 +17,9 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
 /**
- * A durable actor with a large state, behaviours, timers, a stash and continuations, which fails and whose journal refuses, in an order that a seed
- * decides: its fields come back together, nothing that was acknowledged is lost, and everybody who asked is told something.
+ * Runs random operations on a durable actor with a large state, behaviors, timers, a stash and continuations, while
+ * handlers fail and the journal rejects writes. Its fields must be recovered atomically, no acknowledged change may be
+ * lost, and every ask must complete.
  */
 class DepotSeedsTest {
     private static final long SEEDS = Depth.scaled(300);
@@ -27,7 +28,7 @@ class DepotSeedsTest {
     private static final Supervision TOLERANT = Supervision.restart().maxRestarts(1_000_000);
 
     @Test
-    void whatIsChangedTogetherComesBackTogether() {
+    void fieldsThatChangeTogetherAreRecoveredTogether() {
         Seeds.forEach(SEEDS, seed -> {
             var journal = new SlowJournal().hold();
             if (seed % 2 == 1) {
@@ -89,7 +90,7 @@ class DepotSeedsTest {
             }
         }
         orders.forEach(each -> each.complete(new Store(1, 1)));
-        // What is acknowledged by now has to be in the journal: the rest is refused.
+        // Every change acknowledged so far must be in the journal, because the remaining writes are rejected.
         simulation.advance(Duration.ofMillis(1));
         journal.refuse("no power");
         simulation.advance(Duration.ofSeconds(1));

@@ -11,7 +11,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 
-/** A durable actor whose asks are answered from elsewhere. */
+/** A durable actor whose asks are answered by other threads and actors. */
 @Actor
 @Durable
 class Desk {
@@ -19,7 +19,7 @@ class Desk {
 
     record Value() {}
 
-    /** Hands out the {@code ReplyTo}, and waits then. */
+    /** Hands out the {@code ReplyTo}, and then blocks. */
     record Later(int by, CompletableFuture<ReplyTo<String>> replyTo, CountDownLatch until) {}
 
     record Stage(int by, CompletionStage<String> reply) {}
@@ -32,12 +32,12 @@ class Desk {
 
     record Open() {}
 
-    /** Changes itself and answers somebody else's ask. */
+    /** Changes the state and replies to another actor's ask. */
     record Answer(ReplyTo<String> replyTo) {}
 
     record ReplyAndAsk(LedgerRef ledger, Ledger.Wait question) {}
 
-    /** Is answered, put aside, and handled once more. */
+    /** Is answered, stashed and then handled again. */
     record Twice() {}
 
     record Pad(String text) {}
@@ -143,7 +143,7 @@ class Desk {
         }
     }
 
-    /** Takes nothing. */
+    /** Handles only {@link Open}. */
     static final class Closed implements Behavior {
         @On
         void open(Open message, DeskContext ctx) {

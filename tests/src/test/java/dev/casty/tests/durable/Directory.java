@@ -8,7 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** A durable actor that knows others. */
+/** A durable actor that stores refs to other actors. */
 @Actor
 @Durable
 class Directory {

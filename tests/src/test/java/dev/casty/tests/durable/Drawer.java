@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** A durable actor with collections that are not like the ones that a reader would make. */
+/** A durable actor whose collections differ from the default implementations that a codec would create. */
 @Actor
 @Durable
 class Drawer {
@@ -27,7 +27,7 @@ class Drawer {
     Map<String, Integer> recent = new Recent();
     List<String> fixed = List.of();
 
-    /** A map that forgets by itself. */
+    /** A map that evicts its oldest entry. */
     private static final class Recent extends LinkedHashMap<String, Integer> {
         private static final long serialVersionUID = 1;
 

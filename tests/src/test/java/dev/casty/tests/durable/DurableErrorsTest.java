@@ -19,7 +19,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
-/** What a durable actor needs, and a state that it can't have back. */
+/** Tests the preconditions of durable actors, and states that can't be written or recovered. */
 class DurableErrorsTest extends DurableFixture {
     @Test
     void aDurableActorNeedsAJournal() {
@@ -41,7 +41,7 @@ class DurableErrorsTest extends DurableFixture {
     }
 
     @Test
-    void soDoesTheParentOfADurableActor() {
+    void theParentOfADurableActorNeedsAName() {
         var parent = system.actor(GuardianRef.spec(new Script()));
 
         assertThatThrownBy(() -> parent.ask(new Guardian.Act(ctx -> ctx.actor("account", AccountRef.spec()))))
@@ -50,7 +50,7 @@ class DurableErrorsTest extends DurableFixture {
     }
 
     @Test
-    void withoutItsJournalItKeepsNothing() {
+    void withDurabilityDisabledNothingIsStored() {
         system.actor("account", AccountRef.spec().durable(false)).ask(new Deposit(5));
 
         reopen();
@@ -59,7 +59,7 @@ class DurableErrorsTest extends DurableFixture {
     }
 
     @Test
-    void whatCanNotBeWrittenIsNamed() {
+    void aFieldThatCannotBeSerializedIsNamedInTheError() {
         var podium = system.actor("podium", PodiumRef.spec());
 
         assertThatThrownBy(() -> podium.ask(new Podium.Climb("ada")))
@@ -69,7 +69,7 @@ class DurableErrorsTest extends DurableFixture {
     }
 
     @Test
-    void anotherClassUnderTheNameDoesNotStartBlank() {
+    void anotherClassUnderTheSameNameDoesNotStartWithEmptyState() {
         var failures = new CopyOnWriteArrayList<SystemEvent.ActorGaveUp>();
         account().ask(new Deposit(5));
         reopen();
@@ -85,7 +85,7 @@ class DurableErrorsTest extends DurableFixture {
         assertThat(account().ask(new Balance())).isEqualTo(5);
     }
 
-    /** What happens until an actor that can't read its state is given up. */
+    /** Returns the failures that an actor with an unreadable state reports before it gives up. */
     private List<Throwable> failuresAtStart(Runnable start) {
         var failures = new CopyOnWriteArrayList<Throwable>();
         var isOver = new CountDownLatch(1);
@@ -102,7 +102,7 @@ class DurableErrorsTest extends DurableFixture {
     }
 
     @Test
-    void whatCanNotBeReadIsNotTriedAgain() {
+    void anUnreadableStateIsNotRetried() {
         account().ask(new Deposit(5));
         reopen();
 
@@ -112,7 +112,7 @@ class DurableErrorsTest extends DurableFixture {
     }
 
     @Test
-    void whatCanNotBeReadIsNotTriedAgainForAParentEither() {
+    void anUnreadableStateIsNotRetriedEvenIfTheParentRequestsARestart() {
         var script = new Script();
         script.onChildFailure = (child, cause) -> Directive.RESTART;
         var spawned =

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 
-/** A system with a journal that a test can hold, and durable actors in it. */
+/** Base class that provides an actor system with a journal whose writes the test controls. */
 abstract class DurableFixture {
     final SlowJournal journal = new SlowJournal();
     ActorSystem system = open(journal);
@@ -43,14 +43,14 @@ abstract class DurableFixture {
         return system.actor("ledger", LedgerRef.spec());
     }
 
-    /** Waits until so many entries wait to be written. */
+    /** Waits until at least this many entries are held by the journal. */
     final void awaitWaiting(int entries) {
         await().atMost(Duration.ofMinutes(1))
                 .pollInterval(Duration.ofMillis(1))
                 .until(() -> journal.waiting() >= entries);
     }
 
-    /** Writes the change for which a reply waits, and sees that it did. */
+    /** Asserts that the reply is waiting for a write, and then performs that write. */
     final void writeFor(CompletableFuture<?> reply) {
         awaitWaiting(1);
         assertThat(reply).isNotDone();

@@ -9,9 +9,9 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * Durable actors that change, fail, answer later, ask, put messages aside, delete themselves and stop, over a journal that writes and
- * refuses, all in an order that a seed decides: nobody sees what was not written, fields and behaviours agree, and everybody who asked is
- * told something.
+ * Runs random operations on durable actors (changes, failures, deferred replies, asks, stashing, deletions and stops)
+ * while the journal writes or rejects entries at random. Unwritten state must never be observed, fields and behaviors
+ * must agree, and every ask must complete.
  */
 class DurableSeedsTest {
     private static final long SEEDS = Depth.scaled(2_000);
@@ -19,7 +19,7 @@ class DurableSeedsTest {
     private final TreeMap<String, Integer> outcomes = new TreeMap<>();
 
     @Test
-    void nothingGetsOutBeforeItIsSafeAndNobodyWaitsForEver() {
+    void noEffectEscapesBeforeItIsDurableAndEveryAskCompletes() {
         Seeds.forEach(SEEDS, seed -> {
             boolean joint = seed % 2 == 1;
             var journal = new SlowJournal().hold();

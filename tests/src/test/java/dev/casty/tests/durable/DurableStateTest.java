@@ -20,10 +20,10 @@ import java.time.Duration;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
-/** What of an actor is kept, and when it is back. */
+/** Tests which parts of an actor are persisted, and when they are recovered. */
 class DurableStateTest extends DurableFixture {
     @Test
-    void whatWasAcknowledgedIsThereInTheNextSystem() {
+    void acknowledgedChangesAreRecoveredInTheNextSystem() {
         account().ask(new Deposit(5));
         account().ask(new Deposit(7));
 
@@ -33,7 +33,7 @@ class DurableStateTest extends DurableFixture {
     }
 
     @Test
-    void whatTheFieldsHeldAtTheBeginningIsKeptWithTheFirstChange() {
+    void initialFieldValuesAreStoredWithTheFirstChange() {
         var number = system.actor("ticket", TicketRef.spec()).ask(new Ticket.Use());
 
         reopen();
@@ -43,7 +43,7 @@ class DurableStateTest extends DurableFixture {
     }
 
     @Test
-    void theStartHookFindsTheStateAndWhatItChangesIsKept() {
+    void theStartHookSeesTheRecoveredStateAndItsChangesArePersisted() {
         for (int opening = 1; opening <= 3; opening++) {
             assertThat(system.actor("kiosk", KioskRef.spec()).ask(new Kiosk.CountOpenings()))
                     .isEqualTo(opening);
@@ -52,7 +52,7 @@ class DurableStateTest extends DurableFixture {
     }
 
     @Test
-    void whatAFailedHandlerChangedIsUndone() {
+    void changesOfAFailedHandlerAreRolledBack() {
         account().ask(new Deposit(5));
 
         assertThatThrownBy(() -> account().ask(new DepositAndFail(100))).isInstanceOf(ActorFailedException.class);
@@ -74,7 +74,7 @@ class DurableStateTest extends DurableFixture {
     }
 
     @Test
-    void theBehaviourComesBackWithItsFields() {
+    void theBehaviorIsRecoveredWithItsFields() {
         account().ask(new Freeze(3));
 
         reopen();
@@ -97,7 +97,7 @@ class DurableStateTest extends DurableFixture {
     }
 
     @Test
-    void whoTakesTheNameOfAStoppedActorFindsItsLastState() {
+    void theSuccessorOfAStoppedActorRecoversItsLastState() {
         account().ask(new Deposit(1));
         journal.hold();
         account().send(new Halt());
@@ -111,7 +111,7 @@ class DurableStateTest extends DurableFixture {
     }
 
     @Test
-    void mailWaitsUntilTheStateIsRead() {
+    void messagesWaitUntilTheStateIsRecovered() {
         account().ask(new Deposit(5));
         reopen();
         journal.holdReads();
@@ -126,7 +126,7 @@ class DurableStateTest extends DurableFixture {
     }
 
     @Test
-    void aStateThatCanNotBeReadIsReadAgainAfterARestart() {
+    void aFailedReadIsRetriedAfterARestart() {
         account().ask(new Deposit(5));
         reopen();
         var failures = new CopyOnWriteArrayList<Throwable>();
@@ -167,7 +167,7 @@ class DurableStateTest extends DurableFixture {
     }
 
     @Test
-    void whoHasTheRefOfAStoppedActorKeepsNothingOfItsState() {
+    void theRefOfAStoppedActorDoesNotRetainItsState() {
         var desk = system.actor("desk", DeskRef.spec(null));
         var padding = new WeakReference<>(pad(desk));
 
@@ -202,7 +202,7 @@ class DurableStateTest extends DurableFixture {
     }
 
     @Test
-    void snapshotsTakeThePlaceOfChanges() {
+    void snapshotsReplaceChanges() {
         for (int i = 0; i < 2_000; i++) {
             account().send(new Deposit(1));
         }
@@ -214,7 +214,7 @@ class DurableStateTest extends DurableFixture {
     }
 
     @Test
-    void howMuchARecoveryReadsDoesNotGrowWithTheNumberOfChanges() {
+    void recoveryCostDoesNotGrowWithTheNumberOfChanges() {
         for (int i = 0; i < 1_000; i++) {
             system.actor("ticket", TicketRef.spec()).ask(new Ticket.Use());
         }

@@ -30,7 +30,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Fields whose collections record their edits. */
+/** Tests collection fields that are persisted as incremental edits. */
 class EditsTest {
     private static final int SEEDS = Depth.scaled(200);
     private static final int SMALL = 64 << 10;
@@ -88,9 +88,9 @@ class EditsTest {
         assertThat(found.ask(new Look()).books()).containsKey("found");
     }
 
-    /** Both are written as the path that they share. */
+    /** Both refs are stored as the same path. */
     @Test
-    void aRefThatIsRemovedFromASetLeavesThatOfTheNextActorWithItsPath() {
+    void removingARefFromASetKeepsItsSuccessorWithTheSamePath() {
         var directory = system.actor("directory", DirectoryRef.spec());
         var former = shelf();
         directory.ask(new Directory.Open(former));
@@ -106,7 +106,7 @@ class EditsTest {
     }
 
     @Test
-    void whatAFailedHandlerDidToACollectionIsUndone() {
+    void aFailedHandlersEditsAreRolledBack() {
         shelf().ask(new Fill(50));
         var before = shelf().ask(new Look());
 
@@ -139,7 +139,7 @@ class EditsTest {
     }
 
     @Test
-    void aCollectionInFieldsOfDifferentTypesIsWrittenAsEachHasIt() {
+    void aCollectionInFieldsOfDifferentTypesIsWrittenWithEachFieldsType() {
         var gallery = system.actor("gallery", GalleryRef.spec());
         gallery.ask(new Gallery.Hang(new Gallery.Picture("one")));
         gallery.ask(new Gallery.Hang(new Gallery.Picture("two")));
@@ -148,7 +148,7 @@ class EditsTest {
     }
 
     @Test
-    void aSnapshotHasACollectionAsEachFieldHasItToo() {
+    void aSnapshotAlsoWritesASharedCollectionWithEachFieldsType() {
         var written = new ArrayList<Entry.Kind>();
         journal.tell((key, entry) -> written.add(entry.kind()));
         var gallery = system.actor("gallery", GalleryRef.spec());
@@ -160,7 +160,7 @@ class EditsTest {
     }
 
     @Test
-    void whoKeepsTheCollectionOfAnotherActorLeavesThatItsEdits() {
+    void storingAnotherActorsCollectionDoesNotStealItsEdits() {
         var lender = system.actor("lender", GalleryRef.spec());
         var borrower = system.actor("borrower", GalleryRef.spec());
         lender.ask(new Gallery.Hang(new Gallery.Picture("one")));
@@ -170,7 +170,7 @@ class EditsTest {
     }
 
     @Test
-    void editsAreReadBackWhateverCollectionTheConstructorMakes() {
+    void editsAreRecoveredWhicheverCollectionTheConstructorCreates() {
         var rack = system.actor("rack", RackRef.spec());
         rack.ask(new Rack.Clear());
         rack.ask(new Rack.Add("blue"));
@@ -179,13 +179,13 @@ class EditsTest {
 
         reopen();
 
-        // Both labels stay, though the set of the constructor would take only one; the owners are in its order.
+        // Both labels survive, although the constructor's set would keep only one. The owners use its ordering.
         assertThat(system.actor("rack", RackRef.spec()).ask(new Rack.Look()))
                 .isEqualTo("[blue, Red, red] [blue, Red, red] [r, b] {last=red} [blue, Red, red]");
     }
 
     @Test
-    void afterAnyEditsWhatIsReadBackIsWhatWasThere() {
+    void randomEditsAreRecoveredExactly() {
         Seeds.forEach(SEEDS, seed -> {
             var random = new Random(seed);
             var model = new Shelf();
@@ -210,7 +210,7 @@ class EditsTest {
     }
 
     @Test
-    void editsThatWaitTogetherAreDoneAgainInTheirOrder() {
+    void coalescedEditsAreReplayedInOrder() {
         var handlers = new LongAdder();
         var entries = new LongAdder();
         Seeds.forEach(SEEDS, seed -> {
@@ -226,7 +226,7 @@ class EditsTest {
         Seeds.checkSample(SEEDS, () -> assertThat(entries.sum()).isLessThan(handlers.sum() / 2));
     }
 
-    /** How many handlers have changed something, often while the changes of others were waiting. */
+    /** Runs handlers, often while earlier changes are still unwritten, and returns how many changed the state. */
     private static int shuffleTogether(long seed, SlowJournal journal, Shelf model) {
         var random = new Random(seed);
         var replies = new ArrayList<CompletableFuture<?>>();
@@ -250,7 +250,7 @@ class EditsTest {
 
     /** A large state is encoded by another worker, and the simulation decides when. */
     @Test
-    void whatChangesWhileASnapshotIsEncodedStandsBehindIt() {
+    void changesMadeWhileASnapshotIsEncodedAreAppendedToIt() {
         var withChanges = new LongAdder();
         Seeds.forEach(SEEDS / 10, seed -> {
             var snapshots = new ArrayList<byte[]>();
@@ -301,7 +301,7 @@ class EditsTest {
     }
 
     @Test
-    void aSnapshotThatIsEncodedDuringARestartRefusesNoChangeAfterIt() {
+    void aSnapshotEncodedDuringARestartDoesNotRejectLaterChanges() {
         var simulated = new SlowJournal();
         Simulation.run(1, simulated, simulation -> {
             var shelf = simulation.system().actor("shelf", ShelfRef.spec().supervision(TOLERANT));
@@ -321,7 +321,7 @@ class EditsTest {
     }
 
     @Test
-    void aCollectionComesBackInTheClassThatTheConstructorGaveIt() {
+    void aCollectionIsRecoveredInTheClassThatTheConstructorCreated() {
         for (var name : List.of("c", "B", "a", "d")) {
             system.actor("drawer", DrawerRef.spec()).ask(new Drawer.Add(name));
         }
@@ -341,7 +341,7 @@ class EditsTest {
     }
 
     @Test
-    void aStateThatHasNoRoomInASnapshotIsKeptAsChanges() {
+    void aStateTooLargeForASnapshotIsStoredAsChanges() {
         var small = new SlowJournal().take(SMALL);
         small.tell((key, entry) -> assertThat(entry.payload()).hasSizeLessThanOrEqualTo(SMALL));
         for (int run = 1; run <= 2; run++) {
@@ -359,7 +359,7 @@ class EditsTest {
         }
     }
 
-    /** In their order, for which maps and sets don't care. */
+    /** Converts to lists, because map and set equality ignores order. */
     private static Object contents(Contents all) {
         return new ArrayList<Object>(List.of(
                 new ArrayList<>(all.books().entrySet()),

@@ -6,7 +6,7 @@ import dev.casty.annotation.On;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Keeps one list in two fields, for which its elements are not the same. */
+/** Keeps one list in two fields with different element types. */
 @Actor
 @Durable
 class Gallery {

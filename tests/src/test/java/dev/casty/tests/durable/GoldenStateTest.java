@@ -23,14 +23,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The state of an actor as an earlier build has written it: a line for each entry, of its kind and its bytes. Every later build comes to the same state from
- * it, and writes it as the last file has it. {@code -Dcasty.rewrite=true} makes the file where there is none, and never changes it.
+ * Checks the stored format against golden files from earlier builds, which have one line per entry with its kind and
+ * bytes. The current build must recover the same state from each file, and write exactly the latest one.
+ * {@code -Dcasty.rewrite=true} creates a missing file but never changes an existing one.
  */
 class GoldenStateTest {
     private static final Path FOLDER = Path.of("src/test/resources/golden");
-    /** Without signatures. */
+    /** The format without type signatures. */
     private static final String FIRST = "keepsake.txt";
-    /** The entries say as what their values are written. */
+    /** The format with type signatures. */
     private static final String LAST = "keepsake-signed.txt";
 
     private static final String KEY = "/keepsake";
@@ -45,7 +46,7 @@ class GoldenStateTest {
         return system.actor("keepsake", KeepsakeRef.spec());
     }
 
-    /** What an actor writes that does all that there is to do; one message after the other, so that no changes join. */
+    /** Returns the entries of a run that uses every feature. It asks sequentially, so that no changes are coalesced. */
     private static List<String> written() {
         var journal = new MemoryJournal();
         try (var system = open(journal)) {
@@ -73,7 +74,7 @@ class GoldenStateTest {
         return Files.readAllLines(file);
     }
 
-    /** A line without the signatures, which versions that don't know them skip. */
+    /** Removes the signatures from a line, as older versions do by skipping them. */
     private static String unsigned(String line) {
         int start = line.indexOf('\t') + 1;
         var payload = HexFormat.of().parseHex(line.substring(start));
@@ -110,7 +111,7 @@ class GoldenStateTest {
     private static final class Kept implements Receipt {
         @Override
         public void safe() {
-            // As expected.
+            // Nothing to do.
         }
 
         @Override
@@ -121,7 +122,7 @@ class GoldenStateTest {
 
     @ParameterizedTest
     @ValueSource(strings = {FIRST, LAST})
-    void theStateOfAnEarlierBuildComesBackWithAllItsBehaviours(String file) throws IOException {
+    void theStateOfAnEarlierBuildIsRecoveredWithAllItsBehaviors(String file) throws IOException {
         try (var system = open(with(golden(file)))) {
             var keepsake = keepsake(system);
             var shown = new ArrayList<String>();
@@ -140,14 +141,14 @@ class GoldenStateTest {
     }
 
     @Test
-    void itIsWrittenAsBefore() throws IOException {
+    void theStoredFormatIsUnchanged() throws IOException {
         assertThat(written())
                 .as("state is written in another form than before; a version that is rolled back may not read it")
                 .isEqualTo(golden(LAST));
     }
 
     @Test
-    void versionsWithoutSignaturesFindWhatTheyKnow() throws IOException {
+    void theFormatIsUnchangedApartFromSignatures() throws IOException {
         assertThat(golden(LAST).stream().map(GoldenStateTest::unsigned)).isEqualTo(golden(FIRST));
     }
 }

@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** A durable actor with something of everything, whose state is what hostile bytes are tried on. */
+/** A durable actor with fields of every kind, whose state is the target of fuzzing. */
 @Actor
 @Durable
 class Hoard {

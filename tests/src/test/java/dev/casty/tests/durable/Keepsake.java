@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** A durable actor with fields of many types, which does the same each time. */
+/** A deterministic durable actor with fields of many types, for the golden files. */
 @Actor
 @Durable
 class Keepsake {
@@ -97,7 +97,7 @@ class Keepsake {
                 pairs.stream().map(each -> each[0] + "/" + each[1]).toList().toString());
     }
 
-    /** In paper, which may be in more paper. */
+    /** A behavior that can be stacked on itself. */
     static final class Wrapped implements Behavior {
         final int layers;
 

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Processes that are killed at random moments, one after the other with the same journal. */
+/** Kills successive processes that share one journal at random moments. */
 class KillTest {
     private static final int KILLS = Depth.scaled(20);
     private static final long SEED = Seeds.first();
@@ -30,7 +30,7 @@ class KillTest {
     private final int[][] given = new int[Tallies.PURSES][Tallies.PURSES];
 
     @Test
-    void noAcknowledgedChangeIsLostOrDoneTwiceOrByHalves() throws Exception {
+    void noAcknowledgedChangeIsLostDuplicatedOrPartiallyApplied() throws Exception {
         var random = new SplittableRandom(SEED);
         int total = 0;
         for (int kill = 0; kill < KILLS; kill++) {
@@ -41,7 +41,7 @@ class KillTest {
         System.out.println(KILLS + " kills, " + total + " acknowledged changes, seed " + SEED);
     }
 
-    /** Lets it print so many lines, and a little more. How many it has printed. */
+    /** Kills the process shortly after it has printed about {@code lines} lines, and returns the actual number. */
     private int runAndKill(int lines, int nanos) throws IOException, InterruptedException {
         var output = directory.resolve("acknowledged.txt");
         var process = new ProcessBuilder(
@@ -56,14 +56,14 @@ class KillTest {
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         try {
-            await().atMost(Duration.ofMinutes(5)) // a JVM starts slowly where others are busy
+            await().atMost(Duration.ofMinutes(5)) // a JVM starts slowly on a busy machine
                     .pollInterval(Duration.ofMillis(2))
                     .until(() -> !process.isAlive() || Files.size(output) > lines * 5L);
             LockSupport.parkNanos(nanos);
         } finally {
             process.destroyForcibly().waitFor();
         }
-        // The last line may be cut.
+        // The last line may be truncated.
         var text = Files.readString(output);
         var whole = text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
         whole.forEach(this::note);
@@ -110,7 +110,7 @@ class KillTest {
         acknowledged[actor] = count;
     }
 
-    /** Its fields agree with each other. */
+    /** Checks that the purse's fields are consistent with each other. */
     private static void checkPurse(Purse.Contents purse, String when) {
         int given = purse.given().values().stream().mapToInt(each -> each).sum();
         assertThat(purse.coinsLessGifts()).as(when).isEqualTo(-given);
@@ -121,7 +121,7 @@ class KillTest {
         }
     }
 
-    /** What was acknowledged both know; the receiver knows of nothing of which the giver does not. */
+    /** Checks that both sides have every acknowledged transfer, and that the receiver is never ahead of the sender. */
     private void checkHanded(List<Purse.Contents> purses, int from, int to, String when) {
         int given = purses.get(from).given().getOrDefault("purse-" + to, 0);
         int received = purses.get(to).received().getOrDefault("purse-" + from, 0);

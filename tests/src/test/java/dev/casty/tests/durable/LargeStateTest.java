@@ -14,11 +14,11 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** States that are larger than a file of the journal. */
+/** Tests states that are larger than a journal segment. */
 class LargeStateTest {
     private static final int SEGMENT = 64 << 10;
     private static final int BOOKS = 10_000;
-    /** Of a book in the state: its title twice, and its pages. */
+    /** The stored size of a book: its title twice, and its page count. */
     private static final int BOOK_BYTES = 40;
 
     @TempDir
@@ -39,7 +39,7 @@ class LargeStateTest {
     }
 
     @Test
-    void oneHandlerMayFillIt() {
+    void aSingleHandlerCanWriteAStateLargerThanASegment() {
         try (var system = open()) {
             system.actor("shelf", ShelfRef.spec()).ask(new Fill(BOOKS));
         }
@@ -51,7 +51,7 @@ class LargeStateTest {
 
     @Test
     @Slow
-    void itsJournalDoesNotGrowWithEachChange() throws IOException {
+    void theJournalDoesNotGrowWithEachChange() throws IOException {
         for (int run = 1; run <= 3; run++) {
             try (var system = open()) {
                 var shelf = system.actor("shelf", ShelfRef.spec());

@@ -28,7 +28,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** What a durable actor's name is used for on other threads, and what becomes of it when a write is refused. */
+/** Tests replies that other threads send on behalf of a durable actor, including when a write is rejected. */
 class LateReplyTest extends DurableFixture {
     private static final Duration SOON = Duration.ofMinutes(1);
 
@@ -36,7 +36,7 @@ class LateReplyTest extends DurableFixture {
         return system.actor("desk", DeskRef.spec(null));
     }
 
-    /** A desk that has recovered, while the journal holds back what is appended from now on. */
+    /** Returns a recovered desk, and holds back all further writes. */
     private DeskRef heldDesk() {
         var desk = desk();
         desk.ask(new Value());
@@ -55,10 +55,10 @@ class LateReplyTest extends DurableFixture {
         return ended;
     }
 
-    // ---- replies from elsewhere
+    // ---- replies from other threads
 
     @Test
-    void theFirstReplyCountsAlsoIfTheMessageIsHandledAgainBeforeThatIsSafe() {
+    void theFirstReplyWinsEvenIfTheMessageIsHandledAgainBeforeTheCommit() {
         var desk = heldDesk();
         var reply = desk.askAsync(new Desk.Twice());
         awaitWaiting(2);
@@ -69,7 +69,7 @@ class LateReplyTest extends DurableFixture {
     }
 
     @Test
-    void aStateThatCountsNoMoreIsNotTold() {
+    void aStateIsNotExposedAfterItsOwnershipIsLost() {
         var desk = desk();
         desk.ask(new Change(7));
         assertThat(desk.ask(new Value())).isEqualTo(7);
@@ -79,7 +79,7 @@ class LateReplyTest extends DurableFixture {
     }
 
     @Test
-    void aStageThatIsDoneAlreadyWaitsForTheHandlersOwnChange() {
+    void aCompletedStageWaitsForTheHandlersChange() {
         var desk = heldDesk();
         var reply = desk.askAsync(new Desk.Stage(1, CompletableFuture.completedFuture("done")));
 
@@ -89,7 +89,7 @@ class LateReplyTest extends DurableFixture {
     }
 
     @Test
-    void aReplyThatComesWhileItsHandlerRunsWaitsForTheHandlersChange() {
+    void aReplySentWhileItsHandlerRunsWaitsForTheHandlersChange() {
         var desk = heldDesk();
         var replyTo = new CompletableFuture<ReplyTo<String>>();
         var until = new CountDownLatch(1);
@@ -105,7 +105,7 @@ class LateReplyTest extends DurableFixture {
     }
 
     @Test
-    void soDoesOneToWhoKnowsTheActorFromAState() {
+    void aReplyAlsoWaitsIfTheCallerUsesARefReadFromAState() {
         var known = fromAState(system, desk());
         journal.hold();
         var replyTo = new CompletableFuture<ReplyTo<String>>();
@@ -118,7 +118,7 @@ class LateReplyTest extends DurableFixture {
     }
 
     @Test
-    void aReplyThatComesWhileAnotherHandlerRunsCountsAsThatHandlers() throws InterruptedException {
+    void aReplySentWhileAnotherHandlerRunsSharesThatHandlersOutcome() throws InterruptedException {
         var desk = desk();
         var replyTo = new CompletableFuture<ReplyTo<String>>();
         var reply = desk.askAsync(new Later(1, replyTo, open()));
@@ -159,7 +159,7 @@ class LateReplyTest extends DurableFixture {
     }
 
     @Test
-    void aReplyWhileTheHandlerWaitsInAnAskIsNotHeldUp() throws InterruptedException {
+    void aReplyIsNotDelayedByAnotherHandlerThatIsBlockedInAnAsk() throws InterruptedException {
         var desk = desk();
         var replyTo = new CompletableFuture<ReplyTo<String>>();
         var reply = desk.askAsync(new Later(1, replyTo, open()));
@@ -176,7 +176,7 @@ class LateReplyTest extends DurableFixture {
     }
 
     @Test
-    void aReplyDoesNotGoAheadOfTheHandlerThatWaitsInAnAsk() throws InterruptedException {
+    void aHandlersOwnReplyIsHeldWhileItIsBlockedInAnAsk() throws InterruptedException {
         var desk = heldDesk();
         var begun = new CountDownLatch(1);
         var until = new CountDownLatch(1);
@@ -195,7 +195,7 @@ class LateReplyTest extends DurableFixture {
         var desk = desk();
         var replyTo = new CompletableFuture<ReplyTo<String>>();
         var reply = desk.askAsync(new Later(1, replyTo, open()));
-        // Or it may be stopped before it has looked at the message.
+        // Wait for the handler, or the actor might stop before it handles the message.
         var late = replyTo.join();
         var end = endOf(desk);
         system.stop(desk);
@@ -208,7 +208,7 @@ class LateReplyTest extends DurableFixture {
     }
 
     @Test
-    void aDurableActorThatDoesSoWaitsForItsOwnChange() {
+    void aDurableActorThatRepliesForAStoppedActorWaitsForItsOwnChange() {
         var desk = desk();
         var replyTo = new CompletableFuture<ReplyTo<String>>();
         var reply = fromAState(system, desk).askAsync(new Later(0, replyTo, open()));
@@ -229,7 +229,7 @@ class LateReplyTest extends DurableFixture {
     // ---- failures as replies
 
     @Test
-    void theFailureOfAHandlerWaitsForTheChangesBeforeIt() {
+    void aHandlersFailureWaitsForEarlierChanges() {
         var desk = heldDesk();
         desk.send(new Change(5));
         var failed = desk.askAsync(new Desk.Fail(1));
@@ -244,7 +244,7 @@ class LateReplyTest extends DurableFixture {
     }
 
     @Test
-    void thatAMessageIsUnhandledWaitsForTheBehaviourToBeSafe() {
+    void anUnhandledMessageFailureWaitsUntilTheBehaviorIsDurable() {
         var unhandled = new CopyOnWriteArrayList<SystemEvent.Unhandled>();
         system.events().subscribe(SystemEvent.Unhandled.class, unhandled::add);
         var desk = heldDesk();
@@ -258,10 +258,10 @@ class LateReplyTest extends DurableFixture {
         assertThatThrownBy(refused::join).hasCauseInstanceOf(UnhandledMessageException.class);
     }
 
-    // ---- refused writes
+    // ---- rejected writes
 
     @Test
-    void anAskThatIsToBeAnsweredLaterIsRefusedWithItsHandlersChange() {
+    void aDeferredAskFailsIfItsHandlersChangeIsRejected() {
         var desk = heldDesk();
         var replyTo = new CompletableFuture<ReplyTo<String>>();
         var reply = desk.askAsync(new Later(5, replyTo, open()));
@@ -278,7 +278,7 @@ class LateReplyTest extends DurableFixture {
     }
 
     @Test
-    void aStageIsRefusedWithItsHandlersChange() {
+    void aStageFailsIfItsHandlersChangeIsRejected() {
         var desk = heldDesk();
         var reply = desk.askAsync(new Desk.Stage(5, new CompletableFuture<>()));
         awaitWaiting(1);
@@ -289,18 +289,18 @@ class LateReplyTest extends DurableFixture {
     }
 
     @Test
-    void aReplyAtTheMomentOfTheRestartIsGivenOrRefusedOnce() throws Exception {
+    void aReplyThatRacesWithARestartIsSentOrRejectedOnce() throws Exception {
         Seeds.once(seed -> {
             var random = new SplittableRandom(seed);
             for (int round = 0; round < Depth.scaled(500); round++) {
                 var desk = desk();
                 desk.ask(new Value());
-                // Answerable in any case: its own change is safe.
+                // This ask can be answered, because it changes nothing.
                 var replyTo = new CompletableFuture<ReplyTo<String>>();
                 var reply = desk.askAsync(new Later(0, replyTo, open()));
                 desk.ask(new Value());
                 journal.hold();
-                // Not answerable, because its change will be refused.
+                // This ask can't be answered, because its change will be rejected.
                 var doomedReplyTo = new CompletableFuture<ReplyTo<String>>();
                 var doomed = desk.askAsync(new Later(1, doomedReplyTo, open()));
                 awaitWaiting(1);
@@ -316,7 +316,7 @@ class LateReplyTest extends DurableFixture {
                 journal.writeAll();
 
                 assertThatThrownBy(() -> doomed.get(1, TimeUnit.MINUTES)).hasMessageContaining("no space left");
-                // Given to the one who knew the refused change, or to the next: but given.
+                // The reply may reach the old instance or the new one, but the ask must complete either way.
                 assertThat(reply.handle((text, failure) -> text == null ? failure.getMessage() : text)
                                 .get(1, TimeUnit.MINUTES))
                         .containsAnyOf("perhaps", "no space left");
@@ -327,7 +327,7 @@ class LateReplyTest extends DurableFixture {
     }
 
     @Test
-    void whatIsSentInTheStopHookAfterARefusedChangeHoldsUpNothing() throws InterruptedException {
+    void aSendInTheStopHookAfterARejectedChangeDoesNotBlockTheStop() throws InterruptedException {
         var letters = new CopyOnWriteArrayList<SystemEvent.DeadLetter>();
         system.events().subscribe(SystemEvent.DeadLetter.class, letters::add);
         var desk = system.actor("desk", DeskRef.spec(ledger()));
@@ -352,7 +352,7 @@ class LateReplyTest extends DurableFixture {
     }
 
     @Test
-    void aConstructorThatAsksComesThroughARefusedChange() {
+    void anActorWhoseConstructorAsksRecoversFromARejectedChange() {
         var desk = system.actor("desk", DeskRef.spec(ledger()));
         desk.ask(new Change(1));
         journal.hold();
@@ -366,9 +366,9 @@ class LateReplyTest extends DurableFixture {
     }
 
     @Test
-    void aChangeThatIsSafeIsAcknowledgedThoughItsSnapshotIsRefused() {
+    void aDurableChangeIsAcknowledgedEvenIfItsSnapshotIsRejected() {
         var desk = desk();
-        desk.ask(new Change(1)); // small, and as good as a snapshot: the next one is due soon
+        desk.ask(new Change(1)); // a small first entry, so that the next snapshot is due soon
         journal.hold();
         var reply = desk.askAsync(new Desk.Pad("x".repeat(10_000)));
         awaitWaiting(2);
@@ -381,7 +381,7 @@ class LateReplyTest extends DurableFixture {
     }
 
     @Test
-    void receiptsOutOfOrderHoldUpNoStop() {
+    void outOfOrderReceiptsDoNotBlockAStop() {
         var desk = heldDesk();
         desk.send(new Change(1));
         desk.send(new Change(2));

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
-/** Notes what it hears, and is not durable. */
+/** A non-durable actor that records the lines it receives. */
 @Actor
 class Ledger {
     record Line(String text) {}

@@ -10,14 +10,14 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A journal belongs to one process at a time, and in that one to one system. */
+/** Checks that only one process, and only one system in that process, can open a journal at a time. */
 class OneProcessTest {
     private static final int REFUSED = 7;
 
     @TempDir
     Path directory;
 
-    /** Another process, which opens the journal in this directory. */
+    /** Tries to open the journal in the given directory from a second process. */
     public static void main(String[] arguments) {
         try {
             FileJournal.at(Path.of(arguments[0])).open().close();
@@ -41,7 +41,7 @@ class OneProcessTest {
     }
 
     @Test
-    void whoIsRefusedAJournalLeavesItToWhoHasIt() throws Exception {
+    void aRejectedOpenDoesNotReleaseTheOwnersLock() throws Exception {
         var journal = FileJournal.at(directory.resolve("journal")).segmentBytes(1 << 16);
         var link = Files.createSymbolicLink(directory.resolve("link"), directory.resolve("journal"));
         try (var open = journal.open()) {

@@ -25,10 +25,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What a durable actor does to the world waits until what it has changed is safe. */
+/** Checks that a durable actor's replies and messages are held back until its changes are durable. */
 class OutputCommitTest extends DurableFixture {
     @Test
-    void aReplyWaitsUntilTheChangeIsSafe() {
+    void aReplyWaitsUntilTheChangeIsDurable() {
         account().ask(new Balance());
         journal.hold();
 
@@ -40,7 +40,7 @@ class OutputCommitTest extends DurableFixture {
     }
 
     @Test
-    void theActorGoesOnMeanwhileAndEvenReadersWait() {
+    void theActorKeepsProcessingButEvenReadsWaitForEarlierChanges() {
         account().ask(new Balance());
         journal.hold();
         var first = account().askAsync(new Deposit(5));
@@ -58,7 +58,7 @@ class OutputCommitTest extends DurableFixture {
     }
 
     @Test
-    void changesThatWaitTogetherAreOneEntry() {
+    void pendingChangesAreCoalescedIntoOneEntry() {
         var simulated = new SlowJournal().hold().letJoin();
         Simulation.run(1, simulated, simulation -> {
             var joint = simulation.system().actor("joint", AccountRef.spec());
@@ -80,7 +80,7 @@ class OutputCommitTest extends DurableFixture {
     }
 
     @Test
-    void whatIsSentWaitsAsWell() {
+    void sentMessagesWaitUntilTheChangeIsDurable() {
         account().ask(new Balance());
         journal.hold();
         account().send(new DepositAndTell(5, ledger(), false));
@@ -96,7 +96,7 @@ class OutputCommitTest extends DurableFixture {
     }
 
     @Test
-    void noReceiptIsMissedThatComesWhileTheHandlerEnds() throws InterruptedException {
+    void aReceiptThatRacesWithTheEndOfTheHandlerIsNotMissed() throws InterruptedException {
         int deposits = Depth.scaled(20_000);
         account().ask(new Balance());
         journal.hold();
@@ -108,7 +108,7 @@ class OutputCommitTest extends DurableFixture {
         });
         try {
             for (int i = 0; i < deposits; i++) {
-                // Its acknowledgement waits behind what it sends, so it comes only with a turn after the receipt.
+                // The reply is held behind the sent message, so it needs the actor to run again after the receipt.
                 account().ask(new DepositAndTell(1, ledger(), false));
             }
         } finally {
@@ -119,7 +119,7 @@ class OutputCommitTest extends DurableFixture {
     }
 
     @Test
-    void whatAFailedHandlerSentIsNeverSent() {
+    void messagesOfAFailedHandlerAreNeverSent() {
         var letters = new CopyOnWriteArrayList<SystemEvent.DeadLetter>();
         system.events().subscribe(SystemEvent.DeadLetter.class, letters::add);
 
@@ -132,7 +132,7 @@ class OutputCommitTest extends DurableFixture {
     }
 
     @Test
-    void aBlockingAskLetsOutWhatWasSentBeforeButWaitsForEarlierChanges() {
+    void aBlockingAskFlushesEarlierSendsButWaitsForEarlierChanges() {
         account().ask(new Balance());
         journal.hold();
         account().send(new Deposit(1));
@@ -143,7 +143,7 @@ class OutputCommitTest extends DurableFixture {
         journal.write();
         awaitWaiting(1);
 
-        // Its own change is not covered by the ask, but its reply and what it sent afterwards wait for that.
+        // The ask doesn't wait for the handler's own change, but the reply and later sends do.
         assertThat(ledger().ask(new Ledger.All())).containsExactly("before");
         assertThat(lines).isNotDone();
         journal.write();
@@ -152,7 +152,7 @@ class OutputCommitTest extends DurableFixture {
     }
 
     @Test
-    void whoJoinsTheFutureOfAnAskLetsItOutFirst() {
+    void joiningTheFutureOfAnAskSendsTheAskFirst() {
         var switchboard = system.actor("switchboard", SwitchboardRef.spec());
 
         assertThat(switchboard.ask(new Switchboard.Join(ledger()))).isZero();
@@ -160,7 +160,7 @@ class OutputCommitTest extends DurableFixture {
     }
 
     @Test
-    void whoWaitsInAnotherWayLearnsThatTheAskWasNeverSent() {
+    void waitingThroughAllOfReportsThatTheAskWasNeverSent() {
         try (var impatient = ActorSystem.builder()
                 .journal(new SlowJournal())
                 .askTimeout(Duration.ofMillis(100))
@@ -175,7 +175,7 @@ class OutputCommitTest extends DurableFixture {
     }
 
     @Test
-    void whoOnlySendsWaitsForTheDiskTooWhenThatIsMuch() throws InterruptedException {
+    void anActorThatOnlySendsIsThrottledWhenTooManyMessagesAreHeld() throws InterruptedException {
         var switchboard =
                 system.actor("switchboard", SwitchboardRef.spec().mailbox(Mailbox.bounded(10, Mailbox.WhenFull.BLOCK)));
         switchboard.ask(new Switchboard.Count());
@@ -199,7 +199,7 @@ class OutputCommitTest extends DurableFixture {
     }
 
     @Test
-    void aStageThatIsDoneWaitsForTheChangesBeforeIt() {
+    void aCompletedStageWaitsForEarlierChanges() {
         account().ask(new Balance());
         journal.hold();
         var word = new CompletableFuture<String>();
@@ -235,7 +235,7 @@ class OutputCommitTest extends DurableFixture {
     }
 
     @Test
-    void aStageThatFailsWaitsForTheChangesBeforeIt() {
+    void aFailedStageWaitsForEarlierChanges() {
         account().ask(new Balance());
         journal.hold();
         var word = new CompletableFuture<String>();

@@ -7,7 +7,7 @@ import java.util.Comparator;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** A durable actor with a comparator of its own, which is code and can't be written. */
+/** A durable actor with a custom comparator, which can't be serialized. */
 @Actor
 @Durable
 class Podium {

@@ -9,20 +9,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Hands coins to other purses, and remembers the number of the last one to and from each. */
+/** Transfers coins to other purses, and stores the number of the last transfer to and from each. */
 @Actor
 @Durable
 class Purse {
     private static final int REMEMBERED = 20;
 
-    /** Whoever asks is answered by the receiver: then both know of it for ever. */
+    /** Transfers a coin. The receiver sends the reply, so a reply means that both sides are durable. */
     record Hand(int number, String from, String to, PurseRef receiver) {}
 
     record Coin(int number, String from, ReplyTo<Integer> giver) {}
 
     record Look() {}
 
-    /** All there is in it. */
+    /** A copy of the purse's state. */
     record Contents(
             int coinsLessGifts, Map<String, Integer> given, Map<String, Integer> received, List<String> lines) {}
 

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Begins with collections that can't record their edits, and goes on with others. */
+/** Starts with collections that can't track their edits, and later replaces them with ones that can. */
 @Actor
 @Durable
 @SuppressWarnings("JdkObsolete") // users have linked lists

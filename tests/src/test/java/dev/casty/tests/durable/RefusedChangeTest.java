@@ -21,10 +21,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
-/** The journal refuses what an actor has changed. */
+/** Tests what happens when the journal rejects an actor's change. */
 class RefusedChangeTest extends DurableFixture {
     @Test
-    void aRefusedChangeFailsTheAskAndTheActorGoesOnFromWhatIsSafe() {
+    void aRejectedChangeFailsTheAskAndTheActorResumesFromItsDurableState() {
         account().ask(new Deposit(5));
         journal.hold();
         var refused = account().askAsync(new Deposit(100));
@@ -41,7 +41,7 @@ class RefusedChangeTest extends DurableFixture {
     }
 
     @Test
-    void aRefusedChangeIsOneFailureAlsoForAHandlerThatWaitsForIt() {
+    void aRejectedChangeCountsAsOneFailureEvenIfAHandlerIsWaitingForIt() {
         var refusing = new SlowJournal();
         Simulation.run(1, refusing, simulation -> {
             var once = AccountRef.spec().supervision(Supervision.restart().maxRestarts(1));
@@ -62,7 +62,7 @@ class RefusedChangeTest extends DurableFixture {
     }
 
     @Test
-    void thatTheLastChangeOfAStoppedActorIsRefusedIsTold() {
+    void theRejectedLastChangeOfAStoppedActorIsReported() {
         account().ask(new Deposit(5));
         var failures = failures();
         journal.hold();
@@ -78,7 +78,7 @@ class RefusedChangeTest extends DurableFixture {
     }
 
     @Test
-    void thatAChangeIsRefusedDuringARestartIsToldToo() {
+    void aChangeRejectedDuringARestartIsReported() {
         var shelf = system.actor("shelf", ShelfRef.spec());
         shelf.ask(new Shelf.Fill(1));
         var failures = failures();
@@ -98,13 +98,13 @@ class RefusedChangeTest extends DurableFixture {
     }
 
     @Test
-    void whatWasWrittenBeforeARefusedChangeIsStillAcknowledged() throws InterruptedException {
+    void changesWrittenBeforeARejectedOneAreStillAcknowledged() throws InterruptedException {
         account().ask(new Balance());
         journal.hold();
         var written = account().askAsync(new Deposit(5));
         var refused = account().askAsync(new Deposit(100));
         awaitWaiting(2);
-        // Both receipts before the actor has a turn to look at them.
+        // Deliver both receipts before the actor can process either.
         var begun = new CountDownLatch(1);
         var until = new CountDownLatch(1);
         account().send(new Account.Wait(begun, until));
@@ -120,7 +120,7 @@ class RefusedChangeTest extends DurableFixture {
     }
 
     @Test
-    void anActorOutlivesAFullDisk() {
+    void anActorSurvivesAFullDisk() {
         var full = new SlowJournal().hold();
         Simulation.run(1, full, simulation -> {
             var account = simulation.system().actor("account", AccountRef.spec());
@@ -139,7 +139,7 @@ class RefusedChangeTest extends DurableFixture {
     }
 
     @Test
-    void anActorWithoutRestartsLeftOutlivesAFullDiskToo() {
+    void anActorWithNoRestartsLeftSurvivesAFullDisk() {
         for (int i = 0; i < 3; i++) {
             assertThatThrownBy(() -> account().ask(new DepositAndFail(100))).isInstanceOf(ActorFailedException.class);
         }
@@ -155,7 +155,7 @@ class RefusedChangeTest extends DurableFixture {
     }
 
     @Test
-    void whatIsRefusedBehindARefusedChangeSaysWhyThatWas() {
+    void changesAfterARejectedOneReportTheOriginalCause() {
         account().ask(new Balance());
         journal.hold();
         var refused = account().askAsync(new Deposit(5));
@@ -169,7 +169,7 @@ class RefusedChangeTest extends DurableFixture {
     }
 
     @Test
-    void aFullMailboxIsNoFailureOfTheOneWhoSent() throws InterruptedException {
+    void aFullMailboxDoesNotFailTheDurableSender() throws InterruptedException {
         var full = system.actor("full", LedgerRef.spec().mailbox(Mailbox.bounded(1, Mailbox.WhenFull.FAIL)));
         var begun = new CountDownLatch(1);
         var until = new CountDownLatch(1);

@@ -8,7 +8,7 @@ import dev.casty.annotation.On;
 import dev.casty.annotation.SaveState;
 import java.util.concurrent.CompletableFuture;
 
-/** A durable actor with a state of its own making, which there is only while both sides weigh the same. */
+/** A durable actor with a custom saved state, which can only be saved while both sides weigh the same. */
 @Actor
 @Durable
 class Scale {

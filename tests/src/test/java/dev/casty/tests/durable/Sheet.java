@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Lines that can be thrown away. */
+/** A durable list of lines that can delete its own state. */
 @Actor
 @Durable
 class Sheet {
@@ -17,10 +17,10 @@ class Sheet {
 
     record Lines() {}
 
-    /** Writes, tells the ledger, and deletes all of it; then fails, or not. */
+    /** Adds a line, notifies the ledger, deletes the state and then optionally fails. */
     record Tear(String line, LedgerRef ledger, boolean thenFail) {}
 
-    /** Deletes when something is done. */
+    /** Deletes the state in a continuation. */
     record TearLater(CompletableFuture<String> done) {}
 
     record TearAtStop(LedgerRef ledger) {}

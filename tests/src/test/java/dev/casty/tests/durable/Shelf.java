@@ -13,13 +13,13 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 
-/** A durable actor with a collection of each kind that records its edits. */
+/** A durable actor with one field for each kind of tracked collection. */
 @Actor
 @Durable
 class Shelf {
     record Book(String title, int pages) {}
 
-    /** Makes so many changes, which the seed decides. */
+    /** Applies {@code changes} random edits, determined by the seed. */
     record Shuffle(long seed, int changes, boolean fail) {}
 
     record Fill(int books) {}
@@ -33,7 +33,7 @@ class Shelf {
 
     record Look() {}
 
-    /** Copies of all that is there. */
+    /** A copy of every field. */
     record Contents(
             Map<String, Book> books,
             List<Book> row,
@@ -57,7 +57,7 @@ class Shelf {
         }
     }
 
-    /** The same for the test's own model. */
+    /** Applies the edits to a shelf, which may also be the test's model. */
     static void shuffle(Shuffle order, Shelf shelf) {
         var random = new Random(order.seed());
         for (int change = 0; change < order.changes(); change++) {

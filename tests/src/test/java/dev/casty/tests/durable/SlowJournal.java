@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A journal that keeps in memory what a test lets it write, when the test says so. */
+/** An in-memory journal that lets a test decide when each entry is written or rejected. */
 final class SlowJournal implements Journal, OpenJournal {
     private static final String CLOSED = "the journal is closed";
 
@@ -34,7 +34,7 @@ final class SlowJournal implements Journal, OpenJournal {
     private boolean closed;
     private volatile int maxPayloadBytes = Integer.MAX_VALUE;
     private int appends;
-    /** Reads that wait; null if none has to. */
+    /** The held reads, or null if reads complete immediately. */
     private @Nullable List<Read> held;
 
     private BiConsumer<String, Entry> reader = (key, entry) -> {};
@@ -50,17 +50,16 @@ final class SlowJournal implements Journal, OpenJournal {
         held = new ArrayList<>();
     }
 
-    /** How many reads wait. */
     synchronized int waitingReads() {
         return held == null ? 0 : held.size();
     }
 
-    /** Answers the reads that wait, and from now on all at once. */
+    /** Completes the held reads, and stops holding new ones. */
     void answerReads() {
         takeReads().forEach(each -> each.result().complete(stored(each.key())));
     }
 
-    /** Fails the reads that wait; later ones are answered at once. */
+    /** Fails the held reads, and stops holding new ones. */
     void failReads(String reason) {
         takeReads().forEach(each -> each.result().completeExceptionally(new JournalException(reason)));
     }
@@ -75,13 +74,13 @@ final class SlowJournal implements Journal, OpenJournal {
         return new Stored(sequences.getOrDefault(key, 0L), List.copyOf(written.getOrDefault(key, List.of())));
     }
 
-    /** Tells somebody of each entry, in the moment in which it is written. */
+    /** Sets a listener that is called as each entry is written. */
     synchronized SlowJournal tell(BiConsumer<String, Entry> reader) {
         this.reader = reader;
         return this;
     }
 
-    /** From now on all that was read and appended counts no more. */
+    /** Simulates a loss of ownership, which invalidates everything read or appended so far. */
     synchronized void lose() {
         lost = new JournalException("it is somebody else's");
     }
@@ -91,7 +90,7 @@ final class SlowJournal implements Journal, OpenJournal {
         return lost;
     }
 
-    /** It says that it takes no more at once. */
+    /** Sets the maximum payload size that the journal reports. */
     SlowJournal take(int atMost) {
         maxPayloadBytes = atMost;
         return this;
@@ -108,28 +107,28 @@ final class SlowJournal implements Journal, OpenJournal {
         return this;
     }
 
-    /** From now on changes may join one that waits, as in a file. */
+    /** Lets changes be coalesced with a held entry, as the file journal does. */
     synchronized SlowJournal letJoin() {
         lettingJoin = true;
         return this;
     }
 
-    /** Writes what waits, and from now on all at once. */
+    /** Writes the held entries, and stops holding new ones. */
     void writeAll() {
         synchronized (this) {
             writesAtOnce = true;
         }
         while (write()) {
-            // the next
+            // keep writing
         }
     }
 
-    /** Writes the entry that has waited longest, or refuses it if it follows none that was written. False if none waits. */
+    /** Writes the oldest held entry, or rejects it if its predecessor is missing. Returns false if none is held. */
     boolean write() {
         return writeOrRefuse(take(any -> true));
     }
 
-    /** As {@link #write()}, of the entries of this key. */
+    /** Like {@link #write()}, but only for entries with this key. */
     boolean write(String key) {
         return writeOrRefuse(take(each -> each.key().equals(key)));
     }
@@ -152,12 +151,12 @@ final class SlowJournal implements Journal, OpenJournal {
         return true;
     }
 
-    /** Refuses the entry that has waited longest. False if none waits. */
+    /** Rejects the oldest held entry. Returns false if none is held. */
     boolean refuseNext(String reason) {
         return refuse(take(any -> true), reason);
     }
 
-    /** Refuses the entry that came last, before the others are told: as a journal may that is being closed. */
+    /** Rejects the newest held entry out of order, as a closing journal may do. */
     boolean refuseLast(String reason) {
         Append last;
         synchronized (this) {
@@ -166,7 +165,7 @@ final class SlowJournal implements Journal, OpenJournal {
         return refuse(last, reason);
     }
 
-    /** Refuses the entry that has waited longest, until there is room for it. False if none waits. */
+    /** Rejects the oldest held entry because the disk is full. Returns false if none is held. */
     boolean refuseForSpace() {
         return refuse(take(any -> true), new JournalFullException("no space left", null));
     }
@@ -182,10 +181,10 @@ final class SlowJournal implements Journal, OpenJournal {
         return next != null;
     }
 
-    /** Refuses all that waits. */
+    /** Rejects all held entries. */
     void refuse(String reason) {
         while (refuseNext(reason)) {
-            // the next
+            // keep rejecting
         }
     }
 
@@ -193,7 +192,7 @@ final class SlowJournal implements Journal, OpenJournal {
         return waiting.size();
     }
 
-    /** How many bytes of entries were written so far. */
+    /** Returns the total payload size of the stored entries. */
     synchronized int bytes() {
         return written.values().stream()
                 .flatMap(List::stream)
@@ -201,12 +200,12 @@ final class SlowJournal implements Journal, OpenJournal {
                 .sum();
     }
 
-    /** How many entries came so far. */
+    /** Returns the number of appends so far. */
     synchronized int appends() {
         return appends;
     }
 
-    /** False if it does not follow the one before. */
+    /** Stores the entry, or returns false if its sequence number leaves a gap. */
     private synchronized boolean keep(Append append) {
         if (append.sequence() != sequences.getOrDefault(append.key(), 0L) + 1) {
             return false;

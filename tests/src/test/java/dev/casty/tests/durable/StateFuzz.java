@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * A target for Jazzer (profile {@code fuzz}): entries of a journal as the state of a durable actor, read by generated codecs. The
- * first byte of an input says whether the rest is read as it is or changes a state that was written.
+ * A Jazzer target (profile {@code fuzz}) that decodes journal entries as the state of a durable actor, using generated
+ * codecs. The first byte of an input selects whether the rest is decoded directly or mutates a valid state.
  */
 public final class StateFuzz {
     private static final StateType<Hoard> TYPE = HoardDispatch.TYPE.state();
@@ -38,7 +38,7 @@ public final class StateFuzz {
         var entry = input[0] % 2 == 0 ? rest : changed(rest);
         long most = BYTES_ANYWAY + BYTES_PER_BYTE * entry.length;
         for (int attempt = 0; allocatedBy(entry) > most; attempt++) {
-            // What is too much once may be a class that is loaded, and changed by the fuzzer.
+            // Measure again, because the fuzzer may have loaded and instrumented a class during this attempt.
             if (attempt == ATTEMPTS) {
                 throw new AssertionError("more than " + most + " bytes were allocated");
             }
@@ -51,7 +51,7 @@ public final class StateFuzz {
         return THREADS.getCurrentThreadAllocatedBytes() - before;
     }
 
-    /** What was read is written in a form that is read again as the same. */
+    /** Checks that a successfully decoded state survives another round trip unchanged. */
     private static void load(byte[] entry) {
         byte[] snapshot;
         try {
@@ -72,7 +72,7 @@ public final class StateFuzz {
         return memory.snapshot(hoard).get();
     }
 
-    /** With another byte in each place that a step tells: how far from the one before, and which byte. */
+    /** Mutates the valid state. Each pair of bytes gives the distance from the previous mutation and the new value. */
     private static byte[] changed(byte[] steps) {
         var bytes = WRITTEN.clone();
         int at = 0;

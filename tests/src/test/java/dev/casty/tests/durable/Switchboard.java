@@ -5,7 +5,7 @@ import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
 import java.util.concurrent.CompletableFuture;
 
-/** A durable actor that waits for others in every way that futures have. */
+/** A durable actor that blocks on the futures of asks in various ways. */
 @Actor
 @Durable
 class Switchboard {
@@ -47,7 +47,7 @@ class Switchboard {
         calls++;
     }
 
-    /** Changes nothing. */
+    /** Sends without changing the state. */
     @On
     void forward(Forward message) {
         message.ledger.send(new Ledger.Line(message.text));

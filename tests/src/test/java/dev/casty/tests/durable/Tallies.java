@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A process that counts in many actors, and hands coins from one to another, until it is killed. It prints what was
- * acknowledged: {@code actor number}, or {@code from to number}.
+ * A process that increments many counters and transfers coins between purses until it is killed. It prints each
+ * acknowledged operation as {@code actor number} or {@code from to number}.
  */
 final class Tallies {
     static final int ACTORS = 120;
@@ -19,7 +19,7 @@ final class Tallies {
     private Tallies() {}
 
     static ActorSystem open(Path directory) {
-        // Small segments, so that there are many, and old ones are removed under way.
+        // Use small segments, so that there are many and old ones are deleted during the run.
         return PatientSystem.builder()
                 .journal(FileJournal.at(directory).segmentBytes(SEGMENT))
                 .build();
@@ -38,7 +38,7 @@ final class Tallies {
         return system.actor("tally-" + number, TallyRef.spec());
     }
 
-    /** Some have a state that takes several records, and now and then two segments. */
+    /** Gives some actors a state that spans several records, and occasionally two segments. */
     static int copies(int actor) {
         return actor % 40 == 0 ? SEGMENT / 8 : 0;
     }
@@ -47,7 +47,7 @@ final class Tallies {
         return system.actor("purse-" + number, PurseRef.spec());
     }
 
-    /** The purses to which one hands coins. */
+    /** Returns the purses that receive coins from the given one. */
     static int[] receivers(int from) {
         return new int[] {(from + 1) % PURSES, (from + 7) % PURSES};
     }
@@ -58,7 +58,7 @@ final class Tallies {
             next[actor] = tally(system, actor).ask(new Tally.State()).count() + 1;
         }
         while (true) {
-            // All at once, so that much is on its way when the end comes.
+            // Ask all actors at once, so that many writes are in flight when the process is killed.
             CompletableFuture<?>[] answers = new CompletableFuture<?>[ACTORS];
             for (int actor = first; actor < ACTORS; actor += THREADS) {
                 answers[actor] = tally(system, actor).askAsync(new Tally.Add(next[actor], copies(actor)));

@@ -6,20 +6,20 @@ import dev.casty.annotation.On;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Counts up, in fields that must never disagree. */
+/** A counter with several fields that must always be consistent. */
 @Actor
 @Durable
 class Tally {
     /**
-     * The next number.
+     * Adds the next number.
      *
-     * @param copies how often it is written down beside that
+     * @param copies how many times the number is repeated to enlarge the state
      */
     record Add(int number, int copies) {}
 
     record State() {}
 
-    /** What the fields hold. */
+    /** A copy of the state. */
     record All(int count, List<Integer> numbers, String copies) {}
 
     int count;

@@ -5,7 +5,7 @@ import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
 import java.util.UUID;
 
-/** A durable actor that is given something new each time it is made. */
+/** A durable actor whose field has a different initial value in every instance. */
 @Actor
 @Durable
 class Ticket {

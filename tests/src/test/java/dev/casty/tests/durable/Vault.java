@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Adds what it is told to a text, and shows the whole text to whomever it talks to. */
+/** Appends marks to a text, and includes the whole text in its replies and messages. */
 @Actor
 @Durable
 class Vault {
@@ -29,7 +29,7 @@ class Vault {
 
     record Stage(String mark) {}
 
-    /** Waits for somebody who takes so long. */
+    /** Asks a helper that replies after {@code millis}. */
     record AskOut(String mark, PuppetRef helper, int millis) {}
 
     /** Answers another vault's ask. */
@@ -42,20 +42,20 @@ class Vault {
 
     record Unlock() {}
 
-    /** As {@link Add}, or as {@link Lock}, when somebody else has agreed. */
+    /** Like {@link Add} or {@link Lock}, but runs in a continuation. */
     record AddLater(String mark, boolean lock) {}
 
-    /** As {@link AddLater}, without a reply, after so long. */
+    /** Like {@link AddLater}, but runs from a timer and has no reply. */
     record AddSoon(String mark, int millis) {}
 
-    /** A reply that somebody else gives. */
+    /** A deferred reply that another actor sends. */
     record Promise(ReplyTo<String> replyTo, String text) {
         void keep() {
             replyTo.send(text);
         }
     }
 
-    /** How the mark of a lock begins. */
+    /** The prefix of a lock's mark. */
     static final String LOCKED = "[locked ";
 
     private static final String UNLOCKED = "[unlocked]";
@@ -165,20 +165,20 @@ class Vault {
         ctx.schedule(Duration.ofMillis(message.millis), new Add(message.mark));
     }
 
-    /** The mark of the lock that the text shows; empty if that was opened. */
+    /** Returns the mark of the text's last lock, or an empty string if the vault was unlocked since. */
     private String lastLock() {
         int at = text.lastIndexOf(LOCKED);
         return at < 0 || text.indexOf(UNLOCKED, at) >= 0 ? "" : text.substring(at, text.indexOf(']', at) + 1);
     }
 
-    /** What the fields and the behaviour say must be the same. */
+    /** Checks that the fields and the behavior agree about the lock. */
     private void expect(String lock) {
         if (!lastLock().equals(lock)) {
             chronicle.violation("locked by <" + lock + ">, but the text is <" + text + ">");
         }
     }
 
-    /** Shows what is in the vault. What is to be added waits until it is open. */
+    /** Answers reads, and stashes additions until the vault is unlocked. */
     final class Locked implements Behavior {
         final String mark;
 

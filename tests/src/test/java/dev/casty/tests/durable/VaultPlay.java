@@ -17,14 +17,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
-/** One random play with two vaults: what is asked of them, what the disk does, and who answers in their names. */
+/** A random scenario for two vaults, which interleaves requests, disk activity and deferred replies. */
 final class VaultPlay {
     static final List<String> NAMES = List.of("ada", "bob");
-    /** In virtual time: so long that no ask ends by it. */
+    /** Long enough in virtual time that no ask times out. */
     private static final Duration LONG = Duration.ofDays(1);
 
     private static final int STEPS = 60;
-    /** Nobody answers this one if the vault has stopped when it could go on. */
+    /** This ask is never answered if the vault stops before the continuation runs. */
     private static final String ADD_LATER = "AddLater";
 
     private final Simulation simulation;
@@ -69,7 +69,7 @@ final class VaultPlay {
             }
         }
         if (random.nextInt(20) == 0) {
-            // What the journal has not written it refuses when it is closed, and some replies come even later.
+            // Closing the journal rejects its unwritten entries, and some replies arrive only after that.
             simulation.system().close();
         } else {
             journal.writeAll();
@@ -81,7 +81,7 @@ final class VaultPlay {
         simulation.advance(Duration.ofSeconds(1));
     }
 
-    /** What is put aside would wait for ever. */
+    /** Unlocks the vaults, because stashed messages would otherwise wait forever. */
     private void unlockAll() {
         for (var name : NAMES) {
             ask(name, "Unlock", vault(name).askAsync(new Vault.Unlock(), LONG));
@@ -142,7 +142,7 @@ final class VaultPlay {
         });
     }
 
-    /** A handler that fails says what it has seen. */
+    /** Checks the state that a failing handler has included in its exception. */
     private void seenIn(Throwable failure, String key, int since) {
         var message = String.valueOf(failure.getMessage());
         int from = message.indexOf('<');
@@ -185,7 +185,7 @@ final class VaultPlay {
         outcomes.merge(outcome, 1, Integer::sum);
     }
 
-    // ---- what others do
+    // ---- the disk and other actors
 
     private void useDisk() {
         int what = random.nextInt(12);
@@ -219,9 +219,9 @@ final class VaultPlay {
         chronicle.stages.forEach(CompletableFuture::complete);
     }
 
-    // ---- what must hold
+    // ---- invariants
 
-    /** What was told before an answer has arrived, once; nothing else has, but for what was told and not asked. */
+    /** Checks that the ledger has exactly one line for each acknowledged {@code Tell}, and no others. */
     private void checkLedger() {
         var lines = ledger.ask(new Ledger.All());
         if (!lines.stream().sorted().toList().equals(told.stream().sorted().toList())) {

@@ -1,4 +1,4 @@
-/** State that survives: what is kept, what is undone, and what waits until it is safe. */
+/** Tests of durable state: persistence, rollback and output commit. */
 @NullMarked
 package dev.casty.tests.durable;
 

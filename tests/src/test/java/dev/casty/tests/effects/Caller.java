@@ -5,7 +5,7 @@ import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
 import java.time.Duration;
 
-/** Is to call somebody later, and fails the first time. */
+/** Sets a reminder whose handler fails a configurable number of times. */
 @Actor
 @Durable
 final class Caller {
@@ -15,7 +15,7 @@ final class Caller {
 
     record Look() {}
 
-    /** Not a part of its state. */
+    /** Static, so that it is not rolled back with the actor's state. */
     static int failures;
 
     int calls;

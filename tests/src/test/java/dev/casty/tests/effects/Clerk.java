@@ -10,32 +10,35 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Does each task at once and later, twice, and has all of it booked by a {@link Ledger}. Notes what comes too often, too early, or too late. */
+/**
+ * Records each task in a {@link Ledger} immediately, and again from two reminders. Keeps a list of events that arrive
+ * too often, too early or too late.
+ */
 @Actor
 @Durable
 final class Clerk {
     static final Duration INTERVAL = Duration.ofMinutes(1);
 
-    /** A series only goes back if the clock does, by more than five minutes. */
+    /** A repeating reminder only moves backwards if the clock is set back by more than five minutes. */
     private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(5);
 
-    /** To be done again at this time. A task that is not {@code sound} makes its handler fail when everything is arranged. */
+    /** Sets reminders for {@code due}. If the task is not {@code sound}, the handler then fails. */
     record Task(int number, Instant due, boolean sound) {}
 
-    /** Comes with a reminder. */
+    /** The message of a one-time reminder. */
     record Due(String name) {}
 
-    /** Comes again and again. */
+    /** The message of the repeating reminder. */
     record Round() {}
 
-    /** The ledger has it. */
+    /** The ledger's confirmation of an entry. */
     record Booked(int number) {}
 
     record Begin(Instant first) {}
 
     record Look() {}
 
-    /** A reminder that is to come. */
+    /** A pending reminder. */
     record Plan(String name, Instant due) {}
 
     record Books(List<Integer> tasks, int entries, int booked, int rounds, List<Plan> plans, List<String> mistakes) {}
@@ -43,7 +46,7 @@ final class Clerk {
     private final String name;
     private final LedgerRef ledger;
 
-    /** In the order in which they were set. */
+    /** Pending reminders, in the order they were set. */
     List<Plan> plans = new ArrayList<>();
 
     List<Integer> tasks = new ArrayList<>();
@@ -62,7 +65,7 @@ final class Clerk {
         this.ledger = ledger;
     }
 
-    /** So the first entry of each life says nothing of what is to come. */
+    /** Changes the state, so that the first journal entry after an activation has no new reminder or delivery. */
     @OnStart
     void start() {
         starts++;

@@ -12,14 +12,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Whatever happens to the nodes, what is due comes once and in order, and what is delivered takes effect once, though nobody asks for it. */
+/**
+ * Checks that reminders fire once and in order, and that deliveries take effect exactly once, despite node failures and
+ * without a message to reactivate the actors.
+ */
 class ClusterEffectsTest {
     private static final int NODES = 4;
     private static final int FAULTS = 3;
     private static final long SEEDS = Depth.of(1, 6, 240);
     private static final Duration QUIET = Duration.ofSeconds(10);
 
-    /** Something bad happens to a node, some tasks later it is over. Node 0 is that of the clients. */
+    /**
+     * Injects a fault into a node, runs a few tasks and ends the fault. Node 0 is spared because the clients use it.
+     */
     private static void fault(ClusterSimulation cluster, Office office, SplittableRandom random) {
         int node = 1 + random.nextInt(NODES - 1);
         switch (random.nextInt(7)) {
@@ -69,7 +74,7 @@ class ClusterEffectsTest {
         }
     }
 
-    /** Throws an {@link AssertionError} if anything is wrong. */
+    /** Runs one seed, and throws an {@link AssertionError} if a guarantee is violated. */
     static void run(long seed, Consistency consistency) {
         var random = new SplittableRandom(seed);
         var office = new Office(random, ClusterScope.replicas(3).consistency(consistency));
@@ -86,13 +91,16 @@ class ClusterEffectsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"QUORUM", "ALL"})
-    void whatIsDueComesOnceAndWhatIsDeliveredTakesEffectOnce(Consistency consistency) {
+    void remindersAndDeliveriesTakeEffectExactlyOnce(Consistency consistency) {
         Seeds.forEach(SEEDS, seed -> run(seed, consistency));
     }
 
-    /** With {@code ONE} the changes of a node may be lost with it, or count beside those of another one. What is begun later is not disturbed by that. */
+    /**
+     * With {@code ONE}, a node's changes may be lost with the node or diverge from another node's. That must not affect
+     * work that starts later.
+     */
     @Test
-    void whatIsBegunAfterTheFaultsTakesEffectOnceWhateverWasLostInThem() {
+    void workStartedAfterTheFaultsTakesEffectOnceEvenIfEarlierWritesWereLost() {
         Seeds.forEach(SEEDS, seed -> {
             var random = new SplittableRandom(seed);
             var office = new Office(random, ClusterScope.replicas(3).consistency(Consistency.ONE));

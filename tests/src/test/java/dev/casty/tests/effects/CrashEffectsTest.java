@@ -13,14 +13,20 @@ import java.util.ArrayList;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Wherever a process dies and however its clock is set, what is due comes once and in order, and what is delivered takes effect once. */
+/**
+ * Checks that reminders fire once and in order, and that deliveries take effect exactly once, despite crashes at any
+ * point and changes to the clock.
+ */
 class CrashEffectsTest {
     private static final int TASKS = 6;
     private static final long SEEDS = Depth.of(10, 100, 4_000);
     /** Later than any clock has been, and just after a tick, so that the check doesn't race with that tick. */
     private static final Duration LONG = Duration.ofMinutes(70).plusSeconds(1);
 
-    /** Each life begins at the same time of day, so all but the first begin with a clock that was set back. */
+    /**
+     * Runs one process until it crashes. Every run starts at the same time of day, so each run after the first sees a
+     * clock that was set back.
+     */
     private static void live(Simulation simulation, Office office, SplittableRandom random) {
         int hours = 0;
         for (int task = 0; task < TASKS; task++) {
@@ -43,7 +49,7 @@ class CrashEffectsTest {
     }
 
     @Test
-    void eachStepMayBeTheLast() {
+    void effectsSurviveACrashAtEveryJournalEntry() {
         Seeds.once(CrashEffectsTest::crashAtEachStep);
     }
 
@@ -78,11 +84,11 @@ class CrashEffectsTest {
     }
 
     @Test
-    void anyNumberOfLivesMayEndAtAnyStep() {
+    void effectsSurviveRepeatedCrashes() {
         Seeds.forEach(SEEDS, seed -> run(seed));
     }
 
-    /** Throws an {@link AssertionError} if anything is wrong. */
+    /** Runs one seed, and throws an {@link AssertionError} if a guarantee is violated. */
     static void run(long seed) {
         var disk = new MemoryJournal();
         var random = new SplittableRandom(seed);

@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Has an entry for all that {@linkplain Clerk clerks} have done, and notes those that come twice, too early, or never. */
+/** Counts the entries of {@linkplain Clerk clerks}, and records any that are duplicated, out of order or missing. */
 @Actor
 @Durable
 final class Ledger {

@@ -14,19 +14,19 @@ import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Some clerks and their ledger, what they were told, and what has to come of it. */
+/** A workload of clerks and their ledger, which tracks the submitted tasks and checks their effects. */
 final class Office {
     static final int CLERKS = 3;
     private static final int TASKS = 3;
     private static final int MAX_SECONDS = 40;
     private static final Duration PATIENT = Duration.ofSeconds(20);
-    /** When simulations begin. */
+    /** The start time of every simulation. */
     private static final Instant BEGINNING = Instant.ofEpochMilli(1_000_000_000_000L);
 
     private final SplittableRandom random;
     private final @Nullable Scope scope;
 
-    /** By the clerk, the tasks that have to be done, and those that may be. */
+    /** For each clerk, the tasks that must have taken effect. The {@code unknown} tasks may have. */
     private final List<List<Integer>> acknowledged = lists();
 
     private final List<List<Integer>> unknown = lists();
@@ -59,14 +59,14 @@ final class Office {
         return "clerk-" + clerk;
     }
 
-    /** All clerks have their rounds to make. */
+    /** Starts every clerk's repeating reminder. */
     void open(ActorSystem system) {
         for (int clerk = 0; clerk < CLERKS; clerk++) {
             clerk(system, clerk).ask(new Clerk.Begin(BEGINNING), PATIENT);
         }
     }
 
-    /** Gives a clerk something to do. */
+    /** Submits a task to a random clerk. */
     void task(ActorSystem system, Duration now) {
         int clerk = random.nextInt(CLERKS);
         int number = ++tasks;
@@ -82,7 +82,7 @@ final class Office {
         }
     }
 
-    /** Gives some tasks by way of node 0, and lets some seconds pass after each. */
+    /** Submits a few tasks through node 0, and advances the clock by a few seconds after each. */
     void work(ClusterSimulation cluster) {
         for (int task = 0; task < TASKS; task++) {
             task(cluster.node(0), cluster.now());
@@ -90,7 +90,7 @@ final class Office {
         }
     }
 
-    /** Gives each clerk a task, and looks whether all comes of it that has to, whatever else is in the books. */
+    /** Submits a task to each clerk and checks that it has all its effects, ignoring earlier entries. */
     void checkNewWork(ClusterSimulation cluster) {
         var system = cluster.node(0);
         var before = ledger(system).ask(new Ledger.Look(), PATIENT).entries();
@@ -114,7 +114,7 @@ final class Office {
         return (int) time.dividedBy(Clerk.INTERVAL) + 1;
     }
 
-    /** Nobody is asked before who has something to do: that must have woken them all. */
+    /** Checks the ledger before asking any clerk, because pending work alone must have reactivated the clerks. */
     void check(ActorSystem system, Supplier<Duration> now) {
         var booked = ledger(system).ask(new Ledger.Look(), PATIENT);
         assertThat(booked.mistakes()).isEmpty();

@@ -12,16 +12,16 @@ import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The mistakes that are easily made with deliveries and reminders are found by what {@link CrashEffectsTest} runs. */
+/** Checks that the scenarios of {@link CrashEffectsTest} detect typical bugs in deliveries and reminders. */
 @Slow
 class SeededMistakesTest {
-    /** So many seeds are tried before a mistake counts as not found. */
+    /** The number of seeds to try before a bug counts as undetected. */
     private static final int MAX_SEEDS = 100;
 
     @TempDir
     Path folder;
 
-    /** Processes that crash. */
+    /** The scenario in which processes crash. */
     private static final class Crashes implements LongFunction<String> {
         @Override
         public String apply(long seed) {
@@ -29,7 +29,7 @@ class SeededMistakesTest {
         }
     }
 
-    /** A reminder whose handler fails at first. */
+    /** The scenario in which a reminder's handler fails once. */
     private static final class Failures implements LongFunction<String> {
         @Override
         public String apply(long seed) {
@@ -53,7 +53,7 @@ class SeededMistakesTest {
     }
 
     @Test
-    void aDuplicateThatIsNotNoticedIsFound() throws Exception {
+    void missingDeduplicationIsDetected() throws Exception {
         find(
                 SeededBug.inRuntime()
                         .change("effects/DurableReceiver.java", "delivered.number() <= last", "delivered.number() < 0"),
@@ -61,7 +61,7 @@ class SeededMistakesTest {
     }
 
     @Test
-    void aReminderThatAFailedHandlerHasDroppedIsFound() throws Exception {
+    void aReminderDroppedByAFailedHandlerIsDetected() throws Exception {
         assertThat(new Failures().apply(1)).as("without the mistake").isEmpty();
         find(
                 SeededBug.inRuntime().change("durable/Reminders.java", "before.forEach(this::replace);", ""),
@@ -69,7 +69,7 @@ class SeededMistakesTest {
     }
 
     @Test
-    void aLostAcknowledgementThatIsTakenForAFailureIsFound() throws Exception {
+    void treatingALostAcknowledgementAsAFailureIsDetected() throws Exception {
         find(
                 SeededBug.inRuntime()
                         .change(

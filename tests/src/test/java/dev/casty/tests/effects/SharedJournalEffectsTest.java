@@ -9,14 +9,14 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** As {@link ClusterEffectsTest}, of actors without replicas whose nodes share a database, which has its faults, too. */
+/** Like {@link ClusterEffectsTest}, but for unreplicated actors on a shared journal, which can also fail. */
 class SharedJournalEffectsTest {
     private static final int NODES = 4;
     private static final int FAULTS = 3;
     private static final long SEEDS = Depth.of(2, 6, 240);
     private static final Duration QUIET = Duration.ofSeconds(10);
 
-    /** Something bad that begins with {@code true} and ends with {@code false}. Node 0 is that of the clients. */
+    /** Returns a random fault that {@code true} starts and {@code false} ends. The clients use node 0. */
     private static Consumer<Boolean> fault(ClusterSimulation cluster, SplittableRandom random) {
         int node = 1 + random.nextInt(NODES - 1);
         return switch (random.nextInt(8)) {
@@ -39,7 +39,7 @@ class SharedJournalEffectsTest {
         return on -> (on ? begin : end).run();
     }
 
-    /** Throws an {@link AssertionError} if anything is wrong. */
+    /** Runs one seed, and throws an {@link AssertionError} if a guarantee is violated. */
     static void run(long seed) {
         var random = new SplittableRandom(seed);
         var office = new Office(random, ClusterScope.cluster());
@@ -59,7 +59,7 @@ class SharedJournalEffectsTest {
     }
 
     @Test
-    void whatIsDueComesOnceAndWhatIsDeliveredTakesEffectOnce() {
+    void remindersAndDeliveriesTakeEffectExactlyOnce() {
         Seeds.forEach(SEEDS, seed -> run(seed));
     }
 }

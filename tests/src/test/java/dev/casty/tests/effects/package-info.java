@@ -1,4 +1,4 @@
-/** Reminders and deliveries of the same actors, through whatever may happen to their processes. */
+/** Tests of actors that combine reminders and deliveries, under crashes and node failures. */
 @NullMarked
 package dev.casty.tests.effects;
 

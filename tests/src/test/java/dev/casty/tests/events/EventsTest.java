@@ -22,10 +22,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
-/** What subscribers are told, and how. The content of each kind is tested where it comes about, too. */
+/** Tests how system events are delivered to subscribers. Each event's content is also tested with its feature. */
 class EventsTest {
     @Test
-    void aFailureAndARestartFollowEachOther() {
+    void aFailureEventIsFollowedByARestartEvent() {
         Simulations.forEachSeed(sim -> {
             var events = new Recorder(sim.system());
             var cause = new IllegalStateException("x");
@@ -40,7 +40,7 @@ class EventsTest {
     }
 
     @Test
-    void aFailureAndTheEndFollowEachOther() {
+    void aFailureEventIsFollowedByAGaveUpEvent() {
         Simulations.forEachSeed(sim -> {
             var events = new Recorder(sim.system());
             var cause = new IllegalStateException("x");
@@ -60,7 +60,7 @@ class EventsTest {
     }
 
     @Test
-    void whatIsNotHandledIsToldOf() {
+    void anUnhandledMessageIsPublished() {
         Simulations.forEachSeed(sim -> {
             var events = new Recorder(sim.system());
             var puppet = sim.system().actor("puppet", PuppetRef.spec(new Script()));
@@ -73,7 +73,7 @@ class EventsTest {
     }
 
     @Test
-    void aSubscriberSeesItsKindAlone() {
+    void aSubscriberOnlySeesEventsOfItsType() {
         Simulations.forEachSeed(sim -> {
             var failures = new ArrayList<SystemEvent.ActorFailed>();
             sim.system().events().subscribe(SystemEvent.ActorFailed.class, failures::add);
@@ -97,7 +97,7 @@ class EventsTest {
     }
 
     @Test
-    void eventsComeInTheOrderInWhichTheyHappenedAndOneAtATime() {
+    void eventsAreDeliveredInOrderAndOneAtATime() {
         try (var system = PatientSystem.create()) {
             var numbers = new CopyOnWriteArrayList<Integer>();
             var busy = new AtomicReference<Thread>();
@@ -121,7 +121,7 @@ class EventsTest {
     }
 
     @Test
-    void aSubscriberThatThrowsSeesTheNextEventAllTheSame() {
+    void aSubscriberThatThrowsStillSeesTheNextEvent() {
         for (var thrown : new Throwable[] {new IllegalStateException("on purpose"), new AssertionError("on purpose")}) {
             Simulations.forEachSeed(sim -> {
                 var seen = new ArrayList<SystemEvent>();
@@ -144,7 +144,7 @@ class EventsTest {
     }
 
     @Test
-    void aSubscriberThatBlocksDelaysNobody() throws InterruptedException {
+    void aBlockingSubscriberDelaysNeitherActorsNorOtherSubscribers() throws InterruptedException {
         try (var system = PatientSystem.create()) {
             var go = new CountDownLatch(1);
             var called = new CountDownLatch(1);
@@ -171,7 +171,7 @@ class EventsTest {
     }
 
     @Test
-    void aSubscriberMayAskTheActorThatItHearsOf() {
+    void aSubscriberCanAskTheActorThatCausedTheEvent() {
         try (var system = PatientSystem.create()) {
             var puppet = system.actor("puppet", PuppetRef.spec(new Script()));
             var asked = new CompletableFuture<String>();
@@ -185,7 +185,7 @@ class EventsTest {
     }
 
     @Test
-    void aSubscriptionNeedsAKindAndASubscriber() {
+    void aSubscriptionRequiresATypeAndASubscriber() {
         try (var system = PatientSystem.create()) {
             assertThatThrownBy(() -> system.events().subscribe(null, event -> {}))
                     .isInstanceOf(NullPointerException.class)
@@ -197,7 +197,7 @@ class EventsTest {
     }
 
     @Test
-    void everyKindHasAPath() {
+    void everyEventTypeHasAPath() {
         var kinds = List.of(SystemEvent.class.getPermittedSubclasses());
         assertThat(kinds)
                 .allMatch(kind -> kind.getRecordComponents()[0].getName().equals("path"));

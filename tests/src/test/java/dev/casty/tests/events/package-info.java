@@ -1,2 +1,2 @@
-/** What subscribers of a system's events are told. */
+/** Tests of system events and their subscribers. */
 package dev.casty.tests.events;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.depth.Slow;
 import org.junit.jupiter.api.Test;
 
-/** What may become of behaviours, and of states of the user's own making, between two versions. */
+/** Tests how behaviors and custom saved states may change between two versions of an actor. */
 @Slow
 class BehaviorEvolutionTest extends Evolution {
     private static final String COUNTS = """
@@ -25,17 +25,17 @@ class BehaviorEvolutionTest extends Evolution {
         """;
 
     @Test
-    void aRenamedBehaviourIsFoundByItsStableName() {
+    void aRenamedBehaviorIsFoundByItsStableName() {
         assertThat(evolve(CLOSED.formatted("Closed"), CLOSED.formatted("Shut"))).isEqualTo("closed");
     }
 
     @Test
-    void aBehaviourThatIsGoneIsNamed() {
+    void aRemovedBehaviorIsNamedInTheError() {
         refuses(CLOSED.formatted("Closed"), COUNTS, "a behaviour of shop.Cart can't be made again", "Closed");
     }
 
     @Test
-    void whatABehavioursConstructorThrowsIsNamed() {
+    void anExceptionFromABehaviorsConstructorIsReported() {
         refuses(
                 CLOSED.formatted("Closed"),
                 """
@@ -51,7 +51,7 @@ class BehaviorEvolutionTest extends Evolution {
     }
 
     @Test
-    void whatALoadStateMethodThrowsIsNamed() {
+    void anExceptionFromALoadStateMethodIsReported() {
         var saved = """
             private int count;
             @SaveState Integer save() { return count; }
@@ -70,7 +70,7 @@ class BehaviorEvolutionTest extends Evolution {
     }
 
     @Test
-    void aSavedStateEvolvesAsAFieldDoes() {
+    void aSavedStateEvolvesLikeAField() {
         assertThat(evolve("""
             record Saved(int count, String note) {}
             private int count;
@@ -91,7 +91,7 @@ class BehaviorEvolutionTest extends Evolution {
     }
 
     @Test
-    void fromFieldsToASavedStateThereIsNoWay() {
+    void switchingFromFieldsToASavedStateIsRejected() {
         refuses(COUNTS, """
             int count;
             @SaveState Integer save() { return count; }

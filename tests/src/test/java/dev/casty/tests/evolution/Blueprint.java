@@ -10,13 +10,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The source of a random actor, which {@link #change changes} as the guide permits. Each version can do all that any has done: so what it
- * reads from the journal can be compared with what it comes to by itself.
+ * Generates the source of a random actor, and {@link #change changes} it in the ways the guide permits. Each version
+ * can replay the actions of all earlier versions, so the state it recovers from the journal can be compared with the
+ * state it computes from scratch.
  */
 final class Blueprint {
     private static final int MAX_DEPTH = 4;
 
-    /** Gives a field something, or edits what is in it. */
+    /** Assigns a value to a field, or edits the field's collection. */
     private record Edit(Member field, Object value, int way) {
         String statement() {
             var name = field.name().toString();
@@ -45,12 +46,16 @@ final class Blueprint {
         return random;
     }
 
-    /** One that nothing else has, of any length. */
+    /** Returns a unique name of random length. */
     String newName(String start) {
         return start + "o".repeat(random.nextInt(12)) + names++;
     }
 
-    /** @param isKey whether something is found by it */
+    /**
+     * Creates a random type.
+     *
+     * @param isKey whether the type is used as a map key or set element
+     */
     Kind newKind(boolean isKey) {
         depth++;
         var kind = switch (random.nextInt(depth > MAX_DEPTH ? 3 : 10)) {
@@ -77,14 +82,14 @@ final class Blueprint {
         return declared;
     }
 
-    /** The next version. */
+    /** Advances to the next version. */
     void change() {
         for (int left = 1 + random.nextInt(4); left > 0; left--) {
             fields.change(this);
         }
     }
 
-    /** Something more to do. */
+    /** Adds an action that consists of random edits. */
     void addAct() {
         var edits = new ArrayList<Edit>();
         for (int left = fields.all().isEmpty() ? 0 : 1 + random.nextInt(3); left > 0; left--) {
@@ -130,7 +135,7 @@ final class Blueprint {
                                 .collect(Collectors.joining()));
     }
 
-    /** Each act changes something, and some so much that there is a snapshot. */
+    /** Every action changes the state, and some change enough to trigger a snapshot. */
     private String act(int number) {
         return acts.get(number).stream()
                 .filter(each -> fields.all().contains(each.field()))

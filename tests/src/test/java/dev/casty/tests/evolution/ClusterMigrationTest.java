@@ -126,7 +126,7 @@ class ClusterMigrationTest {
 
     @ParameterizedTest
     @EnumSource(names = {"REPLICAS", "SHARED_JOURNAL"})
-    void aRollbackRefusesMigratedStatesAndLosesNothing(Storage storage) {
+    void aRollbackRejectsMigratedStatesAndLosesNothing(Storage storage) {
         run(storage, deployment -> {
             deployment.payAll();
             deployment.restartAll(newRelease);

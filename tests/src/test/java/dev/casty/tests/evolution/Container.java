@@ -8,15 +8,15 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A collection or a map, which may become one of another class, final, and not final again. A value is the list of its elements, or of its keys and
- * values in turn.
+ * A collection or map type whose class and {@code final} modifier can change. A value is a list of the elements, or of
+ * alternating keys and values.
  */
 final class Container implements Kind {
     static final List<String> LISTS = List.of("List", "ArrayList", "LinkedList");
     static final List<String> SETS = List.of("Set", "LinkedHashSet");
     static final List<String> MAPS = List.of("Map", "LinkedHashMap");
 
-    /** An interface, and then classes that keep the order. */
+    /** An interface, followed by its order-preserving implementations. */
     private final List<String> types;
 
     private final List<Kind> arguments;
@@ -38,7 +38,7 @@ final class Container implements Kind {
         return type + arguments.stream().map(Kind::boxed).collect(Collectors.joining(", ", "<", ">"));
     }
 
-    /** What may stand before it where an actor has a field of it. */
+    /** Returns the modifier for an actor's field of this type. */
     String modifier() {
         return isFinal ? "final " : "";
     }
@@ -46,7 +46,7 @@ final class Container implements Kind {
     @Override
     public Object random(RandomGenerator random) {
         var values = new ArrayList<Object>();
-        // Map.of refuses two keys that are equal.
+        // Map.of rejects duplicate keys.
         for (int left = random.nextInt(isMap() ? 2 : 4); left > 0; left--) {
             arguments.forEach(each -> values.add(each.random(random)));
         }
@@ -65,7 +65,7 @@ final class Container implements Kind {
                 .collect(Collectors.joining(", ", isMap() ? "Map.of(" : "List.of(", ")"));
     }
 
-    /** A statement that gives a field this, adds it to what is there, or removes what is oldest. */
+    /** Returns a statement that assigns the value, adds its elements or removes the oldest element. */
     String edit(String field, Object value, int way) {
         var add = field + (isMap() ? ".putAll(" : ".addAll(") + contents(value) + ");";
         return switch (way) {

@@ -26,14 +26,18 @@ abstract class Declared implements Kind {
         declare("", declarations);
     }
 
-    /** @param permittedBy the sealed type that does so; empty if none does */
+    /**
+     * Adds the declaration.
+     *
+     * @param permittedBy the sealed supertype, or an empty string if there is none
+     */
     abstract void declare(String permittedBy, Set<String> declarations);
 
     private static String clause(String keyword, String permittedBy) {
         return permittedBy.isEmpty() ? "" : " " + keyword + " " + permittedBy;
     }
 
-    /** A value is the name of a constant. */
+    /** An enum. A value is the name of a constant. */
     static final class Enumeration extends Declared {
         private final List<Name> constants = new ArrayList<>();
 
@@ -74,7 +78,7 @@ abstract class Declared implements Kind {
         }
     }
 
-    /** A value is a map from components to what they have, if they have been given anything. */
+    /** A record. A value maps components to their values, and omits those that were not set. */
     static final class Product extends Declared {
         private final Members components;
 
@@ -117,7 +121,7 @@ abstract class Declared implements Kind {
         }
     }
 
-    /** A value is one of a type that it permits. */
+    /** A sealed interface. A value belongs to one of the permitted types. */
     static final class Sum extends Declared {
         private record Alternative(Declared type, Object value) {}
 

@@ -7,7 +7,10 @@ import dev.casty.journal.MemoryJournal;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the guide says of the changes that a state outlives, and of those that it does not: an old version of an actor writes, and a new one reads. */
+/**
+ * Base class for tests of the guide's compatibility rules, in which an old version of an actor writes a state and a new
+ * version reads it.
+ */
 abstract class Evolution {
     @TempDir
     Path folder;
@@ -18,13 +21,13 @@ abstract class Evolution {
         return Version.of(folder, members);
     }
 
-    /** The old version acts, the new one shows. */
+    /** Runs an action on the old version, and returns the state as the new version shows it. */
     final String evolve(String before, String after) {
         version(before).run(journal, "go");
         return version(after).run(journal, "");
     }
 
-    /** The new version can't read what the old one has written, says this, and leaves it as it is. */
+    /** Asserts that the new version rejects the old state with these words, and leaves that state intact. */
     final void refuses(String before, String after, String... words) {
         var old = version(before);
         var written = old.run(journal, "go");

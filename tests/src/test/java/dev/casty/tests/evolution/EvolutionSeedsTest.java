@@ -15,21 +15,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Actors whose states, what they do with them and how their classes change are decided by a seed: a later version has all that earlier ones have
- * written, as if it had done everything itself, and an earlier one reads what a later one has written, or says that it can't.
+ * Tests schema evolution with random states, actions and class changes. A later version must recover the same state as
+ * if it had run every action itself. An earlier version must either read a later state or reject it.
  */
 class EvolutionSeedsTest {
     private static final long SEEDS = Depth.of(1, 5, 200);
     private static final int VERSIONS = 5;
     private static final int ACTS = 3;
-    /** So many actors are compiled together. */
+    /** The number of actors that are compiled together. */
     private static final int BATCH = 50;
 
     @TempDir
     Path folder;
 
     @Test
-    void aLaterVersionHasWhatAnEarlierOneHasWritten() {
+    void aLaterVersionRecoversTheStateOfAnEarlierOne() {
         Seeds.once(seed -> {
             for (long first = seed; first < seed + SEEDS; first += BATCH) {
                 var lives = LongStream.range(first, Math.min(first + BATCH, seed + SEEDS))
@@ -45,7 +45,7 @@ class EvolutionSeedsTest {
         });
     }
 
-    /** An actor from its first version to its last. */
+    /** The successive versions of one actor, and their journal. */
     private static final class Life {
         private final long seed;
         private final Blueprint blueprint;
@@ -88,13 +88,13 @@ class EvolutionSeedsTest {
             before = version;
         }
 
-        /** After this act it has what all of them come to in one go, without what others have written. */
+        /** Runs an action, and checks that the state equals the result of replaying all actions on an empty journal. */
         private void expect(Version version, String act) {
             var all = IntStream.range(0, acts).mapToObj(Integer::toString).collect(Collectors.joining(" "));
             assertThat(version.run(journal, act)).isEqualTo(version.run(new MemoryJournal(), all));
         }
 
-        /** Changes nothing. */
+        /** Reads the state with an earlier version, without changing it. */
         private void lookBack(Version earlier) {
             try {
                 earlier.run(journal, "");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
 
-/** What may become of the fields of a durable actor between two versions. */
+/** Tests how the fields of a durable actor may change between two versions. */
 class FieldEvolutionTest extends Evolution {
     private static final String COUNTS = """
         int count;
@@ -14,7 +14,7 @@ class FieldEvolutionTest extends Evolution {
         """;
 
     @Test
-    void anAddedFieldHasWhatTheConstructorGivesIt() {
+    void anAddedFieldKeepsItsInitialValue() {
         assertThat(evolve(COUNTS, """
             int count;
             String currency = "EUR";
@@ -47,13 +47,13 @@ class FieldEvolutionTest extends Evolution {
         """;
 
     @Test
-    void finalCollectionsThatCannotBeChangedAreLeftAsTheyAre() {
+    void finalUnmodifiableCollectionsAreLeftUnchanged() {
         var version = CONSTANTS.formatted("\"a\", \"b\"");
         assertThat(evolve(version, version)).isEqualTo("1 [a, b][blue, red][1, 2]{cup=1}");
     }
 
     @Test
-    void aFinalCollectionThatCannotTakeWhatWasWrittenIsRefusedWithWhatToDo() {
+    void anUnmodifiableCollectionThatDiffersFromTheStoredOneIsRejectedWithAFix() {
         refuses(
                 CONSTANTS.formatted("\"a\""),
                 CONSTANTS.formatted("\"b\""),
@@ -62,7 +62,7 @@ class FieldEvolutionTest extends Evolution {
     }
 
     @Test
-    void whatAnOldVersionBeganWithIsNotWhatTheNewOneBeginsWith() {
+    void aStoredInitialValueOverridesANewInitializer() {
         assertThat(evolve("""
             int count;
             String state = "closed";
@@ -117,7 +117,7 @@ class FieldEvolutionTest extends Evolution {
     }
 
     @Test
-    void anActorOfAnotherNameDoesNotStartBlank() {
+    void anActorWithAnotherNameDoesNotStartWithEmptyState() {
         version(COUNTS).run(journal, "go");
 
         assertThatThrownBy(() -> Version.of(folder, "Basket", "", COUNTS).run(journal, ""))
@@ -128,7 +128,7 @@ class FieldEvolutionTest extends Evolution {
     }
 
     @Test
-    void numbersMayGetWider() {
+    void numbersMayBeWidened() {
         assertThat(evolve("""
             int a; int b; int c; int d; short e; byte f; float g; long h;
             void act(String what) { a = -1; b = 2; c = 3; d = 4; e = 5; f = 6; g = 7.5f; h = 1L << 40; }
@@ -141,7 +141,7 @@ class FieldEvolutionTest extends Evolution {
     }
 
     @Test
-    void aNumberThatDoesNotFitIsRefused() {
+    void aNumberThatDoesNotFitIsRejected() {
         refuses("""
             long count;
             void act(String what) { count = 1L << 40; }
@@ -150,7 +150,7 @@ class FieldEvolutionTest extends Evolution {
     }
 
     @Test
-    void aFieldOfAnotherTypeIsRefused() {
+    void aFieldOfAnotherTypeIsRejected() {
         refuses(
                 COUNTS,
                 """

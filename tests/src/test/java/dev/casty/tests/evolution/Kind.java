@@ -6,32 +6,32 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A type in the source of a random actor, which changes from version to version. Its values outlive that, because they know constants and components by
- * identity and not by name: {@link #code} writes them as the version has it.
+ * A type in the source of a random actor, which changes from version to version. Values stay valid across versions
+ * because they refer to constants and components by identity, and {@link #code} renders them with the current names.
  */
 interface Kind {
-    /** As the source has it. */
+    /** Returns the type as it appears in the source. */
     String name();
 
-    /** As an argument of another type. */
+    /** Returns the type as it appears in a type argument. */
     default String boxed() {
         return name();
     }
 
     Object random(RandomGenerator random);
 
-    /** A Java expression of this version with this value. */
+    /** Returns a Java expression for the value in the current version. */
     String code(Object value);
 
-    /** What a component has if nothing was written for it, whatever its record's constructor does. */
+    /** Returns the default for a component that was not stored, regardless of the record's constructor. */
     default @Nullable Object absent() {
         return null;
     }
 
-    /** Changes it as the guide permits. */
+    /** Changes the type in a way that the guide permits. */
     default void change(Blueprint actor) {}
 
-    /** Adds the declarations that it needs to those of the actor. */
+    /** Adds the declarations that this type needs to the actor's source. */
     default void declare(Set<String> declarations) {}
 
     /** A string. */

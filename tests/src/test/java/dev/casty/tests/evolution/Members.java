@@ -7,7 +7,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The fields of a random actor, or the components of one of its records. */
 final class Members {
-    /** @param initial what it has if nothing else was said or written; it may be null if that is */
+    /**
+     * A field or component.
+     *
+     * @param initial its value if none was assigned or stored; null if the member is nullable
+     */
     record Member(Name name, Kind kind, @Nullable Object initial) {
         String code(@Nullable Object value) {
             var held = value == null ? initial : value;
@@ -18,7 +22,7 @@ final class Members {
             return name.annotation() + modifier + kind.name() + " " + name;
         }
 
-        /** What a record's constructor has to do for it. */
+        /** Returns the statement that applies the initial value in a record's constructor. */
         String orInitial() {
             return initial == null || kind.absent() != null
                     ? ""
@@ -29,7 +33,11 @@ final class Members {
     private final List<Member> all = new ArrayList<>();
     private final boolean isKey;
 
-    /** @param isKey whether something is found by them, so that none may be removed */
+    /**
+     * Creates random members.
+     *
+     * @param isKey whether they form a key, in which case none may be removed
+     */
     Members(Blueprint actor, boolean isKey) {
         this.isKey = isKey;
         for (int count = actor.random().nextInt(4); count > 0; count--) {

@@ -259,7 +259,7 @@ class MigrationTest {
     }
 
     @Test
-    void anOlderReleaseRefusesAMigratedState() {
+    void anOlderReleaseRejectsAMigratedState() {
         run(MigrationTest::fill);
         run(MigrationTest::third);
 

@@ -1,6 +1,6 @@
 package dev.casty.tests.evolution;
 
-/** What something in the source of a random actor is called. */
+/** An identifier in the source of a random actor, which can be renamed. */
 final class Name {
     private final String first;
     private String current;
@@ -14,7 +14,7 @@ final class Name {
         current = other;
     }
 
-    /** What stands before its declaration: what it was called first is what is written. */
+    /** Returns the annotation that keeps the original name as the stored name. */
     String annotation() {
         return current.equals(first) ? "" : "@StableName(\"" + first + "\") ";
     }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** A number, which may get wider. */
+/** A numeric type, which can be widened. */
 final class Numeral implements Kind {
     private enum Width {
         BYTE("byte", "Byte", "(byte) %s"),

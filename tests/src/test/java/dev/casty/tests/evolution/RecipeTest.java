@@ -14,7 +14,7 @@ import dev.casty.tests.patience.PatientSystem;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A journal knows how to make an actor that has a reminder, and the constructor may have changed since. */
+/** Checks that a stored spec, which reactivates an actor for its reminders, survives changes to the constructor. */
 class RecipeTest {
     @Actor
     @Durable
@@ -48,7 +48,7 @@ class RecipeTest {
     }
 
     @Test
-    void argumentsThatAnEarlierVersionHasWrittenAreFoundByTheirNames() {
+    void argumentsStoredByAnEarlierVersionAreMatchedByName() {
         var spec = RecipeTest_BeforeRef.spec(7, "tower");
         var written = WrittenSpec.write(spec.plan(), spec.arguments(), 0, Surroundings.NONE);
 

@@ -38,7 +38,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 
-/** Values for the fields of a {@link Showcase}: the usual ones, and those that fit no other type. */
+/** Sample values for the fields of {@link Showcase}: typical ones, and extremes that fit no other type. */
 final class Samples {
     private static final Map<String, List<?>> VALUES = Map.ofEntries(
             field("flag", List.of(true)),
@@ -119,7 +119,7 @@ final class Samples {
 
     private Samples() {}
 
-    /** Without type variables: dozens of {@code Map.entry} in one expression take the compiler seconds. */
+    /** Avoids type inference, because dozens of {@code Map.entry} calls in one expression take seconds to compile. */
     private static Map.Entry<String, List<?>> field(String name, List<?> values) {
         return Map.entry(name, values);
     }

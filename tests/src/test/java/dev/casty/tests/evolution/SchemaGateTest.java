@@ -27,18 +27,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The compiler's verdict on a change of a type is that of the bytes: each type is written with what fits no other, and read as each other type. A change passes if and only if
- * all of it comes back.
+ * Checks that the compile-time schema check agrees with the codecs. Each type is written with values that fit no other
+ * type, and read as every other type. The check must accept a change if and only if all values survive.
  */
 @Slow
 class SchemaGateTest {
     private static final StateType<Showcase> TYPE = ShowcaseDispatch.TYPE.state();
     private static final String PACKAGE = "dev.casty.tests.evolution.";
     private static final Pattern ERROR = Pattern.compile("\\[CASTY-\\d+] (\\w+) of From_(\\w+) was written as");
-    /** Interfaces whose collections may have been written as edits, which this test does not do: {@link ValueEvolutionTest} does. */
+    /** Collection interfaces that may be stored as edits. {@link ValueEvolutionTest} covers that case. */
     private static final List<Class<?>> RECORDED = List.of(Map.class, List.class, Set.class, Deque.class);
 
-    /** Fields whose types differ in what the program's own types in them have. */
+    /** Groups of fields whose types differ only inside user-defined types. */
     private static final List<List<String>> OF_PROGRAM = List.of(
             List.of("point", "wide", "narrow", "other"),
             List.of("points", "widePoints", "narrowPoints"),
@@ -52,7 +52,7 @@ class SchemaGateTest {
     private final Map<String, String> facts = new LinkedHashMap<>();
 
     @Test
-    void aChangeOfATypePassesIfAllThatWasWrittenComesBack() throws Exception {
+    void aTypeChangeIsAcceptedOnlyIfAllValuesSurvive() throws Exception {
         var all = IntStream.range(0, TYPE.size())
                 .mapToObj(SchemaGateTest::name)
                 .filter(each -> !each.equals("currency")) // a codec has to know itself what it can read
@@ -70,7 +70,7 @@ class SchemaGateTest {
     }
 
     @Test
-    void aChangeInsideATypeOfTheProgramPassesIfAllThatWasWrittenComesBack() throws Exception {
+    void aChangeInsideAUserTypeIsAcceptedOnlyIfAllValuesSurvive() throws Exception {
         var wrong = new ArrayList<String>();
         for (var group : OF_PROGRAM) {
             for (var from : group) {
@@ -98,7 +98,10 @@ class SchemaGateTest {
 
     // ---- the compiler
 
-    /** Pairs of fields of which the second can't take the place of the first. A class for each of the first has a field for each that might follow. */
+    /**
+     * Returns the pairs of written and read fields that the compiler rejects. It compiles one class per written field,
+     * which declares every read field.
+     */
     private Set<String> refused(List<String> written, List<String> read) throws IOException {
         var facts = facts();
         var schema = new StringBuilder(String.join("\n", facts.values())).append('\n');
@@ -118,7 +121,7 @@ class SchemaGateTest {
         return refused.isEmpty() && isUnreadable ? Set.of("inside") : refused;
     }
 
-    /** What the compiler says of classes whose earlier versions have left this behind. */
+    /** Returns the compiler's output for these sources, given the schema file of their earlier versions. */
     private String process(Map<String, String> sources, String schema) throws IOException {
         var file = Files.writeString(temp.resolve("casty.schema"), schema);
         return Compiled.withCasty(
@@ -132,7 +135,7 @@ class SchemaGateTest {
                 .output();
     }
 
-    /** What the processor says of the showcase, by the beginnings of its lines. */
+    /** Returns the schema lines that the processor writes for {@link Showcase}, keyed by their prefix. */
     private Map<String, String> facts() throws IOException {
         if (facts.isEmpty()) {
             var source = Path.of("src/test/java/dev/casty/tests/evolution/Showcase.java");
@@ -160,9 +163,9 @@ class SchemaGateTest {
             """.formatted(type, declarations);
     }
 
-    // ---- the bytes
+    // ---- the codecs
 
-    /** What does not come back; empty if all does. */
+    /** Describes the data that is lost in the conversion, or returns an empty string if there is none. */
     private static String loss(int from, int to) throws ReflectiveOperationException {
         try {
             Signatures.requireReadable(TYPE.signature(from), TYPE.signature(to));

@@ -44,7 +44,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Has a field of each type that may become another one. */
+/** Has a field of every type that takes part in the schema check. */
 @Actor
 @Durable
 final class Showcase {

@@ -7,7 +7,7 @@ import dev.casty.depth.Slow;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Types whose bytes look alike are told apart when a state is read by another version. */
+/** Checks that a new version distinguishes stored types whose encodings look alike. */
 @Slow
 class SignatureEvolutionTest extends Evolution {
     private static final String AT = """
@@ -20,7 +20,7 @@ class SignatureEvolutionTest extends Evolution {
     private static final String INSTANT = AT.formatted("java.time.Instant", "java.time.Instant.EPOCH");
 
     @Test
-    void aFieldWhoseBytesLookLikeThoseOfItsNewTypeIsRefused() {
+    void aTypeChangeIsRejectedEvenIfTheEncodingsLookAlike() {
         refuses(
                 LOCAL,
                 INSTANT,
@@ -29,7 +29,7 @@ class SignatureEvolutionTest extends Evolution {
     }
 
     @Test
-    void aNewTypeHasItsNameFromTheFirstChangeOn() {
+    void aWidenedTypeIsRecordedWithTheFirstChange() {
         version(AT.formatted("int", "7")).run(journal, "go");
         var wider = version(AT.formatted("long", "8L"));
         assertThat(wider.run(journal, "go")).isEqualTo("8");
@@ -42,7 +42,7 @@ class SignatureEvolutionTest extends Evolution {
     }
 
     @Test
-    void aSnapshotSaysWhatTheEntriesBeforeItSaid() {
+    void aSnapshotKeepsTheSignaturesOfEarlierEntries() {
         var before = version("""
             java.time.LocalDateTime at = java.time.LocalDateTime.MIN;
             String text = "";
@@ -60,7 +60,7 @@ class SignatureEvolutionTest extends Evolution {
     }
 
     @Test
-    void typesAreToldApartHoweverDeepTheyAre() {
+    void typesAreDistinguishedAtAnyDepth() {
         var stay = """
             record Guest(String name, %1$s until) {}
             sealed interface Room {}
@@ -80,7 +80,7 @@ class SignatureEvolutionTest extends Evolution {
     }
 
     @Test
-    void editsAreNotReadAsThoseOfAnotherType() {
+    void editsAreNotReadAsAnotherType() {
         var marks = """
             List<%1$s> marks = new ArrayList<>();
             void act(String what) { marks.add(%1$s.%2$s); }
@@ -97,7 +97,7 @@ class SignatureEvolutionTest extends Evolution {
     }
 
     @Test
-    void editsOfAWiderTypeFollowNoneOfTheNarrowerOne() {
+    void editsOfAWidenedCollectionAreNotMixedWithOlderOnes() {
         var marks = """
             List<%1$s> marks = new ArrayList<>();
             void act(String what) { marks.add(%2$s); }
@@ -116,7 +116,7 @@ class SignatureEvolutionTest extends Evolution {
     }
 
     @Test
-    void whatABehaviourKeepsIsToldApart() {
+    void theFieldTypesOfABehaviorAreChecked() {
         var closed = """
             int count;
             static final class Closed implements Behavior {
@@ -136,7 +136,7 @@ class SignatureEvolutionTest extends Evolution {
     }
 
     @Test
-    void whatASaveStateMethodReturnsIsToldApart() {
+    void theReturnTypeOfASaveStateMethodIsChecked() {
         var saved = """
             private int count;
             @SaveState %1$s save() { return count == 0 ? null : %1$s.%2$s; }
@@ -161,13 +161,13 @@ class SignatureEvolutionTest extends Evolution {
         """;
 
     @Test
-    void aCodecMayReadWhatWasWrittenWithoutOne() {
+    void aCustomCodecMayReadAValueThatWasWrittenWithoutOne() {
         assertThat(evolve(LOCAL, CODEC.formatted("Moments", "java.time.Instant", "EPOCH")))
                 .isEqualTo("1970-01-01T00:00:00Z");
     }
 
     @Test
-    void whatACodecHasWrittenNeedsThatCodec() {
+    void aValueWrittenByACustomCodecRequiresThatCodec() {
         var moments = CODEC.formatted("Moments", "java.time.Instant", "EPOCH");
         assertThat(evolve(moments, CODEC.formatted("Renamed", "java.time.Instant", "EPOCH")))
                 .isEqualTo("1970-01-01T00:00:00Z");

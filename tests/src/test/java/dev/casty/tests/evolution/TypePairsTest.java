@@ -15,15 +15,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A field is of one type, and then of another. Whichever they are, what was written comes back as what it means, or is refused by name: an actor shows its field as
- * text, and what means the same has the same text.
+ * Changes a field between random pairs of types, and checks that the stored value either keeps its meaning or is
+ * rejected with a clear error. Values are compared as text, which is the same for equivalent values.
  */
 class TypePairsTest {
     private static final long PAIRS = Depth.scaled(500);
-    /** With the same around them: the classes are compiled once for so many. */
+    /** The number of pairs that share a wrapper type, and therefore one compilation. */
     private static final int PAIRS_OF_A_KIND = 500;
 
-    /** Java expressions: with what an actor fills its field, by the field's type. */
+    /** For each type, a Java expression that the actor assigns to its field. */
     private static final Map<String, String> VALUES = new LinkedHashMap<>();
 
     static {
@@ -67,7 +67,7 @@ class TypePairsTest {
         VALUES.put("java.time.ZonedDateTime", "java.time.Instant.EPOCH.atZone(java.time.ZoneId.of(\"UTC\"))");
     }
 
-    /** What a field of a type may have around it; the type, and the value. */
+    /** Wrappers for a field, as pairs of format strings for the type and the value. */
     private static final List<List<String>> WRAPPINGS = List.of(
             List.of("%s", "%s"),
             List.of("List<%s>", "new ArrayList<>(List.of(%s))"),
@@ -105,12 +105,12 @@ class TypePairsTest {
     Path folder;
 
     @Test
-    void whatWasWrittenAsOneTypeIsReadAsItIsMeantOrRefused() {
+    void aValueReadAsAnotherTypeKeepsItsMeaningOrIsRejected() {
         Seeds.once(seed -> {
             var types = new ArrayList<>(VALUES.keySet());
             var random = new Random(seed);
             for (long left = PAIRS; left > 0; left -= PAIRS_OF_A_KIND) {
-                // Most are as they are: what is around them is the same for all.
+                // The first batch uses unwrapped types. All pairs in a batch share one wrapper.
                 var wrapping = WRAPPINGS.get(left == PAIRS ? 0 : random.nextInt(WRAPPINGS.size()));
                 var versions = versions(types, wrapping);
                 for (int pair = 0; pair < PAIRS_OF_A_KIND; pair++) {

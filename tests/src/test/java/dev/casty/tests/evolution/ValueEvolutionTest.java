@@ -7,11 +7,11 @@ import dev.casty.depth.Slow;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What may become of records, enums, sealed types and collections in a state between two versions. */
+/** Tests how records, enums, sealed types and collections in a state may change between two versions. */
 @Slow
 class ValueEvolutionTest extends Evolution {
     @Test
-    void componentsMayComeGoAndBeRenamedInsideOfCollections() {
+    void componentsMayBeAddedRemovedAndRenamedInsideCollections() {
         assertThat(evolve("""
             record Line(int quantity, String note) {}
             Map<String, Line> items = new LinkedHashMap<>();
@@ -32,7 +32,7 @@ class ValueEvolutionTest extends Evolution {
     }
 
     @Test
-    void anOldVersionThatOnlyReadsTakesNothingFromANewerOne() {
+    void anOldVersionThatOnlyReadsPreservesNewerComponents() {
         var line = """
             record Line(List<String> tags%s) {}
             List<Line> lines = new ArrayList<>();
@@ -47,7 +47,7 @@ class ValueEvolutionTest extends Evolution {
     }
 
     @Test
-    void theNextSnapshotHasNoneOfARemovedComponent() {
+    void theNextSnapshotDropsARemovedComponent() {
         version("""
             record Line(int quantity, String note) {}
             Line line;
@@ -74,7 +74,7 @@ class ValueEvolutionTest extends Evolution {
     }
 
     @Test
-    void editsOfAFieldThatIsNoCollectionAnyMoreAreRefusedWithWhatToDo() {
+    void editsOfAFieldThatIsNoLongerACollectionAreRejectedWithAFix() {
         var before = version("""
             List<String> names = new ArrayList<>();
             void act(String what) { names.add(what); }
@@ -97,7 +97,7 @@ class ValueEvolutionTest extends Evolution {
     }
 
     @Test
-    void editsOfASetAreNoneOfAList() {
+    void setEditsCannotBeReadAsListEdits() {
         var set = version("""
             Set<Integer> numbers = new LinkedHashSet<>(List.of(0, 1, 2));
             void act(String what) { if (!numbers.remove(Integer.valueOf(what))) { numbers.add(7); } }
@@ -179,7 +179,7 @@ class ValueEvolutionTest extends Evolution {
         """;
 
     @Test
-    void oneMorePermittedTypeReadsWhatWasWrittenBefore() {
+    void aPermittedTypeMayBeAdded() {
         assertThat(evolve(PAID_BY_CARD, PAID_BY_VOUCHER)).isEqualTo("Card[number=4711]");
     }
 
@@ -200,7 +200,7 @@ class ValueEvolutionTest extends Evolution {
     }
 
     @Test
-    void permittedTypesPutUnderOneOfTheirOwnAreFoundIfTheyStayUnderTheFirst() {
+    void permittedTypesMayBeGroupedIfTheyStillImplementTheOriginalInterface() {
         var grouped = """
             sealed interface Payment {}
             sealed interface Online extends Payment {}
@@ -225,7 +225,7 @@ class ValueEvolutionTest extends Evolution {
         """;
 
     @Test
-    void permittedTypesOfOneSimpleNameMayChangeTheirOrder() {
+    void permittedTypesWithTheSameSimpleNameMayBeReordered() {
         assertThat(evolve(
                         HOMONYMS.formatted("Flat.Circle, Drawn.Circle, Round.Circle"),
                         HOMONYMS.formatted("Round.Circle, Drawn.Circle, Flat.Circle")))
@@ -240,7 +240,7 @@ class ValueEvolutionTest extends Evolution {
         """;
 
     @Test
-    void constantsMayComeChangeTheirOrderAndBeRenamed() {
+    void constantsMayBeAddedReorderedAndRenamed() {
         assertThat(evolve(GREEN, """
             enum Colour { BLUE, @StableName("GREEN") LIME, RED }
             Colour colour = Colour.RED;
@@ -250,7 +250,7 @@ class ValueEvolutionTest extends Evolution {
     }
 
     @Test
-    void aConstantThatIsGoneIsNamed() {
+    void aRemovedConstantIsNamedInTheError() {
         refuses(GREEN, """
             enum Colour { RED }
             Colour colour = Colour.RED;
@@ -260,7 +260,7 @@ class ValueEvolutionTest extends Evolution {
     }
 
     @Test
-    void aCollectionIsReadAsWhatItIsNow() {
+    void aCollectionIsReadAsItsNewType() {
         assertThat(evolve("""
             Map<String, Integer> items = new HashMap<>(); List<String> names = new ArrayList<>();
             void act(String what) { items.put("b", 2); items.put("a", 1); names.add("x"); names.add("y"); }
@@ -287,7 +287,7 @@ class ValueEvolutionTest extends Evolution {
     }
 
     @Test
-    void aListThatHasSomethingTwiceIsNoSet() {
+    void aListWithDuplicatesCannotBeReadAsASet() {
         refuses("""
             List<String> names = new ArrayList<>();
             void act(String what) { names.add("x"); names.add("x"); }
@@ -311,7 +311,7 @@ class ValueEvolutionTest extends Evolution {
         """;
 
     @Test
-    void aCodecThatWritesNotExactlyOneValueIsRefusedBeforeTheStateIsWritten() {
+    void aCodecThatDoesNotWriteExactlyOneValueIsRejectedBeforeTheStateIsWritten() {
         for (var writes : List.of("out.packInt(1); out.packInt(2);", "", "out.packNil();", "out.packArrayHeader(2);")) {
             assertThatThrownBy(() -> version(FLAGGED.formatted(writes, "return new BitSet();"))
                             .run(journal, "go"))
@@ -323,7 +323,7 @@ class ValueEvolutionTest extends Evolution {
     }
 
     @Test
-    void aCodecThatReadsNotAllOfItsValueTakesNothingFromItsNeighbours() {
+    void aCodecThatReadsTooLittleDoesNotCorruptTheNextValue() {
         refuses(
                 FLAGGED.formatted("out.packInt(1);", "in.unpackInt(); return new BitSet();"),
                 FLAGGED.formatted("out.packInt(1);", "return new BitSet();"),

@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 
-/** A version of an actor's class, compiled with the processor and loaded beside others of the same name. */
+/** One version of an actor class, compiled with the processor and loaded by its own class loader. */
 final class Version {
     private static final String SOURCE = """
         package shop;
@@ -64,23 +64,23 @@ final class Version {
         this.run = run;
     }
 
-    /** A class {@code Cart} with these members, {@code void act(String)} and {@code String show()} among them. */
+    /** Compiles a class {@code Cart} whose members include {@code void act(String)} and {@code String show()}. */
     static Version of(Path folder, String members) {
         return of(folder, "Cart", "", members);
     }
 
-    /** A class of another name, with an annotation. */
+    /** Compiles a class with the given name and annotation. */
     static Version of(Path folder, String name, String annotation, String members) {
         return compile(folder, Map.of(name, SOURCE.formatted(name, annotation, members)))
                 .get(name);
     }
 
-    /** Classes with these names and members, compiled together, which takes a fraction of the time. */
+    /** Compiles several classes together, which is much faster than one at a time. */
     static Map<String, Version> all(Path folder, Map<String, String> members) {
         return allOf(folder, "", members);
     }
 
-    /** The same of classes with these annotations. */
+    /** Like {@link #all}, but adds annotations to each class. */
     static Map<String, Version> allOf(Path folder, String annotations, Map<String, String> members) {
         var sources = new HashMap<String, String>();
         members.forEach((name, each) -> sources.put(name, SOURCE.formatted(name, annotations, each)));
@@ -107,7 +107,7 @@ final class Version {
         }
     }
 
-    /** In a system of its own: acts, if there is anything to do, and shows its state. */
+    /** Runs the action, unless it is empty, in a new actor system and returns the actor's state as text. */
     String run(Journal journal, String what) {
         try (var system = PatientSystem.builder().journal(journal).build()) {
             return (String) run.invoke(null, system, what);

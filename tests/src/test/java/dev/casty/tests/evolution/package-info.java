@@ -1,4 +1,4 @@
-/** What one version of a class has written, and another reads. */
+/** Tests of schema evolution, in which one version of a class reads the state that another version wrote. */
 @NullMarked
 package dev.casty.tests.evolution;
 

@@ -5,13 +5,16 @@ import dev.casty.annotation.On;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 
-/** Does what it is told, and takes as long as it is told. */
+/** An actor that blocks, spawns, schedules or fails on request. */
 @Actor
 final class Clerk {
-    /** Run this. */
+    /** Blocks until {@code end} is released. */
     record Work(CountDownLatch begun, CountDownLatch end) {}
 
-    /** Wait for the answer of that one, in a way in which the runtime finds no circle, once all have begun to: else some would still answer. */
+    /**
+     * Waits for another clerk in a way that bypasses cycle detection. It first waits until all clerks have started,
+     * because an idle clerk would still reply.
+     */
     record WaitFor(ClerkRef other, CountDownLatch all) {}
 
     record Hire(String name) {}

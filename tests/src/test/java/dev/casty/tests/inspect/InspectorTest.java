@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The actors of a system, and what they do. */
+/** Tests the inspector's reports on actors and their running handlers. */
 class InspectorTest {
     private final ActorSystem system = ActorSystem.create();
     private final Inspector inspector = system.inspector();
@@ -37,7 +37,7 @@ class InspectorTest {
         return system.actor(name, ClerkRef.spec());
     }
 
-    /** One whose handler runs until the test ends. */
+    /** Spawns an actor whose handler blocks until the test ends. */
     private ClerkRef busy(String name) throws InterruptedException {
         var begun = new CountDownLatch(1);
         var clerk = clerk(name);
@@ -51,7 +51,7 @@ class InspectorTest {
     }
 
     @Test
-    void aPageHasWhatItsQueryFindsInItsOrder() {
+    void aQueryReturnsASortedPageOfMatches() {
         for (int i = 0; i < 30; i++) {
             clerk("clerk-" + (10 + i));
         }
@@ -72,7 +72,7 @@ class InspectorTest {
     }
 
     @Test
-    void anActorWithoutANameIsFoundByTheOneThatIsShown() {
+    void anUnnamedActorIsFoundByItsDisplayedPath() {
         system.actor(ClerkRef.spec()).ask(new Clerk.Ping());
         var shown = inspector.actors(ActorQuery.all()).actors().getFirst();
         assertThat(shown.path()).startsWith("/$");
@@ -80,7 +80,7 @@ class InspectorTest {
     }
 
     @Test
-    void theLongestMailboxIsFirstWhereThatIsAsked() throws InterruptedException {
+    void actorsCanBeSortedByMailboxSize() throws InterruptedException {
         clerk("idle").ask(new Clerk.Ping());
         busy("busy");
         var late = busy("late");
@@ -94,7 +94,7 @@ class InspectorTest {
     }
 
     @Test
-    void aHandlerThatHangsIsShownWithItsPlaceInTheProgram() throws InterruptedException {
+    void aHangingHandlerIsReportedWithItsStackTrace() throws InterruptedException {
         busy("busy");
         var report = report("/busy");
         assertThat(report.answered()).isFalse();
@@ -107,7 +107,7 @@ class InspectorTest {
     }
 
     @Test
-    void aHandlerThatHangsDoesNotHoldUpWhoeverAsksForTheHistoryOfItsActor() throws InterruptedException {
+    void aHangingHandlerDoesNotBlockAHistoryRequest() throws InterruptedException {
         try (var durable = ActorSystem.builder().journal(new MemoryJournal()).build()) {
             var begun = new CountDownLatch(1);
             durable.actor("busy", ClerkRef.spec()).send(new Clerk.Work(begun, end));
@@ -122,7 +122,7 @@ class InspectorTest {
 
     @Test
     @Slow
-    void aCircleOfActorsThatWaitForEachOtherIsSeen() throws InterruptedException {
+    void aCycleOfWaitingActorsIsReported() throws InterruptedException {
         var one = clerk("one");
         var other = clerk("other");
         var outside = clerk("outside");
@@ -145,7 +145,7 @@ class InspectorTest {
     }
 
     @Test
-    void whatAnActorHasBegunIsInItsReport() {
+    void aReportListsTimersAndChildren() {
         var clerk = clerk("clerk");
         clerk.ask(new Clerk.Remind(Duration.ofHours(1)));
         clerk.ask(new Clerk.Hire("child"));
@@ -178,7 +178,7 @@ class InspectorTest {
     }
 
     @Test
-    void thereIsNoReportOfAnActorThatIsNotThere() {
+    void thereIsNoReportForAMissingActor() {
         clerk("clerk");
         assertThat(inspector.actor("/nobody").join()).isEmpty();
         assertThat(inspector.actor("/clerk/nobody").join()).isEmpty();

@@ -21,7 +21,7 @@ import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What an actor knows, and how it has come to that. */
+/** Tests inspection of a durable actor's state and history. */
 class StateTest {
     private static void with(Journal journal, BiConsumer<ActorSystem, TillRef> test) {
         try (var system = ActorSystem.builder().journal(journal).build()) {
@@ -50,7 +50,7 @@ class StateTest {
     }
 
     @Test
-    void ofALargeCollectionThereIsTheBeginning() {
+    void aLargeCollectionIsTruncated() {
         with(new MemoryJournal(), (system, till) -> {
             for (int i = 0; i < 20_000; i++) {
                 till.send(new Till.Note("note " + i));
@@ -69,7 +69,7 @@ class StateTest {
     }
 
     @Test
-    void theHistoryHasEachStepThatTheJournalHas(@TempDir Path folder) {
+    void theHistoryHasAStepForEachJournalEntry(@TempDir Path folder) {
         for (var journal : List.of(new MemoryJournal(), FileJournal.at(folder))) {
             with(journal, (system, till) -> {
                 till.ask(new Till.Sell("pen", BigDecimal.ONE));

@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Keeps what it has sold. */
+/** A durable actor that stores its sales. */
 @Actor
 @Durable
 final class Till {

@@ -1,4 +1,4 @@
-/** What people see who look into a running system. */
+/** Tests of the inspector, which reports on a running system. */
 @NullMarked
 package dev.casty.tests.inspect;
 

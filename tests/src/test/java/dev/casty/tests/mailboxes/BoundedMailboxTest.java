@@ -29,14 +29,14 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
-/** Mailboxes with a bound, and the event of those without. */
+/** Tests bounded mailboxes, and the high-water event of unbounded ones. */
 class BoundedMailboxTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
 
     private final Script script = new Script();
 
     @Test
-    void aFullMailboxThatRefusesThrowsAtTheSender() {
+    void sendingToAFullMailboxThrowsInFailMode() {
         Simulation.run(1, sim -> {
             var puppet = busy(sim, 2, WhenFull.FAIL);
             puppet.send(new Puppet.Note("1"));
@@ -63,7 +63,7 @@ class BoundedMailboxTest {
     }
 
     @Test
-    void anActorThatSendsToAFullMailboxGetsTheSame() {
+    void anActorThatSendsToAFullMailboxAlsoGetsTheException() {
         Simulation.run(1, sim -> {
             var puppet = busy(sim, 1, WhenFull.FAIL);
             puppet.send(new Puppet.Note("1"));
@@ -76,7 +76,7 @@ class BoundedMailboxTest {
     }
 
     @Test
-    void theOldestMakesWayAndIsToldOf() {
+    void theOldestMessageIsDroppedAndReported() {
         Simulation.run(1, sim -> {
             var events = new Recorder(sim.system());
             var puppet = busy(sim, 2, WhenFull.DROP_OLDEST);
@@ -98,9 +98,9 @@ class BoundedMailboxTest {
         });
     }
 
-    /** As a node's loop delivers what has come from another one: others are woken behind the last message. */
+    /** A node's event loop delivers remote messages in batches, and defers wake-ups until the end of a batch. */
     @Test
-    void itIsEmptiedWhileMuchIsDeliveredAtOnce() {
+    void aBoundedMailboxIsDrainedDuringABatchOfDeliveries() {
         try (var system = PatientSystem.create()) {
             var puppet = system.actor("puppet", bounded(script, 1, WhenFull.FAIL));
             new Burst().run(() -> {
@@ -113,7 +113,7 @@ class BoundedMailboxTest {
     }
 
     @Test
-    void whoBlocksWaitsForRoomAndLosesNothing() {
+    void aBlockedSenderWaitsForCapacityAndLosesNothing() {
         Simulations.forEachSeed(sim -> {
             var script = new Script();
             var puppet = sim.system().actor("puppet", bounded(script, 2, WhenFull.BLOCK));
@@ -129,7 +129,7 @@ class BoundedMailboxTest {
     }
 
     @Test
-    void actorsThatBlockWaitForRoomAndKeepTheirOrder() {
+    void blockedActorsWaitForCapacityAndKeepTheirOrder() {
         Simulations.forEachSeed(sim -> {
             var script = new Script();
             var puppet = sim.system().actor("puppet", bounded(script, 1, WhenFull.BLOCK));
@@ -150,7 +150,7 @@ class BoundedMailboxTest {
     }
 
     @Test
-    void threadsThatBlockWaitForRoomToo() throws InterruptedException {
+    void blockedThreadsWaitForCapacity() throws InterruptedException {
         try (var system = PatientSystem.create()) {
             var puppet = system.actor("puppet", bounded(script, 3, WhenFull.BLOCK));
             var threads = new ArrayList<Thread>();
@@ -170,7 +170,7 @@ class BoundedMailboxTest {
     }
 
     @Test
-    void anAskTimesOutWhileItWaitsForRoom() {
+    void anAskTimesOutWhileWaitingForCapacity() {
         Simulation.run(1, sim -> {
             var puppet = busy(sim, 1, WhenFull.BLOCK);
             puppet.send(new Puppet.Note("1"));
@@ -193,7 +193,7 @@ class BoundedMailboxTest {
     }
 
     @Test
-    void anInterruptEndsTheWaitForRoom() throws InterruptedException {
+    void anInterruptEndsTheWaitForCapacity() throws InterruptedException {
         try (var system = PatientSystem.create()) {
             var go = new CountDownLatch(1);
             var puppet = system.actor("puppet", bounded(script, 1, WhenFull.BLOCK));
@@ -220,7 +220,7 @@ class BoundedMailboxTest {
     }
 
     @Test
-    void whoWaitsForRoomIsFreedWhenTheActorStops() {
+    void aBlockedSenderIsReleasedWhenTheActorStops() {
         Simulation.run(1, sim -> {
             var events = new Recorder(sim.system());
             var puppet = busy(sim, 1, WhenFull.BLOCK);
@@ -233,7 +233,7 @@ class BoundedMailboxTest {
     }
 
     @Test
-    void anActorThatBlocksOnItsOwnFullMailboxIsRefused() {
+    void anActorCannotBlockOnItsOwnFullMailbox() {
         Simulations.forEachSeed(sim -> {
             var thrown = new AtomicReference<Throwable>();
             var puppet = sim.system().actor("puppet", bounded(new Script(), 2, WhenFull.BLOCK));
@@ -247,7 +247,7 @@ class BoundedMailboxTest {
     }
 
     @Test
-    void whatTheRuntimeDeliversIsNeverRefused() {
+    void messagesFromTheRuntimeAreNeverRejected() {
         for (var whenFull : WhenFull.values()) {
             Simulation.run(1, sim -> {
                 var script = new Script();
@@ -277,7 +277,7 @@ class BoundedMailboxTest {
     }
 
     @Test
-    void aMailboxThatDropsStaysWithinItsBoundWhateverTheRuntimeDelivers() {
+    void aDroppingMailboxStaysBoundedDespiteMessagesFromTheRuntime() {
         Simulation.run(1, sim -> {
             var events = new Recorder(sim.system());
             var puppet = sim.system().actor("puppet", bounded(script, 2, WhenFull.DROP_OLDEST));
@@ -296,7 +296,7 @@ class BoundedMailboxTest {
     }
 
     @Test
-    void aCapacityIsAtLeastOneAndSaysWhatToDoWhenFull() {
+    void aBoundedMailboxRequiresAPositiveCapacityAndAnOverflowPolicy() {
         assertThatThrownBy(() -> Mailbox.bounded(0, WhenFull.FAIL))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("at least 1");
@@ -306,7 +306,7 @@ class BoundedMailboxTest {
     }
 
     @Test
-    void manyWaitingMessagesAreToldOf() {
+    void aLargeBacklogIsReported() {
         try (var system = PatientSystem.create()) {
             var events = new Recorder(system);
             var go = new CountDownLatch(1);
@@ -326,7 +326,7 @@ class BoundedMailboxTest {
     }
 
     @Test
-    void anUnboundedMailboxThatFillsWhileItsActorIsStuckIsReportedMeanwhile() {
+    void aBacklogIsReportedWhileTheActorIsStillStuck() {
         try (var system = PatientSystem.create()) {
             var events = new Recorder(system);
             var go = new CountDownLatch(1);
@@ -344,7 +344,7 @@ class BoundedMailboxTest {
         }
     }
 
-    /** One whose handler is busy for a second, so that its mailbox fills. */
+    /** Spawns an actor whose handler blocks for a second, so that its mailbox fills up. */
     private PuppetRef busy(Simulation sim, int capacity, WhenFull whenFull) {
         var other = sim.system().actor("helper", PuppetRef.spec(new Script()));
         var puppet = sim.system().actor("puppet", bounded(script, capacity, whenFull));

@@ -1,2 +1,2 @@
-/** Mailboxes with a bound. */
+/** Tests of bounded mailboxes. */
 package dev.casty.tests.mailboxes;

@@ -48,26 +48,26 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Every public method of every public type, given null for each of its parameters in turn, and every method of a context,
- * called on the wrong thread. The methods are found by reflection: a new one is tested as soon as it exists, and a new
- * type fails the test until it is listed here.
+ * Calls every public method of every public type with null for each parameter in turn, and every context method from
+ * the wrong thread. Methods are found by reflection, so a new method is tested automatically and a new type fails the
+ * test until it is listed here.
  */
 class PublicMethodsTest {
-    /** Types without a method that takes anything, and why they are left out. */
+    /** Types that are skipped because they have no methods with parameters to check. */
     private static final Set<Class<?>> WITHOUT_METHODS = Set.of(
             Behavior.class, // a marker
             Request.class, // a marker
-            Provider.class, // the program's own
+            Provider.class, // implemented by the application
             Scope.class, // a marker
-            Cancellable.class, // takes nothing
-            Health.class, // takes nothing; its constructor takes a list
-            Health.Reason.class, // takes nothing but in its constructor
+            Cancellable.class, // no parameters
+            Health.class, // only its constructor has a parameter
+            Health.Reason.class, // only its constructor has parameters
             Directive.class, // constants
-            Mailbox.Unbounded.class, // takes nothing
-            Mailbox.Bounded.class, // takes nothing; its constructor is tested with Mailbox
+            Mailbox.Unbounded.class, // no parameters
+            Mailbox.Bounded.class, // its constructor is tested with Mailbox
             Mailbox.WhenFull.class); // constants
 
-    /** Where null is a good argument. */
+    /** Methods that accept null. */
     private static final Set<String> NULL_IS_GOOD = Set.of(
             "ActorContext.reply(Object)", // null is a reply
             "ReplyTo.send(Object)", // null is a reply
@@ -76,7 +76,7 @@ class PublicMethodsTest {
     /** Methods of a context that any thread may call. */
     private static final Set<String> ANYWHERE = Set.of("self", "system", "clock");
 
-    /** The generated classes stand for all generated classes. */
+    /** These generated classes represent all others. */
     private static final List<Class<?>> GENERATED = List.of(PuppetRef.class, PuppetContext.class);
 
     @Test
@@ -88,7 +88,7 @@ class PublicMethodsTest {
     }
 
     @Test
-    void nullIsRefusedByName() {
+    void nullArgumentsAreRejectedByName() {
         Simulation.run(1, sim -> {
             var helper = sim.system().actor("helper", PuppetRef.spec(new Script()));
             var replyTo = new AtomicReference<ReplyTo<String>>();
@@ -97,7 +97,7 @@ class PublicMethodsTest {
             var puppet = sim.system().actor("puppet", PuppetRef.spec(new Script()));
             var samples = new Samples(helper);
             var findings = new ArrayList<String>();
-            // In a handler, because a context works nowhere else.
+            // Run in a handler, because a context only works there.
             puppet.ask(new Puppet.Act(ctx -> receivers(ctx, helper, replyTo.get())
                     .forEach((type, receiver) ->
                             methodsOf(type).forEach(method -> tryNulls(type, receiver, method, samples, findings)))));
@@ -129,7 +129,7 @@ class PublicMethodsTest {
     }
 
     @Test
-    void aContextDoesNotWorkInAnotherActorsHandlerEither() {
+    void aContextDoesNotWorkInAnotherActorsHandler() {
         Simulation.run(1, sim -> {
             var puppet = sim.system().actor("puppet", PuppetRef.spec(new Script()));
             var other = sim.system().actor("other", PuppetRef.spec(new Script()));
@@ -147,7 +147,7 @@ class PublicMethodsTest {
         });
     }
 
-    /** On what each type's methods are called; null for types with static methods only. */
+    /** Returns an instance of each type to call methods on, or null for types with only static methods. */
     private static Map<Class<?>, Object> receivers(PuppetContext ctx, PuppetRef ref, ReplyTo<String> replyTo) {
         var receivers = new LinkedHashMap<Class<?>, Object>();
         receivers.put(ActorSystem.class, ctx == null ? null : ctx.system());
@@ -178,13 +178,13 @@ class PublicMethodsTest {
             }
         }
         types.removeIf(type -> !Modifier.isPublic(type.getModifiers()) || Throwable.class.isAssignableFrom(type));
-        // Made by the runtime, for reading.
+        // These types are created by the runtime and only read by applications.
         types.removeIf(SystemEvent.class::isAssignableFrom);
         assertThat(types).contains(ActorSystem.class, ActorSystem.Builder.class);
         return types;
     }
 
-    /** The names of all classes in the package, found where its classes lie, in a folder or a jar. */
+    /** Lists the classes in the package, from either a directory or a jar. */
     private static List<String> namesOfClasses() {
         try {
             var home = Path.of(ActorSystem.class
@@ -212,14 +212,14 @@ class PublicMethodsTest {
         }
     }
 
-    /** The public methods that are the type's own, or a generated class's and its base's. */
+    /** Returns the type's declared public methods, plus the inherited ones for a generated class. */
     private static List<Method> methodsOf(Class<?> type) {
         return Arrays.stream(GENERATED.contains(type) ? type.getMethods() : type.getDeclaredMethods())
                 .filter(method ->
                         Modifier.isPublic(method.getModifiers()) && !method.isBridge() && !method.isSynthetic())
                 .filter(method -> !method.getDeclaringClass().equals(Object.class))
                 .filter(method -> !Set.of("equals", "hashCode", "toString").contains(method.getName()))
-                // What the runtime calls on a generated class.
+                // Skip the methods that only the runtime calls.
                 .filter(method -> !method.getName().contains("Untyped")
                         && !method.getName().equals("takes")
                         && !(GENERATED.contains(type) && Modifier.isStatic(method.getModifiers())))

@@ -34,7 +34,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
-/** A good argument for every parameter in the public API. A new type of parameter needs a line here. */
+/** Provides a valid argument for every parameter in the public API. Each new parameter type needs an entry here. */
 final class Samples {
     static final Provider PROVIDER = requirement -> "sample";
     static final Requirement<String> REQUIREMENT = new Requirement<>("Sample", "text", String.class, "", false);
@@ -105,7 +105,7 @@ final class Samples {
         byType.put(type, sample);
     }
 
-    /** Good arguments for this method. */
+    /** Returns valid arguments for this method. */
     Object[] argumentsOf(Method method) {
         var parameters = method.getParameters();
         var arguments = new Object[parameters.length];

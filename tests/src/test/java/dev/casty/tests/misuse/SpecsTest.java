@@ -15,9 +15,9 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/** What can be asked of builders and specs, and what can't. */
+/** Tests the validation in builders and specs. */
 class SpecsTest {
-    /** Would like to survive. */
+    /** A minimal durable actor. */
     @Actor
     @Durable
     static final class Lasting {
@@ -32,7 +32,7 @@ class SpecsTest {
     }
 
     @Test
-    void aDurableActorSaysThatItNeedsAJournal() {
+    void aDurableActorReportsThatItNeedsAJournal() {
         try (var system = ActorSystem.create()) {
             var child = new AtomicReference<Throwable>();
             system.actor("parent", PuppetRef.spec(new Script()))
@@ -55,14 +55,14 @@ class SpecsTest {
     }
 
     @Test
-    void whatIsNotDurableDoesNotBecomeSoAtSpawn() {
+    void aSpecCannotMakeAnActorDurable() {
         assertThatThrownBy(() -> PuppetRef.spec(new Script()).durable(true))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("Puppet is not @Durable");
     }
 
     @Test
-    void aSpecIsACopyWithAChange() {
+    void changingASpecReturnsACopy() {
         var spec = PuppetRef.spec(new Script());
         var changed = spec.stashCapacity(3);
         assertThat(spec.stashCapacity()).isEqualTo(10_000);
@@ -71,7 +71,7 @@ class SpecsTest {
     }
 
     @Test
-    void aBuilderTakesOnlyNamesAndTimesThatMakeSense() {
+    void theBuilderRejectsInvalidNamesAndTimeouts() {
         assertThatThrownBy(() -> ActorSystem.builder().name("  "))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("blank");

@@ -1,2 +1,2 @@
-/** What happens to those who call the API wrongly. */
+/** Tests of how the API responds to misuse. */
 package dev.casty.tests.misuse;

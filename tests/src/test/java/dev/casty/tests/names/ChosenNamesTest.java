@@ -14,13 +14,13 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Names that the runtime chooses: when somebody first asks for one, on whatever thread that is. */
+/** Tests generated actor names, which are assigned lazily by the first thread that asks for one. */
 class ChosenNamesTest {
     private static final int ACTORS = 2_000;
     private static final int THREADS = 4;
 
     @Test
-    void aChosenNameIsANumberAndStaysWhatItIs() {
+    void aGeneratedNameIsANumberAndNeverChanges() {
         try (var system = PatientSystem.create()) {
             var puppet = system.actor(PuppetRef.spec(new Script()));
 
@@ -37,7 +37,7 @@ class ChosenNamesTest {
     }
 
     @Test
-    void allThreadsThatAskAtOnceGetTheSamePathAndNoTwoActorsHaveOne() throws Exception {
+    void concurrentThreadsSeeTheSameUniquePathForEachActor() throws Exception {
         try (var system = PatientSystem.create()) {
             var puppets = new ArrayList<PuppetRef>();
             for (int i = 0; i < ACTORS; i++) {
@@ -52,7 +52,7 @@ class ChosenNamesTest {
     }
 
     @Test
-    void theSameHoldsForChildren() throws Exception {
+    void concurrentThreadsSeeTheSameUniquePathForEachChild() throws Exception {
         try (var system = PatientSystem.create()) {
             var children = new ArrayList<PuppetRef>();
             system.actor("parent", PuppetRef.spec(new Script())).ask(new Puppet.Act(ctx -> {

@@ -3,7 +3,7 @@ package dev.casty.tests.names;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 
-/** Leaves when told, and says how often it has been greeted. */
+/** Counts its greetings, and stops on request. */
 @Actor
 final class Guest {
     record Greet() {}

@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Names, paths, and which ref means whom. */
+/** Tests actor names, paths and the identity of refs. */
 class NamesTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
 
@@ -37,7 +37,7 @@ class NamesTest {
     }
 
     @Test
-    void manyThreadsThatAskForOneNameGetOneActor() throws InterruptedException {
+    void concurrentSpawnsOfOneNameCreateOneActor() throws InterruptedException {
         try (var system = PatientSystem.create()) {
             var refs = ConcurrentHashMap.newKeySet();
             var script = new Script();
@@ -62,7 +62,7 @@ class NamesTest {
     }
 
     @Test
-    void anotherClassUnderTheNameIsRefused() {
+    void anotherClassUnderTheSameNameIsRejected() {
         Simulations.forEachSeed(sim -> {
             sim.system().actor("puppet", PuppetRef.spec(new Script()));
             assertThatThrownBy(() -> sim.system().actor("puppet", GuardianRef.spec(new Script())))
@@ -80,7 +80,7 @@ class NamesTest {
     }
 
     @Test
-    void namesThatWouldNotStandInAPathAreRefused() {
+    void namesThatAreInvalidInAPathAreRejected() {
         Simulations.forEachSeed(sim -> {
             for (var bad : List.of("", "/", "a/b", "$1", "$", "x".repeat(256))) {
                 assertThatThrownBy(() -> sim.system().actor(bad, PuppetRef.spec(new Script())))
@@ -98,7 +98,7 @@ class NamesTest {
     }
 
     @Test
-    void aNameWithHalfACharacterIsRefused() {
+    void aNameWithAnUnpairedSurrogateIsRejected() {
         Simulations.forEachSeed(sim -> {
             var smile = "\uD83D\uDE00";
             for (var half : List.of(smile.substring(0, 1), "ada " + smile.substring(1))) {
@@ -112,7 +112,7 @@ class NamesTest {
     }
 
     @Test
-    void theRuntimeChoosesNamesThatNobodyElseHas() {
+    void generatedNamesAreUnique() {
         Simulations.forEachSeed(sim -> {
             var paths = new HashSet<String>();
             for (int i = 0; i < 100; i++) {
@@ -128,7 +128,7 @@ class NamesTest {
     }
 
     @Test
-    void aPathNamesTheParentsToo() {
+    void aPathIncludesTheParents() {
         Simulations.forEachSeed(sim -> {
             Object path = sim.system()
                     .actor("cart", PuppetRef.spec(new Script()))
@@ -139,7 +139,7 @@ class NamesTest {
     }
 
     @Test
-    void aChildsNameIsItsParentsOwnAffair() {
+    void aChildsNameIsScopedToItsParent() {
         Simulations.forEachSeed(sim -> {
             var top = sim.system().actor("child", PuppetRef.spec(new Script()));
             Object child = sim.system()
@@ -150,7 +150,7 @@ class NamesTest {
     }
 
     @Test
-    void aNameIsFreeAsSoonAsItsActorIsToldToStop() {
+    void aNameIsFreeAsSoonAsAStopIsRequested() {
         Simulations.forEachSeed(sim -> {
             var script = new Script();
             var first = sim.system().actor("puppet", PuppetRef.spec(script));
@@ -165,7 +165,7 @@ class NamesTest {
     }
 
     @Test
-    void theSameHoldsForAChild() {
+    void aChildsNameIsFreeAsSoonAsAStopIsRequested() {
         Simulations.forEachSeed(sim -> {
             var script = new Script();
             sim.system().actor("parent", PuppetRef.spec(new Script())).ask(new Puppet.Act(ctx -> {
@@ -194,7 +194,7 @@ class NamesTest {
     }
 
     @Test
-    void aSuccessorWaitsForTheEndOfItsPredecessor() {
+    void aSuccessorWaitsUntilItsPredecessorHasStopped() {
         Simulations.forEachSeed(sim -> {
             var script = new Script();
             var third = sim.system().actor("third", PuppetRef.spec(new Script()));
@@ -231,7 +231,7 @@ class NamesTest {
             }
             last.ask(new Puppet.Note("last"));
             assertThat(script.log()).last().isEqualTo("last");
-            // Never two at a time: each start is followed by its own stop.
+            // Instances never overlap: each start is followed by its own stop.
             var log = script.log();
             for (int i = 0; i + 1 < log.size() - 1; i += 2) {
                 assertThat(log.get(i).replace("start", "stop")).isEqualTo(log.get(i + 1));

@@ -1,2 +1,2 @@
-/** Names, paths and identities. */
+/** Tests of actor names, paths and identity. */
 package dev.casty.tests.names;

@@ -14,12 +14,14 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** Messages in order, one at a time, each seeing what the one before did. */
+/**
+ * Checks that messages are handled in order and one at a time, and that each handler sees the previous one's writes.
+ */
 class OrderTest {
     private static final int SENDERS = 4;
     private static final int MESSAGES = 20_000;
 
-    /** State without any protection: only the actor's own order keeps it whole. */
+    /** Unsynchronized state, which only the actor's sequential execution keeps consistent. */
     private static final class Unprotected {
         final int[] last = new int[SENDERS];
         final List<String> wrong = new ArrayList<>();
@@ -105,7 +107,7 @@ class OrderTest {
     }
 
     @Test
-    void everyOrderOfTurnsKeepsTheOrderOfEachSender() {
+    void everyScheduleKeepsTheOrderOfEachSender() {
         Seeds.forEach(Depth.scaled(200), seed -> {
             Simulation.run(seed, sim -> {
                 var state = new Unprotected();
@@ -132,7 +134,7 @@ class OrderTest {
     }
 
     @Test
-    void anAskSeesWhatItsSenderSentBefore() {
+    void anAskSeesTheEffectsOfEarlierSendsFromTheSameThread() {
         try (var system = PatientSystem.create()) {
             var count = new AtomicInteger();
             var puppet = system.actor("puppet", PuppetRef.spec(new Script()));

@@ -1,2 +1,2 @@
-/** The order of messages, and what one handler sees of another. */
+/** Tests of message ordering, and of memory visibility between handlers. */
 package dev.casty.tests.order;

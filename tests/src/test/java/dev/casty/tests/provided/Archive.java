@@ -6,7 +6,7 @@ import dev.casty.annotation.Provided;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Takes something with type arguments, in one of two ways. */
+/** Has two constructors that inject different parameterizations of one generic type. */
 @Actor
 final class Archive {
     record Size() {}

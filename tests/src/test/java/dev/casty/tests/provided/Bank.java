@@ -1,6 +1,6 @@
 package dev.casty.tests.provided;
 
-/** What each process has of its own. */
+/** A dependency that each process provides separately. */
 @FunctionalInterface
 interface Bank {
     String name();

@@ -6,7 +6,7 @@ import dev.casty.annotation.Provided;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Takes what there is, and does without what there is not. */
+/** Injects named, optional and nullable dependencies. */
 @Actor
 final class Chooser {
     record Describe() {}

@@ -14,7 +14,7 @@ class ProvidedInClustersTest {
     private static final Duration FAILOVER = Duration.ofMinutes(1);
 
     @Test
-    void anActorThatMovesGetsWhatItsNewNodeProvides() {
+    void aMovedActorGetsTheDependenciesOfItsNewNode() {
         ClusterSimulation.run(1, NODES, cluster -> {
             for (int node = 0; node < NODES; node++) {
                 var name = "bank " + node;
@@ -34,7 +34,7 @@ class ProvidedInClustersTest {
     }
 
     @Test
-    void aNodeThatLacksSomethingSaysSo() {
+    void aNodeReportsAMissingDependency() {
         ClusterSimulation.run(
                 1,
                 NODES,

@@ -22,7 +22,7 @@ class ProvidedTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     @Test
-    void anActorGetsItAgainAfterAFailure() {
+    void dependenciesAreResolvedAgainAfterARestart() {
         var asked = new ArrayList<Requirement<?>>();
         Provider container = requirement -> {
             asked.add(requirement);
@@ -43,7 +43,7 @@ class ProvidedTest {
     }
 
     @Test
-    void theStateComesFromTheJournalAndTheRestFromTheProcess() {
+    void stateComesFromTheJournalAndDependenciesFromTheProcess() {
         var journal = new MemoryJournal();
         Simulation.run(1, journal, sim -> {
             sim.provide(Bank.class, () -> "the old bank");
@@ -53,7 +53,7 @@ class ProvidedTest {
         });
         Simulation.run(2, journal, sim -> {
             sim.provide(Bank.class, () -> "the new bank");
-            // Nobody spawns it: the reminder does, with what the journal knows of its spec.
+            // The reminder reactivates the actor from its stored spec, without a spawn.
             sim.advance(MINUTE.multipliedBy(2));
             var till = sim.system().actor("till", TillRef.spec("Bonn"));
             assertThat(till.ask(new Till.Describe())).isEqualTo("Bonn paid 12 by the new bank");
@@ -61,7 +61,7 @@ class ProvidedTest {
     }
 
     @Test
-    void whatIsMissingIsSaidWhenTheActorIsSpawned() {
+    void aMissingDependencyIsReportedAtSpawn() {
         Simulation.run(1, new MemoryJournal(), sim -> {
             sim.provide(Bank.class, "other", () -> "another bank");
             assertThatThrownBy(() -> sim.system().actor("till", TillRef.spec("Ulm")))
@@ -71,7 +71,7 @@ class ProvidedTest {
     }
 
     @Test
-    void whatIsMissingIsSaidWhenTheSystemStartsIfTheProgramUsesAllActors() {
+    void requireProvidedReportsMissingDependenciesAtStartup() {
         var builder = ActorSystem.builder().provide(Bank.class, () -> "bank").requireProvided();
         assertThatThrownBy(builder::build)
                 .isInstanceOf(IllegalStateException.class)
@@ -81,7 +81,7 @@ class ProvidedTest {
     }
 
     @Test
-    void anActorDoesWithoutWhatMayBeMissing() {
+    void optionalDependenciesMayBeMissing() {
         Simulation.run(1, sim -> {
             sim.provide(Bank.class, "main", () -> "main").provide(int.class, "limit", 7);
             assertThat(sim.system().actor(ChooserRef.spec()).ask(new Chooser.Describe()))
@@ -93,7 +93,7 @@ class ProvidedTest {
     }
 
     @Test
-    void aProviderSeesTypeArgumentsAsReflectionDoes() {
+    void aProviderSeesTheSameGenericTypeAsReflection() {
         Provider container = requirement -> {
             var type = (ParameterizedType) requirement.type();
             assertThat(type).isEqualTo(typeOfField("texts"));
@@ -116,7 +116,7 @@ class ProvidedTest {
     }
 
     @Test
-    void oneValueIsNotTakenForTwoTypesWithOneClass() {
+    void oneValueCannotSatisfyTwoParameterizationsOfAClass() {
         try (var system = ActorSystem.builder().provide(Supplier.class, () -> 3).build()) {
             assertThat(system.actor(ArchiveRef.spec(1)).ask(new Archive.Size())).isEqualTo(4);
             assertThatThrownBy(() -> system.actor(ArchiveRef.spec()))
@@ -126,7 +126,7 @@ class ProvidedTest {
     }
 
     @Test
-    void aValueOfAnotherTypeIsRefusedByName() {
+    void aValueOfTheWrongTypeIsRejectedAndItsTypeIsNamed() {
         var builder = ActorSystem.builder();
         @SuppressWarnings({"unchecked", "rawtypes"})
         Class<Object> bank = (Class) Bank.class;

@@ -6,7 +6,7 @@ import dev.casty.annotation.On;
 import dev.casty.annotation.Provided;
 import java.time.Duration;
 
-/** Knows its bank, and keeps what it has paid. */
+/** A durable actor with an injected bank and a stored total. */
 @Actor
 @Durable
 final class Till {

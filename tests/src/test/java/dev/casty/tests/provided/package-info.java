@@ -1,4 +1,4 @@
-/** What the process gives to constructors: who gets it, when, and what is said when it is missing. */
+/** Tests of dependency injection: when constructors receive provided values, and how missing ones are reported. */
 @NullMarked
 package dev.casty.tests.provided;
 

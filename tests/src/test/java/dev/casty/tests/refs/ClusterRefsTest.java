@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A ref of a clustered actor means whoever has the name, wherever the ref comes from. */
+/** Checks that the ref of a clustered actor identifies it by name, regardless of where the ref was obtained. */
 class ClusterRefsTest {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
@@ -22,7 +22,7 @@ class ClusterRefsTest {
             ClusterScope.singleton());
 
     @Test
-    void anActorsOwnRefEqualsThatOfEverybodyElse() {
+    void anActorsOwnRefEqualsTheRefsOfOtherNodes() {
         ClusterSimulation.run(1, 2, cluster -> {
             for (var scope : SCOPES) {
                 var spec = MirrorRef.spec().scope(scope);
@@ -37,7 +37,7 @@ class ClusterRefsTest {
     }
 
     @Test
-    void whoSubscribesWithItsOwnRefIsDroppedByAnyOther() {
+    void aStoredSelfRefCanBeRemovedWithARefFromAnyNode() {
         ClusterSimulation.run(1, 2, cluster -> {
             var spec = MirrorRef.spec().scope(ClusterScope.cluster());
             for (var node : nodes(cluster)) {

@@ -5,7 +5,7 @@ import dev.casty.annotation.On;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Hears, and so does its child of the name "inner". */
+/** Records the messages it receives, and can spawn a child named "inner". */
 @Actor
 final class Ear {
     record Heard(String text) {}

@@ -2,6 +2,6 @@ package dev.casty.tests.refs;
 
 import dev.casty.annotation.Union;
 
-/** A union of one. */
+/** A union with a single member. */
 @Union(Ear.class)
 interface Ears {}

@@ -6,7 +6,7 @@ import dev.casty.annotation.On;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Says who it is, and remembers whom it was shown. */
+/** Returns its own ref, and stores the refs that it is shown. */
 @Actor
 @Durable
 final class Mirror {

@@ -6,7 +6,7 @@ import dev.casty.annotation.On;
 import dev.casty.annotation.OnStart;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the ref of its child, which is one of its kind, and asks it. */
+/** Stores the ref of a child of its own class, and asks that child. */
 @Actor
 @Durable
 final class Nest {

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** A ref in the state of a durable actor means its actor, whatever system opens the journal, at whatever address. */
+/** Checks that a stored ref still reaches its actor when another system opens the journal at another address. */
 class RefsAcrossSystemsTest {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
@@ -24,7 +24,7 @@ class RefsAcrossSystemsTest {
         return PatientSystem.builder().journal(journal).build();
     }
 
-    /** Each time at another port. */
+    /** Starts a node on a new port. */
     private ClusterSystem node() {
         return ClusterSystem.start(PatientCluster.config().journal(journal).build());
     }
@@ -59,17 +59,17 @@ class RefsAcrossSystemsTest {
     }
 
     @Test
-    void ofASystemThatWasAlone() {
+    void refsStoredByAStandaloneSystemWorkInACluster() {
         worksIn(List.of(this::alone, this::node, this::node));
     }
 
     @Test
-    void ofANodeThatComesBackElsewhere() {
+    void refsSurviveARestartAtAnotherAddress() {
         worksIn(List.of(this::node, this::node, this::node));
     }
 
     @Test
-    void ofANodeThatIsAloneFromThenOn() {
+    void refsStoredByANodeWorkInAStandaloneSystem() {
         worksIn(List.of(this::node, this::alone));
     }
 }

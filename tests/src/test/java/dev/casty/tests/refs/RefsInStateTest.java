@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.Test;
 
-/** Refs that a durable actor keeps mean, after a restart of the system, whoever has their paths then. */
+/** Checks that after a system restart, a stored ref resolves to the actor that currently has its path. */
 class RefsInStateTest {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
@@ -37,7 +37,7 @@ class RefsInStateTest {
     }
 
     @Test
-    void refsOfAllKindsMeanTheSamePathsAfterARestart() {
+    void refsOfAllKindsResolveToTheSamePathsAfterARestart() {
         try (var system = system()) {
             var ear = system.actor("ear", EarRef.spec());
             var contacts = system.actor("contacts", ContactsRef.spec());
@@ -57,7 +57,7 @@ class RefsInStateTest {
     }
 
     @Test
-    void aParentAsksTheChildWhoseRefItHasKept() {
+    void aParentCanAskAChildThroughAStoredRef() {
         for (int run = 0; run < 2; run++) {
             try (var system = system()) {
                 assertThat(system.actor("nest", NestRef.spec()).ask(new Nest.Depth(3)))
@@ -67,7 +67,7 @@ class RefsInStateTest {
     }
 
     @Test
-    void whereNobodyHasThePathAnyMoreThereIsADeadLetter() {
+    void aMessageToAPathWithoutAnActorIsADeadLetter() {
         try (var system = system()) {
             var ear = system.actor("ear", EarRef.spec());
             system.actor("contacts", ContactsRef.spec()).ask(new Contacts.Keep("ear", ear));
@@ -83,7 +83,7 @@ class RefsInStateTest {
     }
 
     @Test
-    void anActorAndTheNextOneAtItsPathAreOneInASetAfterARestart() {
+    void refsToSuccessiveActorsAtOnePathCollapseInASetAfterARestart() {
         try (var system = system()) {
             var contacts = system.actor("contacts", ContactsRef.spec());
             for (int howMuch = 1; howMuch <= 2; howMuch++) {
@@ -99,7 +99,7 @@ class RefsInStateTest {
     }
 
     @Test
-    void anActorFindsInItsStateWhoSpeaksToItAfterARestart() {
+    void aStoredRefEqualsALiveRefAfterARestart() {
         try (var system = system()) {
             var ear = system.actor("ear", EarRef.spec());
             system.actor("contacts", ContactsRef.spec()).ask(new Contacts.Like(ear, 1));
@@ -112,7 +112,7 @@ class RefsInStateTest {
     }
 
     @Test
-    void whoIsKnownFromAStateCanBeWatchedAndStopped() {
+    void anActorCanBeWatchedAndStoppedThroughAStoredRef() {
         Simulation.run(1, journal, sim -> {
             var ear = sim.system().actor("ear", EarRef.spec());
             var contacts = sim.system().actor("contacts", ContactsRef.spec());
@@ -138,7 +138,7 @@ class RefsInStateTest {
     }
 
     @Test
-    void aParentCanStopTheChildThatItKnowsFromAState() {
+    void aParentCanStopAChildThroughAStoredRef() {
         Simulation.run(1, journal, sim -> {
             var inner = sim.system().actor("ear", EarRef.spec()).ask(new Ear.Inner());
             sim.system().actor("contacts", ContactsRef.spec()).ask(new Contacts.Keep("inner", inner));
@@ -160,7 +160,7 @@ class RefsInStateTest {
     }
 
     @Test
-    void aChildWithoutRoomDoesNotHoldUpItsParent() {
+    void aChildsFullMailboxDoesNotBlockItsParent() {
         Simulation.run(1, journal, sim -> {
             var inner = sim.system().actor("ear", EarRef.spec()).ask(new Ear.Inner());
             for (var name : List.of("one", "two", "three")) {
@@ -202,7 +202,7 @@ class RefsInStateTest {
     }
 
     @Test
-    void norDoesOneWhoseSendersWaitForRoom() {
+    void aChildWithBlockedSendersDoesNotBlockItsParent() {
         Simulation.run(1, journal, sim -> {
             var script = new Script();
             var small = PuppetRef.spec(script).mailbox(Mailbox.bounded(1, Mailbox.WhenFull.BLOCK));
@@ -224,7 +224,7 @@ class RefsInStateTest {
     }
 
     @Test
-    void norDoesOneForWhomSomethingHasWaitedUntilItWasSpawned() {
+    void aBacklogFromBeforeAChildWasSpawnedDoesNotBlockItsParent() {
         Simulation.run(1, journal, sim -> {
             var script = new Script();
             var small = PuppetRef.spec(script).mailbox(Mailbox.bounded(1, Mailbox.WhenFull.BLOCK));
@@ -251,7 +251,7 @@ class RefsInStateTest {
     }
 
     @Test
-    void aChildIsReachedWhileItsParentIsBusy() {
+    void aChildIsReachableWhileItsParentIsBusy() {
         Simulation.run(1, journal, sim -> {
             var parent = sim.system().actor("parent", PuppetRef.spec(new Script()));
             var spec = PuppetRef.spec(new Script());
@@ -264,7 +264,7 @@ class RefsInStateTest {
     }
 
     @Test
-    void whatSomebodySendsAChildComesInItsOrderWhileItsParentBeginsAgainAndAgain() {
+    void messagesToAChildStayInOrderWhileItsParentKeepsRestarting() {
         Seeds.forEach(Depth.scaled(50), seed -> {
             Simulation.run(seed, new MemoryJournal(), sim -> {
                 var script = new Script();
@@ -298,7 +298,7 @@ class RefsInStateTest {
     }
 
     @Test
-    void theNextActorAtAPathIsWatchedBesideTheOneThatWasKnownFromAState() {
+    void aSuccessorIsWatchedSeparatelyFromTheActorBehindAStoredRef() {
         Simulation.run(1, journal, sim -> {
             var inner = sim.system().actor("ear", EarRef.spec()).ask(new Ear.Inner());
             sim.system().actor("contacts", ContactsRef.spec()).ask(new Contacts.Keep("inner", inner));
@@ -322,7 +322,7 @@ class RefsInStateTest {
     }
 
     @Test
-    void aCircleOfActorsThatKnowEachOtherFromStatesIsFound() {
+    void anAskCycleThroughStoredRefsIsDetected() {
         Simulation.run(1, journal, sim -> {
             var one = sim.system().actor("one", PuppetRef.spec(new Script()));
             var other = sim.system().actor("other", PuppetRef.spec(new Script()));
@@ -337,7 +337,7 @@ class RefsInStateTest {
     }
 
     @Test
-    void anAskerOutlivesARestartOfWhoKeepsIt() {
+    void aStoredReplyToSurvivesARestartOfItsActor() {
         try (var system = system()) {
             var contacts = system.actor("contacts", ContactsRef.spec());
             var told = contacts.askAsync(new Contacts.Wait());
@@ -349,7 +349,7 @@ class RefsInStateTest {
     }
 
     @Test
-    void soDoesAnActorWithoutAName() {
+    void aStoredRefToAnUnnamedActorSurvivesAnActorRestartOnly() {
         try (var system = system()) {
             var contacts = system.actor("contacts", ContactsRef.spec());
             var ear = system.actor(EarRef.spec());
@@ -372,7 +372,7 @@ class RefsInStateTest {
     }
 
     @Test
-    void anAskerDoesNotOutliveItsSystem() {
+    void aStoredReplyToDoesNotOutliveItsSystem() {
         try (var system = system()) {
             var contacts = system.actor("contacts", ContactsRef.spec());
             var unused = contacts.askAsync(new Contacts.Wait());

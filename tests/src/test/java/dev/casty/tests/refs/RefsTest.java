@@ -21,13 +21,13 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
-/** Refs narrowed to one message, and several refs as one. */
+/** Tests refs that are narrowed to one message type, and unions of refs. */
 class RefsTest {
     private final List<Object> onBoard = new CopyOnWriteArrayList<>();
     private final List<Object> round = new CopyOnWriteArrayList<>();
 
     @Test
-    void aRefNarrowsToEveryTypeOfWhichItTakesAll() {
+    void aRefNarrowsToAnyTypeThatItFullyAccepts() {
         run((sim, board, rounds) -> {
             board.as(Shape.class).send(new Square(1));
             board.as(Round.class).send(new Circle(2));
@@ -38,7 +38,7 @@ class RefsTest {
     }
 
     @Test
-    void aTypeThatItTakesOnlyInPartIsRefused() {
+    void narrowingToAPartiallyAcceptedTypeIsRejected() {
         run((sim, board, rounds) -> {
             for (var type : List.<Class<?>>of(Shape.class, Square.class, Area.class, Object.class, String.class)) {
                 assertThatThrownBy(() -> rounds.as(type))
@@ -60,7 +60,7 @@ class RefsTest {
     }
 
     @Test
-    void aRecipientInAMessageSaysWhereTheAnswerGoes() {
+    void aRecipientInAMessageReceivesTheResponse() {
         run((sim, board, rounds) -> {
             sim.system().actor("teller", Shapes_TellerRef.spec()).ask(new TellMe(board.as(Shape.class)));
             sim.runUntilIdle();
@@ -69,7 +69,7 @@ class RefsTest {
     }
 
     @Test
-    void eachMessageGoesToTheFirstMemberThatTakesIt() {
+    void eachMessageGoesToTheFirstMemberThatAcceptsIt() {
         run((sim, board, rounds) -> {
             var union = rounds.or(board);
             union.send(new Circle(1));
@@ -86,7 +86,7 @@ class RefsTest {
     }
 
     @Test
-    void whatNobodyTakesIsRefusedByName() {
+    void aMessageThatNoMemberAcceptsIsRejectedByName() {
         run((sim, board, rounds) -> {
             var union = rounds.or(board);
             for (Runnable attempt : List.<Runnable>of(
@@ -119,7 +119,7 @@ class RefsTest {
     }
 
     @Test
-    void aStoppedMemberStillTakesItsMessages() {
+    void messagesAreStillRoutedToAStoppedMember() {
         run((sim, board, rounds) -> {
             sim.system().stop(rounds);
             sim.runUntilIdle();

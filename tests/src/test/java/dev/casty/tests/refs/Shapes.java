@@ -6,7 +6,7 @@ import dev.casty.annotation.On;
 import dev.casty.annotation.Union;
 import java.util.List;
 
-/** Actors whose messages overlap in all the ways in which unions and narrowed refs can see them. */
+/** Actors whose message types overlap in every way that matters for unions and narrowed refs. */
 final class Shapes {
     sealed interface Shape permits Round, Square {}
 
@@ -22,10 +22,10 @@ final class Shapes {
 
     record Reset() {}
 
-    /** Whom to tell, by way of a narrowed ref in a message. */
+    /** Carries a narrowed ref to send the response to. */
     record TellMe(Recipient<Shape> recipient) {}
 
-    /** Takes every shape. */
+    /** Accepts every shape. */
     @Actor
     static final class Board {
         final List<Object> seen;
@@ -45,7 +45,7 @@ final class Shapes {
         }
     }
 
-    /** Takes round ones only. */
+    /** Accepts only round shapes. */
     @Actor
     static final class Rounds {
         final List<Object> seen;
@@ -65,7 +65,7 @@ final class Shapes {
         }
     }
 
-    /** Answers by the recipient in the message. */
+    /** Responds to the recipient in the message. */
     @Actor
     static final class Teller {
         @On
@@ -74,15 +74,14 @@ final class Shapes {
         }
     }
 
-    /** Two whose messages don't overlap. */
+    /** A union whose members have disjoint messages. */
     @Union({Board.class, Teller.class})
     interface Everything {}
 
-    /** A union in a union. */
+    /** A nested union. */
     @Union({Everything.class, Counter.class})
     interface More {}
 
-    /** Counts. */
     @Actor
     static final class Counter {
         record Count() {}

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.TreeSet;
 
-/** Of several people, who may be cut off from each other. */
+/** A mergeable list of reminders that can be edited on both sides of a partition. */
 @Actor
 @Durable
 final class Agenda implements Mergeable<Agenda> {

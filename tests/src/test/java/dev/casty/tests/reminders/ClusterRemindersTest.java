@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Reminders of clustered actors come wherever the actor lives then. Nobody sends them anything. */
+/** Checks that a clustered actor's reminders fire on its current owner, without a message to reactivate it. */
 class ClusterRemindersTest {
     private static final int NODES = 3;
     private static final Duration LEASE = ClusterConfig.lan().build().lease();
@@ -28,7 +28,7 @@ class ClusterRemindersTest {
         Diary.CAME.clear();
     }
 
-    /** Those that go on without one of their nodes. */
+    /** The scopes whose actors survive the loss of a node. */
     static Stream<Scope> replicated() {
         return Stream.of(
                 ClusterScope.replicas(NODES),
@@ -48,7 +48,7 @@ class ClusterRemindersTest {
 
     @ParameterizedTest
     @MethodSource("replicated")
-    void aReminderComesAfterTheNodeOfItsActorHasDied(Scope scope) {
+    void aReminderFiresAfterItsNodeHasDied(Scope scope) {
         for (int killed = 0; killed < NODES; killed++) {
             int dead = killed;
             Diary.CAME.clear();
@@ -65,7 +65,7 @@ class ClusterRemindersTest {
     }
 
     @Test
-    void aReminderComesAfterTheNodeOfItsActorHasDiedWhereAllShareAJournal() {
+    void aReminderInASharedJournalFiresAfterItsNodeHasDied() {
         for (int killed = 0; killed < NODES; killed++) {
             int dead = killed;
             Diary.CAME.clear();
@@ -83,7 +83,7 @@ class ClusterRemindersTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 300, 600})
-    void remindersComeAfterASharedJournalHasStoppedWhileShardsMoved(int millisAfterTheJoin) {
+    void remindersFireAfterASharedJournalOutageDuringShardHandover(int millisAfterTheJoin) {
         int diaries = 40;
         ClusterSimulation.runWithSharedJournal(1, NODES, simulation -> {
             var spec = DiaryRef.spec("Ada").scope(ClusterScope.cluster());
@@ -96,7 +96,7 @@ class ClusterRemindersTest {
             simulation.stopJournal(true);
             simulation.advance(Duration.ofSeconds(30));
             simulation.stopJournal(false);
-            // Ten until the former owner is asked, and two for leases to begin and shards to move.
+            // Ten leases until the previous owner is asked, and two for leases to start and shards to move.
             simulation.advance(LEASE.multipliedBy(12));
             assertThat(Diary.CAME).hasSize(diaries);
         });
@@ -104,7 +104,7 @@ class ClusterRemindersTest {
 
     @ParameterizedTest
     @MethodSource("all")
-    void aReminderComesAfterTheWholeClusterHasBegunAgain(Scope scope) {
+    void aReminderFiresAfterAFullClusterRestart(Scope scope) {
         ClusterSimulation.run(1, NODES, simulation -> {
             ada(simulation, 0, scope).ask(new Later("tea", Duration.ofMinutes(1), "tea"));
             simulation.advance(Duration.ofSeconds(20));
@@ -122,7 +122,7 @@ class ClusterRemindersTest {
     }
 
     @Test
-    void whatBothSidesOfAPartitionHavePlannedComes() {
+    void remindersSetOnBothSidesOfAPartitionFire() {
         ClusterSimulation.run(1, NODES, simulation -> {
             agenda(simulation, 0).ask(new Agenda.Plan("tea", Duration.ofMinutes(10)));
             agenda(simulation, 0).ask(new Agenda.Plan("walk", Duration.ofMinutes(10)));
@@ -139,7 +139,7 @@ class ClusterRemindersTest {
     }
 
     @Test
-    void aReminderOfAnActorOfOneNodeComesThere() {
+    void aLocalActorsReminderFiresAfterItsNodeRestarts() {
         ClusterSimulation.run(1, NODES, simulation -> {
             simulation.node(0).actor("ada", DiaryRef.spec("Ada")).ask(new Later("tea", Duration.ofMinutes(1), "tea"));
             simulation.kill(0);

@@ -11,20 +11,19 @@ import dev.casty.journal.Stored;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** A journal whose process dies with one of its entries: nobody is told whether that was written. */
+/** A journal that simulates a process crash at a given entry. The caller can't tell whether that entry was written. */
 public final class CrashingJournal implements Journal {
     private final MemoryJournal disk;
     private int entriesLeft;
     private final boolean isLastWritten;
 
-    /** Of a process that dies with this entry, counted from 1. */
+    /** Creates a journal that crashes at entry number {@code entriesLeft}, counting from 1. */
     public CrashingJournal(MemoryJournal disk, int entriesLeft, boolean isLastWritten) {
         this.disk = disk;
         this.entriesLeft = entriesLeft;
         this.isLastWritten = isLastWritten;
     }
 
-    /** Whether it has died. */
     public boolean hasCrashed() {
         return entriesLeft <= 0;
     }
@@ -37,12 +36,12 @@ public final class CrashingJournal implements Journal {
     private static final class Untold implements Receipt {
         @Override
         public void safe() {
-            // Whoever waits for it is gone.
+            // The process has crashed, so there is no caller to notify.
         }
 
         @Override
         public void failed(JournalException cause) {
-            // Whoever waits for it is gone.
+            // The process has crashed, so there is no caller to notify.
         }
     }
 

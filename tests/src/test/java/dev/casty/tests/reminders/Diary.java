@@ -8,20 +8,20 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Does what it is told later. */
+/** Sets reminders on request, and records a note when one fires. */
 @Actor
 @Durable
 class Diary {
     sealed interface Command {}
 
-    /** Be reminded of a text; one that begins with "fail" makes the handler fail afterwards. */
+    /** Sets a reminder. If the text starts with "fail", the handler then fails. */
     record Later(String name, Duration delay, String text) implements Command {}
 
     record Every(String name, Duration interval, String text) implements Command {}
 
     record Cancel(String name) implements Command {}
 
-    /** What it is reminded of. */
+    /** The reminder's message. */
     record Note(String text) implements Command {}
 
     record Say(String text) implements Command {}
@@ -34,10 +34,10 @@ class Diary {
         private static final long serialVersionUID = 1;
     }
 
-    /** How many times a note makes the handler fail. */
+    /** How many more times the handler fails for a note that starts with "hard". */
     static int failures;
 
-    /** All notes that ever came, also those whose handlers have failed. */
+    /** Every note that has fired, including those whose handler failed. */
     static final List<String> CAME = new ArrayList<>();
 
     private final String owner;

@@ -20,12 +20,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A reminder that falls due while its actor changes its node comes as soon as asks are answered again. All times are virtual. */
+/**
+ * Checks that a reminder that is due while its actor moves fires as soon as the actor answers asks again. All times are
+ * virtual.
+ */
 class PunctualRemindersTest {
     private static final int NODES = 3;
     private static final int DIARIES = 30;
     private static final Duration DUE = Duration.ofSeconds(30);
-    /** From the time of one diary to that of the next. */
+    /** The gap between the due times of consecutive diaries. */
     private static final Duration APART = Duration.ofMillis(20);
 
     private static final Duration SLACK = Duration.ofMillis(300);
@@ -42,24 +45,24 @@ class PunctualRemindersTest {
 
     @ParameterizedTest
     @MethodSource("replicated")
-    void remindersComeWithinTheFailoverOfADeadNode(Scope scope) {
+    void remindersFireWithinTheFailoverTimeOfADeadNode(Scope scope) {
         ClusterSimulation.run(1, NODES, simulation -> check(simulation, scope, each -> each.kill(2)));
     }
 
     @ParameterizedTest
     @MethodSource("replicated")
-    void remindersComeWithinTheFailoverOfAPausedNode(Scope scope) {
+    void remindersFireWithinTheFailoverTimeOfAPausedNode(Scope scope) {
         ClusterSimulation.run(1, NODES, simulation -> check(simulation, scope, each -> each.pause(2, true)));
     }
 
     @ParameterizedTest
     @MethodSource("replicated")
-    void remindersComeWhileANodeLeaves(Scope scope) {
+    void remindersFireWhileANodeLeaves(Scope scope) {
         ClusterSimulation.run(1, NODES, simulation -> check(simulation, scope, each -> each.leave(2)));
     }
 
     @Test
-    void remindersComeWithinTheFailoverWhereAllShareAJournal() {
+    void remindersFireWithinTheFailoverTimeWithASharedJournal() {
         ClusterSimulation.runWithSharedJournal(
                 1, NODES, simulation -> check(simulation, ClusterScope.cluster(), each -> each.kill(2)));
     }

@@ -18,20 +18,23 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Whatever an actor does and wherever its process dies, each reminder takes effect once, or never if the handler that set it has failed. */
+/**
+ * Checks with random workloads and crashes that each reminder takes effect exactly once, or never if the handler that
+ * set it failed.
+ */
 class ReminderSeedsTest {
     private static final int LIVES = 5;
     private static final int STEPS = 12;
 
-    /** What may have become of a reminder. */
+    /** How often a reminder may take effect. */
     private enum Expected {
         ONCE,
         NEVER,
-        /** Its process has died before it said whether it was set, or cancelled. */
+        /** The process crashed before it acknowledged setting or cancelling the reminder. */
         ONCE_OR_NEVER
     }
 
-    /** What an actor is told from one crash to the next, and what has to come of it. */
+    /** Sends random commands to an actor across several crashes, and tracks the expected outcomes. */
     private static final class Lives {
         private final Map<String, Expected> expected = new TreeMap<>();
         private final SplittableRandom random;
@@ -95,7 +98,7 @@ class ReminderSeedsTest {
     }
 
     @Test
-    void eachReminderTakesEffectOnceWhereverTheProcessDies() {
+    void eachReminderTakesEffectOnceDespiteCrashes() {
         Seeds.forEach(Depth.of(50, 500, 20_000), seed -> {
             var test = new Lives(seed);
             for (int life = 0; life < LIVES; life++) {
@@ -105,7 +108,7 @@ class ReminderSeedsTest {
             }
             Diary.failures = 0;
             Simulation.run(seed, test.disk, simulation -> {
-                // Nobody has spawned the actor yet.
+                // The actor has not been spawned in this run yet.
                 simulation.advance(Duration.ofHours(1));
                 var ada = simulation.system().actor("ada", DiaryRef.spec("Ada"));
                 test.check(ada.ask(new Read()));

@@ -17,7 +17,7 @@ import java.util.function.BiConsumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Messages that a durable actor sends itself later. */
+/** Tests the reminders of a durable actor on a single node. */
 class RemindersTest {
     private final MemoryJournal journal = new MemoryJournal();
 
@@ -35,7 +35,7 @@ class RemindersTest {
     }
 
     @Test
-    void aReminderComesAtItsTime() {
+    void aReminderFiresWhenItIsDue() {
         run((simulation, ada) -> {
             ada.ask(new Later("tea", Duration.ofHours(1), "tea"));
             simulation.advance(Duration.ofMinutes(59));
@@ -48,21 +48,21 @@ class RemindersTest {
     }
 
     @Test
-    void aReminderWakesAnActorThatNobodyHasSpawned() {
+    void aReminderActivatesAnActorThatHasNotBeenSpawned() {
         run((simulation, ada) -> ada.ask(new Later("tea", Duration.ofHours(1), "tea")));
-        // A simulation begins at the same time as all others.
+        // Every simulation starts at the same time.
         Simulation.run(2, journal, simulation -> simulation.advance(Duration.ofHours(1)));
         run((simulation, ada) -> assertThat(ada.ask(new Read())).containsExactly("will tea", "Ada: tea"));
     }
 
     @Test
-    void whatFellDueMeanwhileComesAtOnceInItsOrderAndBeforeMessages() {
+    void overdueRemindersFireImmediatelyInOrderAndBeforeMessages() {
         run((simulation, ada) -> {
             ada.ask(new Later("b", Duration.ofSeconds(2), "second"));
             ada.ask(new Later("a", Duration.ofSeconds(1), "first"));
             ada.ask(new Later("c", Duration.ofSeconds(2), "third"));
         });
-        // In a simulation it is 2001.
+        // The simulated clock was in 2001, so all reminders are overdue in real time.
         try (var system = ActorSystem.builder().journal(journal).build()) {
             var ada = system.actor("ada", DiaryRef.spec("Ada"));
             assertThat(ada.ask(new Read())).endsWith("Ada: first", "Ada: second", "Ada: third");
@@ -70,7 +70,7 @@ class RemindersTest {
     }
 
     @Test
-    void whatAFailedHandlerHasSetNeverComes() {
+    void aReminderSetByAFailedHandlerNeverFires() {
         run((simulation, ada) -> {
             ada.ask(new Later("tea", Duration.ofHours(2), "tea"));
             assertThatThrownBy(() -> ada.ask(new Later("tea", Duration.ofHours(1), "fail")))
@@ -81,7 +81,7 @@ class RemindersTest {
     }
 
     @Test
-    void aReminderWhoseHandlerFailsComesAgain() {
+    void aReminderIsRetriedIfItsHandlerFails() {
         Diary.failures = 2;
         run((simulation, ada) -> {
             ada.ask(new Later("work", Duration.ofHours(1), "hard work"));
@@ -94,7 +94,7 @@ class RemindersTest {
     }
 
     @Test
-    void aReminderThatIsSetAgainReplacesTheOneOfItsName() {
+    void aReminderReplacesAnEarlierOneWithTheSameName() {
         run((simulation, ada) -> {
             ada.ask(new Later("tea", Duration.ofHours(1), "tea"));
             simulation.advance(Duration.ofMinutes(30));
@@ -105,7 +105,7 @@ class RemindersTest {
     }
 
     @Test
-    void aCancelledReminderDoesNotCome() {
+    void aCancelledReminderDoesNotFire() {
         run((simulation, ada) -> {
             ada.ask(new Later("tea", Duration.ofHours(1), "tea"));
             assertThat(ada.ask(new Cancel("tea"))).isTrue();
@@ -116,7 +116,7 @@ class RemindersTest {
     }
 
     @Test
-    void aRepeatedReminderComesOnceForEachTimeItWasDue() {
+    void aRepeatingReminderFiresOncePerInterval() {
         run((simulation, ada) -> ada.ask(new Every("rent", Duration.ofDays(30), "rent")));
         Simulation.run(2, journal, simulation -> simulation.advance(Duration.ofDays(100)));
         run((simulation, ada) -> {
@@ -126,7 +126,7 @@ class RemindersTest {
     }
 
     @Test
-    void aHandlerMaySetTheReminderAnewThatBroughtItsMessage() {
+    void aHandlerCanRescheduleTheReminderThatTriggeredIt() {
         run((simulation, ada) -> {
             ada.ask(new Later("chain", Duration.ofMinutes(1), "chain"));
             simulation.advance(Duration.ofMinutes(3));
@@ -135,7 +135,7 @@ class RemindersTest {
     }
 
     @Test
-    void aDeletedStateHasNoReminders() {
+    void deletingTheStateCancelsItsReminders() {
         run((simulation, ada) -> {
             ada.ask(new Later("tea", Duration.ofHours(1), "tea"));
             ada.ask(new Diary.Forget());
@@ -147,7 +147,7 @@ class RemindersTest {
     }
 
     @Test
-    void aReminderWakesAnActorThatHasLeftMemory() {
+    void aReminderReactivatesAPassivatedActor() {
         Simulation.run(1, journal, simulation -> {
             var spec = DiaryRef.spec("Ada").passivateAfter(Duration.ofMinutes(1));
             simulation.system().actor("ada", spec).ask(new Later("tea", Duration.ofHours(1), "tea"));
@@ -157,7 +157,7 @@ class RemindersTest {
     }
 
     @Test
-    void remindersOfAnActorWithoutStateAreRefused() {
+    void aNonDurableActorCannotSetReminders() {
         Simulation.run(1, journal, simulation -> {
             var ada = simulation.system().actor("ada", DiaryRef.spec("Ada").durable(false));
             assertThatThrownBy(() -> ada.ask(new Later("tea", Duration.ofHours(1), "tea")))

@@ -1,4 +1,4 @@
-/** Reminders of durable actors, as users set them. */
+/** Tests of durable actors' reminders, through the public API. */
 @NullMarked
 package dev.casty.tests.reminders;
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Rules 3, 7, 8 and 15: what a deletion ends, and what it leaves. */
+/** Rules 3, 7, 8 and 15: what a deletion removes, and what survives it. */
 class DeletionRulesTest {
     @ParameterizedTest
     @EnumSource(names = "UNREPLICATED", mode = EnumSource.Mode.EXCLUDE)
@@ -244,7 +244,7 @@ class DeletionRulesTest {
     }
 
     @Test
-    void aChildThatIsNotInMemoryDoesNotReviveItsDeletedParentEither() {
+    void aPassivatedChildDoesNotReviveItsDeletedParent() {
         Deployment.onOneNode((simulation, app) -> {
             spawnChildWithReminder(app, ofHours(1));
             simulation.restart();

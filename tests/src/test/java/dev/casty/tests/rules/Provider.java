@@ -7,7 +7,7 @@ import dev.casty.annotation.Retry;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** A non-durable actor that stands for an external system. It replies to "a" with the note "re: a". */
+/** A non-durable actor that stands in for an external system. It replies to "a" with the note "re: a". */
 @Actor
 final class Provider {
     enum Kind {

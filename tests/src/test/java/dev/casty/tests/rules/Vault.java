@@ -7,7 +7,7 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
 
-/** A durable actor of another class than {@link Teller}, with a behavior that does not handle its own deposits. */
+/** A second durable actor class besides {@link Teller}, with a behavior that has no handler for its reminder. */
 @Actor
 @Durable
 final class Vault {

@@ -19,7 +19,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The order of what a stopped actor did not handle: on real threads, because it stops between any two messages. */
+/**
+ * Checks the order of a stopped actor's dead letters. Uses real threads, so that the stop can fall between any two
+ * messages.
+ */
 class DeadLetterOrderTest {
     private static final int ROUNDS = 300;
     private static final int SENDERS = 2;
@@ -31,7 +34,7 @@ class DeadLetterOrderTest {
 
     @ParameterizedTest
     @MethodSource("mailboxes")
-    void deadLettersOfOneSenderComeInTheOrderInWhichTheyWereSent(Mailbox mailbox) throws InterruptedException {
+    void deadLettersOfOneSenderKeepTheirOrder(Mailbox mailbox) throws InterruptedException {
         try (var system = PatientSystem.create()) {
             var letters = new CopyOnWriteArrayList<String>();
             system.events()

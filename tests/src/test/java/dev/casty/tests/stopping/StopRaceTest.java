@@ -13,7 +13,10 @@ import java.util.concurrent.atomic.LongAdder;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
-/** Messages that arrive in the very moment in which an actor stops: on real threads, because one must not see the other. */
+/**
+ * Tests messages that race with an actor's stop. Uses real threads, because the sender and the stopping actor must be
+ * able to miss each other's writes.
+ */
 class StopRaceTest {
     private static final int ROUNDS = Depth.scaled(1_000);
     private static final int SENDERS = 3;
@@ -43,13 +46,13 @@ class StopRaceTest {
     }
 
     @Test
-    void whatArrivesWhileAnActorStopsIsHandledOrToldToBeLost() throws InterruptedException {
+    void aMessageThatRacesWithAStopIsHandledOrDeadLettered() throws InterruptedException {
         var handled = new LongAdder();
         var dead = new LongAdder();
         try (var system = PatientSystem.create()) {
             system.events().subscribe(SystemEvent.DeadLetter.class, letter -> dead.increment());
             for (int round = 0; round < ROUNDS; round++) {
-                // A bound that is never reached: the lock makes senders pause between their look and their push.
+                // The bound is never reached, but its lock makes senders pause between their check and their enqueue.
                 var counter = system.actor(StopRaceTest_CounterRef.spec(handled)
                         .mailbox(
                                 round % 2 == 0
@@ -70,7 +73,7 @@ class StopRaceTest {
                 for (var sender : senders) {
                     sender.join();
                 }
-                // Subscribers lose what they can't keep up with, so none may fall behind.
+                // Slow subscribers lose events, so wait for this one to catch up.
                 long all = (long) (round + 1) * SENDERS * MESSAGES;
                 Awaitility.await()
                         .pollInterval(Duration.ofMillis(1))

@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** The end of an actor, in whatever state it is. */
+/** Tests stopping an actor in each phase of its lifecycle, and closing a system. */
 class StopTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
 
@@ -94,7 +94,7 @@ class StopTest {
     }
 
     @Test
-    void onlyAParentStopsAChildByItsContext() {
+    void aContextCanOnlyStopItsOwnChildren() {
         Simulations.forEachSeed(sim -> {
             var other = sim.system().actor("other", PuppetRef.spec(new Script()));
             var thrown = new AtomicReference<Throwable>();
@@ -110,7 +110,7 @@ class StopTest {
     }
 
     @Test
-    void anotherSystemsActorIsRefused() {
+    void stoppingAnotherSystemsActorIsRejected() {
         try (var here = PatientSystem.builder().name("here").build();
                 var there = PatientSystem.create()) {
             var foreign = there.actor("foreign", PuppetRef.spec(new Script()));
@@ -123,7 +123,7 @@ class StopTest {
     }
 
     @Test
-    void queuedMailBecomesDeadLettersAndQueuedAsksFailAtOnce() {
+    void queuedMessagesBecomeDeadLettersAndQueuedAsksFailImmediately() {
         Simulations.forEachSeed(sim -> {
             var events = new Recorder(sim.system());
             var puppet = sim.system().actor("puppet", PuppetRef.spec(new Script()));
@@ -152,7 +152,7 @@ class StopTest {
     }
 
     @Test
-    void aStopHookThatThrowsIsReportedAndStopsNothing() {
+    void aThrowingStopHookIsReportedAndTheStopContinues() {
         Simulations.forEachSeed(sim -> {
             var events = new Recorder(sim.system());
             var script = new Script();
@@ -174,7 +174,7 @@ class StopTest {
     }
 
     @Test
-    void aStopHookMayStillSendAndAskButBeginNothing() {
+    void aStopHookMaySendAndAskButNotStartNewWork() {
         Simulations.forEachSeed(sim -> {
             var script = new Script();
             var other = sim.system().actor("other", PuppetRef.spec(script));
@@ -223,7 +223,7 @@ class StopTest {
     }
 
     @Test
-    void anActorThatRestartsIsStoppedWhenItsChildrenHaveStopped() {
+    void aRestartingActorStopsOnceItsChildrenHaveStopped() {
         Simulations.forEachSeed(sim -> {
             var script = new Script();
             var its = new Script();
@@ -243,7 +243,7 @@ class StopTest {
     }
 
     @Test
-    void anActorThatStartsIsStoppedAfterItsStart() {
+    void aStartingActorStopsAfterItsStartHook() {
         Simulations.forEachSeed(sim -> {
             var script = new Script();
             var third = sim.system().actor("third", PuppetRef.spec(new Script()));
@@ -258,7 +258,7 @@ class StopTest {
     }
 
     @Test
-    void anActorThatStopsItselfAndThenThrowsIsStoppedAndTheAskerToldOfTheFailure() {
+    void anActorThatStopsItselfAndThenThrowsIsStoppedAndFailsTheAsk() {
         Simulations.forEachSeed(sim -> {
             var script = new Script();
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
@@ -275,7 +275,7 @@ class StopTest {
     }
 
     @Test
-    void closingStopsChildrenBeforeParentsAndEverybodyOnce() {
+    void closeStopsEachActorOnceAndChildrenFirst() {
         Simulations.forEachSeed(sim -> {
             var order = new ArrayList<String>();
             sim.system().actor("one", PuppetRef.spec(named("one", order, 1)));
@@ -290,7 +290,7 @@ class StopTest {
     }
 
     @Test
-    void whatWasSentBeforeCloseIsHandledAndWhatComesOfIt() {
+    void closeDrainsEarlierMessagesAndTheMessagesTheyCause() {
         Simulations.forEachSeed(sim -> {
             var events = new Recorder(sim.system());
             var script = new Script();
@@ -308,7 +308,7 @@ class StopTest {
     }
 
     @Test
-    void anActorThatNeverComesToRestIsStoppedAllTheSame() {
+    void closeStopsAnActorThatIsNeverIdle() {
         Simulations.forEachSeed(sim -> {
             var puppet = sim.system().actor("puppet", PuppetRef.spec(new Script()));
             puppet.send(new Puppet.Act(StopTest::sendAgain));
@@ -323,7 +323,7 @@ class StopTest {
     }
 
     @Test
-    void aClosedSystemTakesNoActorsAndItsMessagesAreDeadLetters() {
+    void aClosedSystemRejectsSpawnsAndDeadLettersMessages() {
         Simulations.forEachSeed(sim -> {
             var events = new Recorder(sim.system());
             var puppet = sim.system().actor("puppet", PuppetRef.spec(new Script()));
@@ -364,10 +364,10 @@ class StopTest {
     }
 
     @Test
-    void closeLeavesBehindWhoStillLivesAfterFiveSecondsMore() {
+    void closeAbandonsActorsThatAreStillRunningFiveSecondsLater() {
         Simulation.run(1, sim -> {
             sim.system().actor("stubborn", PuppetRef.spec(new Script())).send(new Puppet.Act(ctx -> {
-                // A child stops when its parent does, and the parent doesn't yet.
+                // The child keeps running until its parent stops.
                 var child = ctx.actor("child", PuppetRef.spec(new Script()));
                 for (int i = 0; i < 10; i++) {
                     quietly(() -> child.ask(new Puppet.Defer((c, r) -> {}), Duration.ofHours(1)));
@@ -404,7 +404,7 @@ class StopTest {
     }
 
     @Test
-    void whoClosesASystemThatIsBeingClosedWaitsForTheEndToo() {
+    void aSecondCloseAlsoWaitsForTheShutdown() {
         Simulations.forEachSeed(sim -> {
             var script = new Script();
             var third = sim.system().actor("third", PuppetRef.spec(new Script()));
@@ -429,7 +429,7 @@ class StopTest {
         assertThat(threads()).isZero();
     }
 
-    /** What the runtime logged meanwhile, with levels. */
+    /** Returns the lines that the runtime logs during the action, with their levels. */
     private static List<String> logOf(Runnable action) {
         var logger = (Logger) LoggerFactory.getLogger("dev.casty.runtime.system");
         var appender = new ListAppender<ILoggingEvent>();
@@ -453,7 +453,7 @@ class StopTest {
                 .count();
     }
 
-    /** Notes its end; has two children down to this depth. */
+    /** Returns a script that records its stop, and spawns a binary tree of children of the given depth. */
     private static Script named(String name, List<String> order, int depth) {
         var script = new Script();
         script.onStop = ctx -> order.add(name);

@@ -12,9 +12,9 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A handler that ends the JVM, in a program that closes its system then. */
+/** Tests a handler that calls {@code System.exit} in a program whose shutdown hook closes the system. */
 class SystemExitTest {
-    /** That program. */
+    /** The program, which runs in its own JVM. */
     static final class Program {
         private Program() {}
 
@@ -30,7 +30,7 @@ class SystemExitTest {
 
     @Test
     @Timeout(120)
-    void whoeverClosesTheSystemDoesNotWaitForIt() throws IOException, InterruptedException {
+    void closeDoesNotWaitForAHandlerThatExitsTheJvm() throws IOException, InterruptedException {
         var process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",

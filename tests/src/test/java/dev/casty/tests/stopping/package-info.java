@@ -1,2 +1,2 @@
-/** The end of actors and systems. */
+/** Tests of stopping actors and closing systems. */
 package dev.casty.tests.stopping;

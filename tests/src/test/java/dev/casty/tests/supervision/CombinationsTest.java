@@ -26,13 +26,13 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Every strategy, at every place where an actor can fail, at the top and below a parent of every kind: who is restarted,
- * who is stopped, who is told.
+ * Checks which actors are restarted, stopped and notified for every combination of strategy, point of failure and kind
+ * of parent.
  */
 class CombinationsTest {
     private static final int SEEDS = 3;
 
-    /** Where the actor fails, once. */
+    /** The point at which the actor fails, once. */
     private enum Place {
         HANDLER,
         CONSTRUCTOR,
@@ -41,13 +41,13 @@ class CombinationsTest {
         CONTINUATION,
         TIMER_MESSAGE;
 
-        /** Whether the actor may fail before its siblings run: only those who run are restarted. */
+        /** Whether the actor may fail before its siblings have started. Only running siblings are restarted. */
         boolean early() {
             return this == CONSTRUCTOR || this == START_HOOK;
         }
     }
 
-    /** What the parent's hook does; the first has none. */
+    /** The result of the parent's failure hook. With {@code NONE}, the parent has no hook. */
     private enum Hook {
         NONE,
         NOTHING,
@@ -58,7 +58,7 @@ class CombinationsTest {
     }
 
     private record Case(SupervisionStrategy strategy, Place place, MultiChildStrategy siblings, Hook hook) {
-        /** What is to be done with the child. */
+        /** Returns the strategy that must be applied to the child. */
         SupervisionStrategy outcome() {
             return switch (hook) {
                 case NONE, NOTHING -> strategy;
@@ -68,7 +68,7 @@ class CombinationsTest {
             };
         }
 
-        /** A hook of the second instance runs only if there is one. */
+        /** The post-restart hook can only fail if the actor is restarted. */
         boolean possible() {
             return place != Place.POST_RESTART_HOOK || outcome() == SupervisionStrategy.RESTART;
         }
@@ -83,7 +83,7 @@ class CombinationsTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> atTheTop() {
+    Stream<DynamicTest> topLevelActorsFollowTheirStrategy() {
         return Stream.of(SupervisionStrategy.values())
                 .flatMap(strategy -> Stream.of(Place.values())
                         .map(place -> new Case(strategy, place, MultiChildStrategy.ONE_FOR_ONE, Hook.NONE)))
@@ -92,7 +92,7 @@ class CombinationsTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> belowAParent() {
+    Stream<DynamicTest> childrenFollowTheirStrategyAndTheirParentsHook() {
         var cases = new ArrayList<Case>();
         for (var strategy : SupervisionStrategy.values()) {
             for (var place : Place.values()) {
@@ -259,7 +259,7 @@ class CombinationsTest {
         };
     }
 
-    /** A parent with the children a, b and c; b is the one that fails. */
+    /** A parent with children a, b and c, of which b fails. */
     private static final class Family {
         final Case each;
         final Script parent = new Script();

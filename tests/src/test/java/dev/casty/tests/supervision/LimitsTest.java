@@ -26,11 +26,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How often an actor is restarted, and how long it waits before. */
+/** Tests restart limits and backoff. */
 class LimitsTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
 
-    /** Backs off as its annotation says. */
+    /** Configures its backoff with an annotation. */
     @Actor
     @Supervised(maxRestarts = 5, within = "10s", backoff = @Backoff(initial = "100ms", max = "1s", jitter = 0))
     static final class Annotated {
@@ -55,7 +55,7 @@ class LimitsTest {
         }
     }
 
-    /** Stops at the first failure, says its annotation. */
+    /** Is annotated to stop at its first failure. */
     @Actor
     @Supervised(strategy = SupervisionStrategy.STOP)
     static final class Brittle {
@@ -100,7 +100,7 @@ class LimitsTest {
     }
 
     @Test
-    void theWindowSlides() {
+    void theRestartWindowSlides() {
         Simulations.forEachSeed(sim -> {
             var script = new Script();
             var puppet = spawn(sim, script, Supervision.restart());
@@ -109,7 +109,7 @@ class LimitsTest {
                 puppet.ask(new Puppet.Note("alive"));
                 sim.advance(Duration.ofSeconds(20));
             }
-            // Restarts 40 s, 20 s and 0 s ago: one more is one too many.
+            // Restarts 40 s, 20 s and 0 s ago, so one more exceeds the limit.
             puppet.send(failing());
             puppet.ask(new Puppet.Note("alive"));
             puppet.send(failing());
@@ -129,7 +129,7 @@ class LimitsTest {
     }
 
     @Test
-    void anActorThatCanNotEvenStartGivesUpToo() {
+    void anActorThatCannotStartAlsoGivesUp() {
         Simulations.forEachSeed(sim -> {
             var events = new Recorder(sim.system());
             var script = new Script();
@@ -148,7 +148,7 @@ class LimitsTest {
     }
 
     @Test
-    void theWaitGrowsByItsFactorUpToItsLimit() {
+    void theBackoffGrowsByItsMultiplierUpToItsMaximum() {
         Simulations.forEachSeed(sim -> {
             var restarts = new ArrayList<Long>();
             var script = new Script();
@@ -164,7 +164,7 @@ class LimitsTest {
     }
 
     @Test
-    void theWaitBeginsAnewWhenTheWindowHasPassedQuietly() {
+    void theBackoffIsResetAfterAWindowWithoutFailures() {
         Simulations.forEachSeed(sim -> {
             var times = new ArrayList<Long>();
             var script = new Script();
@@ -184,7 +184,7 @@ class LimitsTest {
     }
 
     @Test
-    void jitterSpreadsTheWaits() {
+    void jitterSpreadsTheBackoff() {
         var waits = new ArrayList<Long>();
         var rules =
                 Supervision.restart().backoff(SECOND, Duration.ofSeconds(5), 2).jitter(0.2);
@@ -202,7 +202,7 @@ class LimitsTest {
     }
 
     @Test
-    void mailThatComesWhileItBacksOffIsKept() {
+    void messagesThatArriveDuringBackoffAreKept() {
         Simulations.forEachSeed(sim -> {
             var script = new Script();
             var puppet = spawn(sim, script, Supervision.restart().backoff(SECOND, SECOND, 1));
@@ -219,7 +219,7 @@ class LimitsTest {
     }
 
     @Test
-    void theAnnotationHoldsUnlessTheSpawnSaysOtherwise() {
+    void theAnnotationAppliesUnlessTheSpecOverridesIt() {
         Simulation.run(1, sim -> {
             var starts = new ArrayList<Long>();
             var annotated = sim.system().actor("annotated", LimitsTest_AnnotatedRef.spec(starts, sim));
@@ -248,7 +248,7 @@ class LimitsTest {
     }
 
     @Test
-    void rulesThatMakeNoSenseAreRefused() {
+    void invalidSettingsAreRejected() {
         var rules = Supervision.restart();
         refused("maxRestarts", () -> rules.maxRestarts(-1));
         refused("within", () -> rules.within(Duration.ZERO));
@@ -264,7 +264,7 @@ class LimitsTest {
     }
 
     @Test
-    void hugeRulesAreNoErrors() {
+    void extremeSettingsDoNotOverflow() {
         Simulations.forEachSeed(sim -> {
             var huge = Duration.ofSeconds(Long.MAX_VALUE);
             var script = new Script();

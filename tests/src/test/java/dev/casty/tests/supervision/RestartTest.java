@@ -25,7 +25,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/** What happens in a restart, and in which order. */
+/** Tests the steps of a restart and their order. */
 class RestartTest {
     @Test
     void childrenStopThenPreRestartThenANewInstanceThenPostRestart() {
@@ -53,7 +53,7 @@ class RestartTest {
     }
 
     @Test
-    void withoutHooksForRestartsStopAndStartRunInstead() {
+    void withoutRestartHooksTheStopAndStartHooksRunInstead() {
         Simulations.forEachSeed(sim -> {
             var script = new Script();
             var guardian = sim.system().actor("guardian", GuardianRef.spec(script));
@@ -66,7 +66,7 @@ class RestartTest {
     }
 
     @Test
-    void theMessageThatFailedIsNotHandledAgainAndTheOthersAreKeptInOrder() {
+    void theFailedMessageIsNotRetriedAndTheOthersKeepTheirOrder() {
         Simulations.forEachSeed(sim -> {
             var script = new Script();
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
@@ -89,7 +89,7 @@ class RestartTest {
     }
 
     @Test
-    void asksThatWaitAreAnsweredByTheNewInstance() {
+    void queuedAsksAreAnsweredByTheNewInstance() {
         Simulations.forEachSeed(sim -> {
             var backoff = Supervision.restart().backoff(Duration.ofSeconds(1), Duration.ofSeconds(1), 1);
             var puppet =
@@ -114,7 +114,7 @@ class RestartTest {
     }
 
     @Test
-    void aStartHookThatFailsHasNoMessage() {
+    void aFailureInTheStartHookHasNoMessage() {
         Simulations.forEachSeed(sim -> {
             var script = new Script();
             script.onStart = ctx -> {
@@ -140,7 +140,7 @@ class RestartTest {
     }
 
     @Test
-    void aPreRestartHookThatThrowsIsReportedAndStopsNothing() {
+    void aThrowingPreRestartHookIsReportedAndTheRestartContinues() {
         Simulations.forEachSeed(sim -> {
             var events = new Recorder(sim.system());
             var script = new Script();
@@ -161,7 +161,7 @@ class RestartTest {
     }
 
     @Test
-    void siblingsThatRestartAlongSeeNoMessage() {
+    void restartedSiblingsDoNotSeeTheFailedMessage() {
         Simulations.forEachSeed(sim -> {
             var one = new Script();
             var two = new Script();
@@ -175,7 +175,7 @@ class RestartTest {
     }
 
     @Test
-    void aSiblingsFailureDoesNotCountAgainstOnesOwnLimit() {
+    void aSiblingsFailureDoesNotCountTowardsTheRestartLimit() {
         Simulations.forEachSeed(sim -> {
             var one = new Script();
             var two = new Script();
@@ -214,7 +214,7 @@ class RestartTest {
     }
 
     @Test
-    void aParentThatSaysRestartStillKeepsToTheChildsLimit() {
+    void aParentsRestartDirectiveRespectsTheChildsLimit() {
         Simulations.forEachSeed(sim -> {
             var script = new Script();
             var its = new Script();
@@ -232,7 +232,7 @@ class RestartTest {
     }
 
     @Test
-    void anEscalatedFailureGoesUpToTheTopAndStopsThatOne() {
+    void anEscalatedFailureStopsTheTopLevelActor() {
         Simulations.forEachSeed(sim -> {
             var events = new Recorder(sim.system());
             var deepest = new Script();
@@ -261,7 +261,7 @@ class RestartTest {
     }
 
     @Test
-    void anErrorOfTheVirtualMachineIsReportedAndTheSystemLivesOn() {
+    void aVirtualMachineErrorIsReportedAndTheSystemKeepsRunning() {
         for (var error : new VirtualMachineError[] {new StackOverflowError("deep"), new OutOfMemoryError("test")}) {
             var uncaught = new AtomicReference<Throwable>();
             withUncaught(
@@ -286,7 +286,7 @@ class RestartTest {
     }
 
     @Test
-    void suchAnErrorInAHookHoldsUpNeitherARestartNorAnEnd() {
+    void aVirtualMachineErrorInAHookBlocksNeitherRestartNorStop() {
         withUncaught(
                 new AtomicReference<>(),
                 () -> Simulations.forEachSeed(sim -> {
@@ -314,7 +314,7 @@ class RestartTest {
     }
 
     @Test
-    void aRealStackOverflowIsAFailureLikeOthers() {
+    void aRealStackOverflowIsAnOrdinaryFailure() {
         try (var system = PatientSystem.create()) {
             var puppet = system.actor("puppet", PuppetRef.spec(new Script()));
             withUncaught(
@@ -327,7 +327,7 @@ class RestartTest {
     }
 
     @Test
-    void aParentThatBlocksDoesNotHoldUpARestartInWhichItHasNoSay() {
+    void aBlockedParentWithoutAFailureHookDoesNotDelayARestart() {
         try (var system = PatientSystem.create()) {
             var child = new AtomicReference<PuppetRef>();
             var parent = system.actor("parent", PuppetRef.spec(new Script()));
@@ -341,7 +341,7 @@ class RestartTest {
     }
 
     @Test
-    void aParentThatAsksItsFailingChildIsToldBeforeItDecides() {
+    void aParentThatAsksItsFailingChildSeesTheFailureBeforeItsHookRuns() {
         Simulations.forEachSeed(sim -> {
             var script = new Script();
             var guardian = sim.system().actor("guardian", GuardianRef.spec(script));
@@ -379,7 +379,7 @@ class RestartTest {
         return overflow(depth + 1) + overflow(depth + 2);
     }
 
-    /** Errors of the virtual machine go to the thread's handler, which is quiet here. */
+    /** Captures virtual machine errors, which are passed to the thread's uncaught exception handler. */
     private static void withUncaught(AtomicReference<Throwable> uncaught, Runnable test) {
         var before = Thread.getDefaultUncaughtExceptionHandler();
         Thread.setDefaultUncaughtExceptionHandler((thread, thrown) -> uncaught.set(thrown));
@@ -390,7 +390,7 @@ class RestartTest {
         }
     }
 
-    /** One for all. */
+    /** Spawns a parent with two children and the one-for-all strategy. */
     private static PuppetRef parent(Simulation sim, Script one, Script two) {
         var script = new Script();
         script.onStart = ctx -> {

@@ -1,2 +1,2 @@
-/** Failures, restarts, limits. */
+/** Tests of supervision: strategies, restarts, restart limits and backoff. */
 package dev.casty.tests.supervision;

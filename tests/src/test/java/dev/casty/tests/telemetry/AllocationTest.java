@@ -12,21 +12,24 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 
-/** What it takes to send a message while nobody listens. In bytes, which are the same whatever else the machine does. */
+/**
+ * Measures the cost of sending a message when no listener is registered. It counts allocated bytes, which unlike time
+ * don't depend on the machine's load.
+ */
 class AllocationTest {
     private static final int MESSAGES = 10_000;
-    /** A place in the mailbox: a header, the message, the next place. */
+    /** A mailbox node: the object header, the message and the next pointer. */
     private static final long TELL = 24;
-    /** The ask, which is its own place in the mailbox; the future; and a slot for the time-out. */
+    /** The ask, which doubles as its mailbox node, plus the future and a slot for the timeout. */
     private static final long ASK = 56 + 24 + 5;
 
     @Test
-    void aMessageTakesItsPlaceInTheMailboxAndNothingElse() {
+    void aSendAllocatesOnlyItsMailboxNode() {
         assertThat(bytesOfEach(PuppetRef::send)).isLessThanOrEqualTo(TELL);
     }
 
     @Test
-    void anAskTakesItselfAndAFuture() {
+    void anAskAllocatesOnlyItselfAndAFuture() {
         assertThat(bytesOfEach(PuppetRef::askAsync)).isLessThanOrEqualTo(ASK);
     }
 
@@ -35,7 +38,7 @@ class AllocationTest {
         var sent = new CompletableFuture<Void>();
         try (var system = ActorSystem.create()) {
             var puppet = system.actor(PuppetRef.spec(new Script()));
-            // It is busy, so that nobody has to wake it.
+            // Keep the actor busy, so that no send has to schedule it.
             puppet.send(new Puppet.Act(ctx -> sent.join()));
             var message = new Puppet.Act(ctx -> {});
             sending.accept(puppet, message);

@@ -13,11 +13,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 
-/** A listener's context goes with each message, whatever way that takes. */
+/** Checks that a listener's context is propagated with every kind of message. */
 class ContextTest {
     private static final Duration SOON = Duration.ofMillis(10);
 
-    /** Lets an actor do something while "start" is bound to the sender's thread, and looks what it has noted. */
+    /** Runs an action in an actor while "start" is bound to the sender's thread, and checks the recorded notes. */
     private static void each(BiConsumer<Trail, PuppetContext> action, Script script, String... noted) {
         Simulations.forEachSeed(sim -> {
             script.forget();
@@ -37,7 +37,7 @@ class ContextTest {
     }
 
     @Test
-    void withMessagesAndAsksFromActorToActor() {
+    void theContextFollowsSendsAndAsksBetweenActors() {
         var script = new Script();
         each(
                 (trail, ctx) -> {
@@ -54,7 +54,7 @@ class ContextTest {
     }
 
     @Test
-    void withWhatPipeToSelfGoesOnWith() {
+    void theContextFollowsPipeToSelf() {
         var script = new Script();
         each(
                 (trail, ctx) -> {
@@ -69,13 +69,13 @@ class ContextTest {
     }
 
     @Test
-    void withTimers() {
+    void theContextFollowsTimers() {
         var script = new Script();
         each((trail, ctx) -> ctx.schedule(SOON, noting(trail, script)), script, "start>Puppet.Act>Puppet.Act");
     }
 
     @Test
-    void withWhatIsPutAside() {
+    void theContextFollowsStashedMessages() {
         var script = new Script();
         var open = new AtomicBoolean();
         Simulations.forEachSeed(sim -> {

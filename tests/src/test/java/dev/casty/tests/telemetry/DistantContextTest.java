@@ -6,15 +6,15 @@ import dev.casty.cluster.ClusterScope;
 import dev.casty.testkit.ClusterSimulation;
 import org.junit.jupiter.api.Test;
 
-/** A listener's context goes to other nodes, too. */
+/** Checks that a listener's context is propagated to other nodes. */
 class DistantContextTest {
     @Test
-    void withMessagesAndAsksToAnotherNode() {
+    void theContextFollowsSendsAndAsksToAnotherNode() {
         ClusterSimulation.run(1, 2, cluster -> {
             var there = new Trail();
             Echo.TRAIL.set(there);
             cluster.node(1).listen(there);
-            // Before the other node looks for it: else that one may make it.
+            // Spawn the actor first, because otherwise the other node might create it during its lookup.
             cluster.node(1)
                     .actor("echo", EchoRef.spec().scope(ClusterScope.cluster().onThisNode()))
                     .ask(new Echo.Tell());
@@ -23,7 +23,7 @@ class DistantContextTest {
             cluster.node(0).listen(here);
             var echo = cluster.node(0).actor("echo", EchoRef.spec().scope(ClusterScope.cluster()));
             here.begin("start");
-            // Twice, because a type is told of with its first message alone.
+            // Send twice, because only the first message of a type carries the type's declaration.
             for (int i = 0; i < 2; i++) {
                 echo.send(new Echo.Note());
                 assertThat(echo.ask(new Echo.Tell())).isEqualTo("start>Echo.Note start>Echo.Tell");

@@ -4,14 +4,14 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Notes and tells what is bound to the thread of its handler, by the trail of its node. */
+/** Records and returns the context that its node's {@link Trail} has bound to the handler's thread. */
 @Actor
 final class Echo {
     record Note() {}
 
     record Tell() {}
 
-    /** The trail of the node on which such actors run. */
+    /** The listener on the node that hosts these actors. */
     static final AtomicReference<Trail> TRAIL = new AtomicReference<>();
 
     private String noted = "";

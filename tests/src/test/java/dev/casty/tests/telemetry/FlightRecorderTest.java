@@ -17,7 +17,7 @@ import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a recording of the JDK shows of actors. */
+/** Tests the events that actors emit to JDK Flight Recorder. */
 class FlightRecorderTest {
     @TempDir
     Path folder;

@@ -18,9 +18,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What listeners hear, and that they can do no harm. */
+/** Tests the notifications that listeners receive, and that a failing listener can't affect actors. */
 class ListenerTest {
-    /** Notes all that it hears. */
+    /** Records every notification. */
     private static class Notes implements MessageListener {
         private final List<String> all = new ArrayList<>();
 
@@ -59,7 +59,7 @@ class ListenerTest {
     }
 
     @Test
-    void aMessageIsToldWhenItIsSentAndWhenItHasBeenHandled() {
+    void aMessageIsReportedWhenSentAndWhenHandled() {
         Simulation.run(1, sim -> {
             var notes = new Notes();
             sim.system().listen(notes);
@@ -74,7 +74,7 @@ class ListenerTest {
     }
 
     @Test
-    void aFailureIsToldWithItsMessageAndAsAnEvent() {
+    void aFailureIsReportedWithItsMessageAndAsAnEvent() {
         Simulations.forEachSeed(sim -> {
             var notes = new Notes();
             sim.system().listen(notes);
@@ -94,7 +94,7 @@ class ListenerTest {
     }
 
     @Test
-    void aTimerAndAnEndAreTold() {
+    void timersAndStopsAreReported() {
         Simulations.forEachSeed(sim -> {
             var notes = new Notes();
             sim.system().listen(notes);
@@ -108,7 +108,7 @@ class ListenerTest {
     }
 
     @Test
-    void aListenerThatThrowsHarmsNobody() {
+    void aThrowingListenerAffectsNeitherActorsNorOtherListeners() {
         Simulations.forEachSeed(sim -> {
             var script = new Script();
             var notes = new Notes();
@@ -122,7 +122,7 @@ class ListenerTest {
         });
     }
 
-    /** Throws whatever it is told. */
+    /** Throws from its callbacks. */
     private static final class Thrower implements MessageListener {
         @Override
         public void actorStarted(ActorInfo actor) {
@@ -151,11 +151,12 @@ class ListenerTest {
     }
 
     @Test
-    void whoeverListensHearsOfEachMessageAlsoToActorsOfWhichNobodyHeardBefore() {
+    void aNewListenerSeesEveryMessageEvenForActorsThatAlreadyExist() {
         Simulation.run(1, sim -> {
             var puppet = sim.system().actor("puppet", PuppetRef.spec(new Script()));
             for (int listened = 0; listened < 5; listened++) {
-                // With some that are content with a part: what they no longer want to hear of the next one does.
+                // Register a sampling listener first. The next listener must still see the messages that sampling
+                // skips.
                 var some = sim.system().listen(new Notes() {
                     @Override
                     public boolean sampled() {
@@ -180,7 +181,7 @@ class ListenerTest {
     }
 
     @Test
-    void aListenerThatWasRemovedHearsNoMore() {
+    void aRemovedListenerIsNoLongerNotified() {
         Simulations.forEachSeed(sim -> {
             var notes = new Notes();
             var listening = sim.system().listen(notes);

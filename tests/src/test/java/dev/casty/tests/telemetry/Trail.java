@@ -4,11 +4,11 @@ import dev.casty.telemetry.MessageInfo;
 import dev.casty.telemetry.MessageListener;
 import java.util.Map;
 
-/** Binds a text to the thread that handles a message: what was bound to the sender's, and the message's name. */
+/** A listener that binds a string to the handler's thread: the sender's string followed by the message's name. */
 final class Trail implements MessageListener {
     private final ThreadLocal<String> current = ThreadLocal.withInitial(() -> "");
 
-    /** What is bound to the current thread. */
+    /** Returns the string bound to the current thread. */
     String here() {
         return current.get();
     }

@@ -1,2 +1,2 @@
-/** What listeners of a system hear, and what travels with messages because of them. */
+/** Tests of listeners, context propagation and flight recorder events. */
 package dev.casty.tests.telemetry;
