@@ -14,7 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The state of an actor, put together from its entries, as this program shows and exports it. */
+/** An actor's fields, reminders and deliveries, reconstructed from its journal entries for printing and export. */
 final class ActorState {
     private static final String TYPE = "@type";
     private static final String EDITS = "@edits";
@@ -24,28 +24,28 @@ final class ActorState {
     private final StoredState state = new StoredState();
     private final PendingReminders reminders = new PendingReminders();
 
-    /** Takes in the next entry: see {@link StoredState#add}. */
+    /** Applies the next entry; see {@link StoredState#add}. */
     void add(byte[] entry) {
         state.add(entry);
         reminders.add(entry);
     }
 
-    /** The class that the entries name; empty if none does. */
+    /** Returns the name of the actor's class, or an empty string if no entry names it. */
     String type() {
         return state.type();
     }
 
-    /** How many reminders are to come. */
+    /** Returns the number of pending reminders. */
     int reminders() {
         return reminders.count();
     }
 
-    /** What it has yet to deliver, and what could not be delivered. */
+    /** Returns the pending deliveries and dead letters. */
     StoredDeliveries deliveries() {
         return PendingDeliveries.of(state);
     }
 
-    /** What kind of value each field has; none of a field that can't be read. */
+    /** Returns the MessagePack type of each field, omitting fields whose base value is lost. */
     Map<String, ValueType> kinds() {
         var kinds = new LinkedHashMap<String, ValueType>();
         state.fields().forEach((name, whole) -> {
@@ -57,9 +57,9 @@ final class ActorState {
     }
 
     /**
-     * All of it as one entry, which stands for those that were taken in.
+     * Serializes the whole state as one snapshot entry.
      *
-     * @throws CodecException if something of it is lost
+     * @throws CodecException if the base value of a field is lost
      */
     byte[] snapshot() {
         var snapshot = new Snapshot();
@@ -79,7 +79,7 @@ final class ActorState {
         }
         fields.forEach((name, whole) -> {
             if (whole.length == 0) {
-                throw new CodecException("of the field " + name + " only edits are left");
+                throw new CodecException("the base value of the field " + name + " is lost, and only edits remain");
             }
             snapshot.put(name, whole, state.edits(name));
         });
@@ -91,11 +91,11 @@ final class ActorState {
         return snapshot.toBytes();
     }
 
-    /** Prints the fields, in the order of their first change, and the behaviours. */
+    /** Prints the behaviors, fields, reminders and deliveries. */
     void print(PrintStream out, Limits limits) {
         if (state.hasBehaviors()) {
             out.println("behaviours, the lowest first:");
-            out.println("  " + new Values(limits).read(state.behaviors()).text(2));
+            out.println("  " + Values.format(state.behaviors(), limits).text(2));
         }
         var fields = new LinkedHashMap<>(state.fields());
         fields.remove(StoredDeliveries.KEY);
@@ -128,7 +128,7 @@ final class ActorState {
                 problem = Text.printable(e.getMessage());
             }
         }
-        out.println(new Values(limits).read(value).text(2));
+        out.println(Values.format(value, limits).text(2));
         if (!problem.isEmpty()) {
             out.println("    and edits since, which can't be applied without its class: " + problem);
         }

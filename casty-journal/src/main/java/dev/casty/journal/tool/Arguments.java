@@ -1,181 +1,132 @@
 package dev.casty.journal.tool;
 
 import dev.casty.journal.tool.DeadLetterCommand.Action;
+import dev.casty.journal.tool.Syntax.Parsed;
 import dev.casty.postgres.journal.StateTables;
 import dev.casty.runtime.journal.StateForm;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.function.Function;
 
-/** The words of the command line: a command, what it is about, and options anywhere. */
+/** Defines the tool's commands, and parses the command line into a {@link Command}. Flags may appear anywhere. */
 final class Arguments {
-    private static final List<String> COMMANDS = List.of(
-            "list",
-            "show",
-            "verify",
-            "explain",
-            "copy",
-            "export",
-            "import",
-            "delete",
-            "dead-letters",
-            "resend",
-            "drop",
-            "rescue",
-            "rename-cluster",
-            "help");
+    private static final String YES = "--yes";
+    private static final String COPY_HINT = "FROM is a journal, or there are those of all nodes of a cluster; TO has no"
+            + " actor yet. Each is a directory, or the URL of a database";
+    private static final String RESCUE_HINT = "FOUNDERS are all founders of the cluster, as in node-1:7100,node-2:7100,"
+            + " and the DIRs are the journals that are left";
+    private static final Syntax RENAME_CLUSTER = new Syntax(
+            "rename-cluster URL FROM TO",
+            "URL is the database that the nodes share, FROM is the cluster id that its tables record, and TO is the new"
+                    + " id");
 
-    private final String command;
-    private final List<String> words;
-    private final Set<String> options;
     private final List<StateForm> forms;
+    private final Map<String, Function<List<String>, Command>> commands = new LinkedHashMap<>();
 
-    private Arguments(String command, List<String> words, Set<String> options, List<StateForm> forms) {
-        this.command = command;
-        this.words = words;
-        this.options = options;
+    Arguments(List<StateForm> forms) {
         this.forms = forms;
+        add("list DIR", in -> new ListCommand(location(in)));
+        add(
+                "show DIR PATH [--entries] [--full]",
+                in -> new ShowCommand(location(in), in.get(1), in.has("--entries"), in.has("--full")));
+        add("verify DIR", in -> check(location(in), false));
+        add("explain DIR", in -> check(location(in), true));
+        add(new Syntax("copy FROM... TO [--dry-run] [--yes] [--cluster] [--alone]", COPY_HINT), this::copy);
+        add("export DIR PATH FILE", in -> new ExportCommand(location(in), in.get(1), file(in.get(2))));
+        add("import DIR FILE [--yes]", in -> new ImportCommand(location(in), file(in.get(1)), in.has(YES)));
+        add("delete DIR PATH --yes", in -> new DeleteCommand(location(in), in.get(1), in.has(YES)));
+        add("dead-letters DIR", in -> new DeadLettersCommand(location(in)));
+        add("resend DIR PATH ID", in -> deadLetter(in, Action.RESEND));
+        add("drop DIR PATH ID --yes", in -> deadLetter(in, Action.DROP));
+        add(new Syntax("rescue FOUNDERS DIR... [--yes]", RESCUE_HINT), this::rescue);
+        add(RENAME_CLUSTER, this::renameCluster);
+        commands.put("help", args -> Help::all);
     }
 
-    /** The command that they ask for, which knows these forms of states. */
-    static Command parse(List<String> args, List<StateForm> forms) {
-        var words = new ArrayList<String>();
-        var options = new HashSet<String>();
-        for (var each : args) {
-            if (each.startsWith("--")) {
-                options.add(each);
-            } else {
-                words.add(each);
-            }
-        }
-        if (options.contains("--version")) {
+    private void add(String synopsis, Function<Parsed, Command> factory) {
+        add(new Syntax(synopsis, ""), factory);
+    }
+
+    private void add(Syntax syntax, Function<Parsed, Command> factory) {
+        commands.put(syntax.name(), args -> factory.apply(syntax.parse(args)));
+    }
+
+    Command parse(List<String> args) {
+        if (args.contains("--version")) {
             return Help::version;
-        } else if (words.isEmpty()) {
-            return options.contains("--help") ? Help::all : usage();
+        } else if (args.contains("--help")) {
+            return Help::all;
         }
-        var command = words.removeFirst();
-        return options.contains("--help") ? Help::all : new Arguments(command, words, options, forms).command();
+        var names = String.join(", ", commands.keySet());
+        var name = args.stream()
+                .filter(each -> !Syntax.isFlag(each))
+                .findFirst()
+                .orElseThrow(() ->
+                        new UsageException("which command? One of " + names + "; `casty-journal help` explains them"));
+        var parser = commands.get(name);
+        if (parser == null) {
+            throw new UsageException("there is no command '" + Text.printable(name) + "'"
+                    + Nearest.hint(name, commands.keySet()) + "; there are " + names);
+        }
+        var rest = new ArrayList<>(args);
+        rest.remove(name);
+        return parser.apply(rest);
     }
 
-    private static Command usage() {
-        throw new UsageException(
-                "which command? One of " + String.join(", ", COMMANDS) + "; `casty-journal help` explains them");
-    }
-
-    private Command command() {
-        return switch (command) {
-            case "list" -> new ListCommand(journal("DIR"));
-            case "show" -> show();
-            case "verify" -> journal("DIR").verify();
-            case "explain" -> journal("DIR").explain();
-            case "copy" -> copy();
-            case "export" -> new ExportCommand(journal("DIR PATH FILE"), words.get(1), file(words.get(2)));
-            case "import" -> importing();
-            case "delete" -> delete();
-            case "dead-letters" -> new DeadLettersCommand(journal("DIR"));
-            case "resend" -> deadLetter(Action.RESEND, journal("DIR PATH ID"));
-            case "drop" -> deadLetter(Action.DROP, journal("DIR PATH ID --yes", "--yes"));
-            case "rescue" -> rescue();
-            case "rename-cluster" -> renameCluster();
-            case "help" -> Help::all;
-            default ->
-                throw new UsageException("there is no command '" + Text.printable(command) + "'"
-                        + Nearest.hint(command, COMMANDS) + "; there are " + String.join(", ", COMMANDS));
+    private static Command check(Place location, boolean explains) {
+        return switch (location) {
+            case Directory directory -> explains ? new ExplainCommand(directory) : new VerifyCommand(directory);
+            case Tables database -> new VerifyTablesCommand(database, explains);
         };
     }
 
-    private Command show() {
-        var journal = journal("DIR PATH [--entries] [--full]", "--entries", "--full");
-        return new ShowCommand(journal, words.get(1), options.contains("--entries"), options.contains("--full"));
+    private Command deadLetter(Parsed in, Action action) {
+        return new DeadLetterCommand(location(in), in.get(1), in.get(2), action, in.has(YES));
     }
 
-    private Command importing() {
-        var journal = journal("DIR FILE [--yes]", "--yes");
-        return new ImportCommand(journal, file(words.get(1)), options.contains("--yes"));
+    private Command copy(Parsed in) {
+        var locations = in.operands().stream().map(this::location).toList();
+        return new CopyCommand(locations.subList(0, locations.size() - 1), locations.getLast(), in.flags());
+    }
+
+    private Command rescue(Parsed in) {
+        var directories = in.operands().stream()
+                .skip(1)
+                .map(each -> new Directory(file(each), forms))
+                .toList();
+        return new RescueCommand(List.of(in.get(0).split(",", -1)), directories, forms, in.has(YES));
+    }
+
+    private Command renameCluster(Parsed in) {
+        if (location(in) instanceof Tables database) {
+            return new RenameClusterCommand(database, in.get(1), in.get(2));
+        }
+        throw RENAME_CLUSTER.usageWithHint();
     }
 
     private static Path file(String name) {
         try {
             return Path.of(name);
         } catch (InvalidPathException e) {
-            throw new UsageException(Text.printable(name) + " is no name of a file" + Text.mangled(name));
+            throw new UsageException(Text.printable(name) + " is not a valid file name" + Text.mangled(name));
         }
     }
 
-    private Command delete() {
-        var journal = journal("DIR PATH --yes", "--yes");
-        return new DeleteCommand(journal, words.get(1), options.contains("--yes"));
+    private Place location(Parsed in) {
+        return location(in.get(0));
     }
 
-    private Command deadLetter(Action action, Place journal) {
-        return new DeadLetterCommand(journal, words.get(1), words.get(2), action, options.contains("--yes"));
-    }
-
-    private Command copy() {
-        if (words.size() < 2 || !CopyCommand.OPTIONS.containsAll(options)) {
-            throw new UsageException(
-                    "casty-journal copy FROM... TO [--dry-run] [--yes] [--cluster] [--alone]. FROM is a journal, or"
-                            + " there are those of all nodes of a cluster; TO has no actor yet. Each is a directory, or"
-                            + " the URL of a database");
-        }
-        var places = words.stream().map(this::place).toList();
-        return new CopyCommand(places.subList(0, places.size() - 1), places.getLast(), options);
-    }
-
-    private Command rescue() {
-        if (words.size() < 2 || !Set.of("--yes").containsAll(options)) {
-            throw new UsageException("casty-journal rescue FOUNDERS DIR... [--yes]. FOUNDERS are all founders of the"
-                    + " cluster, as in node-1:7100,node-2:7100, and the DIRs are the journals that are left");
-        }
-        var directories = words.stream()
-                .skip(1)
-                .map(each -> new Directory(file(each), forms))
-                .toList();
-        return new RescueCommand(
-                List.of(words.getFirst().split(",", -1)), directories, forms, options.contains("--yes"));
-    }
-
-    private Command renameCluster() {
-        if (words.size() == 3 && options.isEmpty() && place(words.getFirst()) instanceof Tables tables) {
-            return new RenameClusterCommand(tables, words.get(1), words.get(2));
-        }
-        throw new UsageException("casty-journal rename-cluster URL FROM TO. URL is the database that the nodes share,"
-                + " FROM is the cluster id that its tables record, and TO is the new id");
-    }
-
-    private Place journal(String shape, String... allowed) {
-        var unknown = options.stream()
-                .filter(each -> !List.of(allowed).contains(each))
-                .sorted()
-                .findFirst();
-        if (unknown.isPresent()) {
-            throw new UsageException(command + " has no option " + Text.printable(unknown.get())
-                    + Nearest.hint(unknown.get(), List.of(allowed)) + ": casty-journal " + command + " " + shape);
-        }
-        var expected = Stream.of(shape.split(" ", -1))
-                .filter(each -> each.matches("[A-Z]+"))
-                .toList();
-        if (words.size() != expected.size()) {
-            throw new UsageException("casty-journal " + command + " " + shape + ", not " + words.size()
-                    + " words after " + command + ". DIR is the journal's directory, or the URL of its database"
-                    + (expected.contains("PATH") ? ", PATH the actor's path, as `list` shows it" : "")
-                    + (expected.contains("FILE") ? ", FILE the file with its state" : "")
-                    + (expected.contains("ID") ? ", ID that of the message, as `dead-letters` shows it" : ""));
-        }
-        return place(words.getFirst());
-    }
-
-    private Place place(String word) {
+    private Place location(String name) {
         try {
-            return StateTables.isUrl(word)
-                    ? new Tables(word, StateTables.at(word, System.getenv()), forms)
-                    : new Directory(Path.of(word), forms);
+            return StateTables.isUrl(name)
+                    ? new Tables(name, StateTables.at(name, System.getenv()), forms)
+                    : new Directory(Path.of(name), forms);
         } catch (InvalidPathException e) {
-            throw new UsageException(Text.printable(word) + " is no name of a directory" + Text.mangled(word));
+            throw new UsageException(Text.printable(name) + " is not a valid directory name" + Text.mangled(name));
         } catch (IllegalArgumentException e) {
             throw new UsageException(String.valueOf(e.getMessage()));
         }

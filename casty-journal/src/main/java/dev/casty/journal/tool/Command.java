@@ -3,12 +3,8 @@ package dev.casty.journal.tool;
 import java.io.IOException;
 import java.io.PrintStream;
 
-/** What the program was told to do. */
+/** A parsed command of the journal tool, ready to run. */
 interface Command {
-    /**
-     * Does it.
-     *
-     * @return the exit status
-     */
+    /** Runs the command and returns its {@link ExitStatus}. */
     int run(PrintStream out) throws IOException;
 }

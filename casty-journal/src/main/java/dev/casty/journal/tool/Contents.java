@@ -7,17 +7,17 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.util.Collection;
 
-/** What is in a journal at this moment. */
+/** A read-only view of the keys and entries of a journal, whether in a directory or in a database. */
 interface Contents extends Closeable {
-    /** What there is of each key, in the order of keys. */
+    /** Returns all keys, sorted. */
     Collection<KeyReport> keys();
 
-    /** The bytes of an entry. */
+    /** Reads the payload of an entry. */
     byte[] payload(EntryReport entry) throws IOException;
 
-    /** Where an entry is, as it follows its number. */
+    /** Returns a phrase that says where an entry is stored, such as "in the database". */
     String where(EntryReport entry);
 
-    /** Warns of damage, and gives the exit status. */
+    /** Prints a warning if the journal is damaged, and returns the {@link ExitStatus}. */
     int status(PrintStream out);
 }

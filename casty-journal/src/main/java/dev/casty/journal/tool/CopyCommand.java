@@ -13,33 +13,32 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Copies all actors of one journal, or of those of all nodes of a cluster, into another one that has none. Either all of them are there afterwards, or none is.
+ * Copies all actors from one journal, or from the journals of all nodes of a cluster, into an empty journal. Either all
+ * actors are copied or none.
  *
- * @param options what is to be done otherwise than usual
+ * @param options the flags given on the command line
  */
 record CopyCommand(List<Place> from, Place to, Set<String> options) implements Command {
-    /** Only says what would be copied. */
+    /** Reports what would be copied, without writing anything. */
     static final String DRY_RUN = "--dry-run";
-    /** Copies also what may not be the last state. */
+    /** Copies even the states that may be stale. */
     static final String YES = "--yes";
-    /** For nodes that share the journal, though the actors have known no cluster. */
+    /** Converts a standalone system's actors for a cluster. */
     static final String CLUSTER = "--cluster";
-    /** For a system without a cluster, though the actors are those of one. */
+    /** Converts a cluster's actors for a standalone system. */
     static final String ALONE = "--alone";
-
-    static final Set<String> OPTIONS = Set.of(DRY_RUN, YES, CLUSTER, ALONE);
 
     @Override
     public int run(PrintStream out) throws IOException {
         var obstacle = to.obstacle();
         if (!obstacle.isEmpty()) {
-            throw new UsageException("nothing was copied: " + occupied(to, obstacle));
+            throw new UsageException("nothing was copied: " + to.notEmptyMessage(obstacle));
         }
         var sources = new ArrayList<StoredStates>();
         try {
             for (var each : from) {
                 if (isDamaged(each, sources, out)) {
-                    return Main.DAMAGED;
+                    return ExitStatus.DAMAGED;
                 }
             }
             return copy(sources, out);
@@ -50,7 +49,7 @@ record CopyCommand(List<Place> from, Place to, Set<String> options) implements C
         }
     }
 
-    /** Opens a journal. If one in a directory can't be opened for another reason than its files and locks, it is damaged. */
+    /** Opens a source. A file journal counts as damaged if that fails for any reason but an I/O or lock error. */
     private static boolean isDamaged(Place place, List<StoredStates> sources, PrintStream out) throws IOException {
         try {
             sources.add(place.states());
@@ -65,21 +64,13 @@ record CopyCommand(List<Place> from, Place to, Set<String> options) implements C
         }
     }
 
-    /** What to say of a journal that is not empty. */
-    static String occupied(Place place, String by) {
-        return place + " has " + Text.printable(by) + " already. Name "
-                + (place.isShared()
-                        ? "tables without any actor, as with ?prefix=new_, or drop these if nobody needs them"
-                        : "an empty directory, or one that does not exist");
-    }
-
     private int copy(List<StoredStates> sources, PrintStream out) throws IOException {
         var moves = moves(sources);
         if (options.contains(DRY_RUN)) {
             var tally = new Copying(to.forms(), out).run(sources, moves, state -> {});
             say("would copy", tally, out);
             moves.doubts().forEach(each -> out.println(text(each)));
-            return Main.WHOLE;
+            return ExitStatus.OK;
         }
         try (var target = to.target()) {
             var copying = new Copying(to.forms(), out);
@@ -90,7 +81,7 @@ record CopyCommand(List<Place> from, Place to, Set<String> options) implements C
             say("copied", tally, out);
             moves.doubts().forEach(each -> out.println(text(each)));
         }
-        return Main.WHOLE;
+        return ExitStatus.OK;
     }
 
     private StateMoves moves(List<StoredStates> sources) {
@@ -105,15 +96,15 @@ record CopyCommand(List<Place> from, Place to, Set<String> options) implements C
             }
         }
         throw new UsageException(
-                "casty-cluster is missing, which knows how nodes keep states: use the jar that ends with"
-                        + " -all.jar");
+                "casty-cluster is not on the class path, but is needed to read the states of cluster nodes. Use the jar"
+                        + " that ends in -all.jar");
     }
 
     private void requireConfirmed(StateMoves moves) {
         if (!moves.doubts().isEmpty() && !options.contains(YES)) {
             throw new UsageException("nothing was copied: "
                     + moves.doubts().stream().map(CopyCommand::text).collect(Collectors.joining(". "))
-                    + ". Name the journals of all nodes, or add --yes to copy what is here");
+                    + ". Specify the journals of all nodes, or add --yes to copy these states anyway");
         }
     }
 

@@ -5,7 +5,7 @@ import dev.casty.journal.WakeTime;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** What was copied. */
+/** Counts the actors, entries, bytes, reminders and deliveries that {@code copy} has processed. */
 final class CopyTally {
     private long actors;
     private long entries;
@@ -16,8 +16,8 @@ final class CopyTally {
     /**
      * Counts an actor.
      *
-     * @param state as the journal has it
-     * @param own the same as the actor has written it. It is asked for only if the actor has something to do
+     * @param state its entries in the journal's format
+     * @param own supplies its entries as the actor wrote them; called only if the actor has pending work
      */
     void add(List<Entry> state, Supplier<List<Entry>> own) {
         actors++;
@@ -35,7 +35,7 @@ final class CopyTally {
         return actors;
     }
 
-    /** As it follows what was done with them. */
+    /** Returns the totals, to be printed after "copied" or "would copy". */
     @Override
     public String toString() {
         return Text.count(actors, "actor", "actors") + " with " + Text.count(reminders, "reminder", "reminders")

@@ -5,16 +5,16 @@ import dev.casty.runtime.journal.StoredStates;
 import java.io.Closeable;
 import java.io.IOException;
 
-/** A journal that is filled with copies. It has all of them when it is finished, and is closed without any if that does not happen. */
+/** The destination of a copy. It keeps all states if it is committed, and none if it is closed without a commit. */
 interface CopyTarget extends Closeable {
     /**
-     * Takes a state.
+     * Writes a state.
      *
-     * @throws dev.casty.journal.JournalException if it has one under this key
+     * @throws dev.casty.journal.JournalException if the key already has one
      */
     void put(MovedState state);
 
-    /** What it has, when all is put. */
+    /** Reads back what was written. Call it after the last {@link #put}. */
     StoredStates written();
 
     void finish() throws IOException;

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Goes through all states of some journals, and compares them afterwards with those of the other one. Has one state in memory at a time, or a few small ones. */
+/**
+ * Streams the states of the source journals into a target, and then verifies the target against a checksum. It holds
+ * only one state, or a few small ones, in memory at a time.
+ */
 final class Copying {
     private static final long SHOWN = 1_000_000;
 
@@ -66,7 +69,7 @@ final class Copying {
         return form(key).read(key, entries);
     }
 
-    /** Reads all that the other journal has. */
+    /** Reads back the whole target and compares it with what was copied. */
     void compare(CopyTarget target) {
         var written = new Fingerprint();
         try (var states = target.written()) {
@@ -77,8 +80,9 @@ final class Copying {
             });
         }
         if (!written.isSameAs(read)) {
-            throw new JournalException("what was written is not what was read. Try again; if it is so again, a disk or"
-                    + " memory is broken, or Casty has a bug");
+            throw new JournalException(
+                    "the copy differs from its source. Retry; if it differs again, a disk or the memory is"
+                            + " faulty, or Casty has a bug");
         }
     }
 }

@@ -8,7 +8,7 @@ import dev.casty.runtime.journal.JournalReport.SegmentReport;
 import java.io.PrintStream;
 import java.util.List;
 
-/** Explains the damage of one segment. */
+/** Prints the explanation of a damaged segment for the {@code explain} command. */
 final class DamageText {
     private static final int LISTED = 10;
 

@@ -6,14 +6,14 @@ import java.io.IOException;
 import java.io.PrintStream;
 
 /**
- * Has a dead letter sent once more when the system runs again, or drops it.
+ * Resends or drops a dead letter. A resent message is delivered when its sender's system next runs.
  *
- * @param path of the actor that has sent it
- * @param confirmed whether it may be dropped
+ * @param path the path of the sender
+ * @param confirmed whether the user has confirmed a drop
  */
 record DeadLetterCommand(Place place, String path, String id, Action action, boolean confirmed) implements Command {
     enum Action {
-        RESEND("nothing will be sent again"),
+        RESEND("nothing was resent"),
         DROP("nothing was dropped");
 
         private final String otherwise;
@@ -29,9 +29,9 @@ record DeadLetterCommand(Place place, String path, String id, Action action, boo
         JournalChange change;
         byte[] payload;
         try (var contents = place.inspect()) {
-            if (contents.status(out) != Main.WHOLE) {
+            if (contents.status(out) != ExitStatus.OK) {
                 out.println(action.otherwise + ".");
-                return Main.DAMAGED;
+                return ExitStatus.DAMAGED;
             }
             actor = new StoredActors(contents, place).get(path);
             payload = payload(contents, actor);
@@ -45,7 +45,7 @@ record DeadLetterCommand(Place place, String path, String id, Action action, boo
                         ? "dropped " + id + " of " + Text.printable(path)
                         : Text.printable(path) + " sends " + id + " once more when its system runs again");
         Report.advice(actor, out);
-        return Main.WHOLE;
+        return ExitStatus.OK;
     }
 
     private byte[] payload(Contents contents, StoredActor actor) throws IOException {
@@ -60,9 +60,9 @@ record DeadLetterCommand(Place place, String path, String id, Action action, boo
         if (action == Action.RESEND) {
             return deliveries.sendAgain(id);
         } else if (!confirmed) {
-            throw new UsageException(action.otherwise + ": this would drop the " + Text.printable(letter.type())
-                    + " for " + Text.printable(letter.receiver())
-                    + ", and nothing brings it back. Look at it with `show`, and add --yes");
+            throw new UsageException(
+                    action.otherwise + ": this would permanently drop the " + Text.printable(letter.type()) + " for "
+                            + Text.printable(letter.receiver()) + ". Check it with `show`, then add --yes");
         }
         return deliveries.drop(id);
     }

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
 
-/** Lists the messages that were delivered to actors again and again, and could not be handled. The states of their senders keep them. */
+/** Lists dead letters: deliveries that their receivers repeatedly failed to handle, kept in their senders' states. */
 record DeadLettersCommand(Place place) implements Command {
     @Override
     public int run(PrintStream out) throws IOException {

@@ -13,9 +13,9 @@ record DeleteCommand(Place place, String path, boolean confirmed) implements Com
         StoredActor actor;
         JournalChange change;
         try (var contents = place.inspect()) {
-            if (contents.status(out) != Main.WHOLE) {
+            if (contents.status(out) != ExitStatus.OK) {
                 out.println("Nothing was deleted.");
-                return Main.DAMAGED;
+                return ExitStatus.DAMAGED;
             }
             actor = new StoredActors(contents, place).get(path);
             check(contents, actor);
@@ -25,20 +25,20 @@ record DeleteCommand(Place place, String path, boolean confirmed) implements Com
         change.write(key, stored -> actor.form().next(key, stored.entries(), DELETION), "nothing was deleted");
         out.println("deleted the state of " + Text.printable(path));
         Report.advice(actor, out);
-        return Main.WHOLE;
+        return ExitStatus.OK;
     }
 
-    /** Refuses what should not be done. */
+    /** Rejects a deletion that is redundant or unconfirmed. */
     private void check(Contents contents, StoredActor actor) throws IOException {
         var key = actor.key();
         if (key.isDeleted()
                 || StateReading.of(contents, actor, new ActorState()).isDeleted()) {
-            throw new UsageException("the state of " + Text.printable(path) + " was deleted before, by entry "
+            throw new UsageException("the state of " + Text.printable(path) + " was already deleted, by entry "
                     + Text.number(key.sequence()));
         } else if (!confirmed) {
-            throw new UsageException("nothing was deleted: this would delete all that " + Text.printable(path)
-                    + " has (" + Text.count(key.state().size(), "entry", "entries") + ", "
-                    + Text.bytes(key.bytes()) + "), and nothing brings it back. Look at it with `show`, and add --yes");
+            throw new UsageException("nothing was deleted: this would permanently delete the state of "
+                    + Text.printable(path) + " (" + Text.count(key.state().size(), "entry", "entries") + ", "
+                    + Text.bytes(key.bytes()) + "). Check it with `show`, then add --yes");
         }
     }
 }

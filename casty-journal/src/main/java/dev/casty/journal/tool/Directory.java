@@ -15,9 +15,9 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 
 /**
- * The directory of a journal, as it was named.
+ * The location of a file journal.
  *
- * @param forms in which other modules keep states there
+ * @param forms the formats in which other modules store states
  */
 record Directory(Path path, List<StateForm> forms) implements Place {
     @Override
@@ -30,7 +30,7 @@ record Directory(Path path, List<StateForm> forms) implements Place {
         return new DirectoryContents(Inspection.of(path), this);
     }
 
-    /** The same, also in a directory without any file. */
+    /** Also accepts an empty directory. */
     @Override
     public DirectoryContents inspectForWriting() throws IOException {
         if (Files.isDirectory(path)) {
@@ -43,7 +43,7 @@ record Directory(Path path, List<StateForm> forms) implements Place {
         return inspect();
     }
 
-    /** Its segments get the size that the system chose, as far as its files tell. */
+    /** Keeps the segment size that the journal's files already have. */
     @Override
     public Journal journal(Contents contents) {
         var segments =
@@ -52,16 +52,6 @@ record Directory(Path path, List<StateForm> forms) implements Place {
                 ? FileJournal.MAX_SEGMENT_BYTES
                 : segments.getLast().size();
         return FileJournal.at(path).segmentBytes((int) Math.max(FileJournal.MIN_SEGMENT_BYTES, size));
-    }
-
-    @Override
-    public Command verify() {
-        return new VerifyCommand(this);
-    }
-
-    @Override
-    public Command explain() {
-        return new ExplainCommand(this);
     }
 
     @Override
@@ -88,14 +78,15 @@ record Directory(Path path, List<StateForm> forms) implements Place {
     private void check() throws IOException {
         if (Files.notExists(path)) {
             throw new UsageException(
-                    "there is no " + this + ". It takes the directory that FileJournal.at(...) was given");
-        } else if (!Files.readAttributes(path, BasicFileAttributes.class).isDirectory()) { // throws if it may not know
-            throw new UsageException(this + " is no directory, but a file"
-                    + (path.toString().endsWith(".segment") ? ": name the directory that it is in" : ""));
+                    this + " does not exist. Specify the directory that was passed to FileJournal.at(...)");
+            // unlike Files.isDirectory, this throws if access is denied
+        } else if (!Files.readAttributes(path, BasicFileAttributes.class).isDirectory()) {
+            throw new UsageException(this + " is a file, not a directory"
+                    + (path.toString().endsWith(".segment") ? ". Specify the directory that contains it" : ""));
         } else if (!Inspection.isJournal(path)) {
             throw new UsageException("there is no journal in " + this
-                    + ": no file of it is called *.segment or safe.mark. It takes the directory that"
-                    + " FileJournal.at(...) was given");
+                    + ": it has no file named *.segment or safe.mark. Specify the directory that was passed to"
+                    + " FileJournal.at(...)");
         }
     }
 

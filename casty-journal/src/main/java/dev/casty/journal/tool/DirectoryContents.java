@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.util.Collection;
 
-/** What is in a directory. */
+/** A read-only view of a file journal. */
 record DirectoryContents(Inspection inspection, Directory directory) implements Contents {
     JournalReport report() {
         return inspection.report();
@@ -31,7 +31,13 @@ record DirectoryContents(Inspection inspection, Directory directory) implements 
 
     @Override
     public int status(PrintStream out) {
-        return Report.status(report(), directory, out);
+        if (report().refusal() == null) {
+            return ExitStatus.OK;
+        }
+        out.println();
+        out.println("This journal is damaged, and no system opens it. What is shown is what can still be read; see"
+                + " `casty-journal explain " + directory + "`.");
+        return ExitStatus.DAMAGED;
     }
 
     @Override

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Explains what is wrong with a journal: what, how that is known, whom it concerns, what can be done. */
+/** Explains a file journal's damage: what is wrong, the evidence, the affected actors and the remedies. */
 record ExplainCommand(Directory directory) implements Command {
     private static final int LISTED = 20;
 
@@ -21,7 +21,7 @@ record ExplainCommand(Directory directory) implements Command {
             var report = contents.report();
             if (report.refusal() == null) {
                 explainWhole(contents, out);
-                return Main.WHOLE;
+                return ExitStatus.OK;
             }
             out.println("A system that opens this journal is told:");
             out.println("  " + Text.printable(report.refusal()));
@@ -33,11 +33,11 @@ record ExplainCommand(Directory directory) implements Command {
                 explainActors(report, out);
                 explainRemedies(report, out);
             }
-            return Main.DAMAGED;
+            return ExitStatus.DAMAGED;
         }
     }
 
-    /** Then there is nothing to restore. */
+    /** Returns whether the only problem is an unknown format, in which case nothing needs to be restored. */
     private static boolean isOfAnotherVersion(JournalReport report) {
         var rules = report.segments().stream()
                 .flatMap(each -> Stream.ofNullable(each.damage()))

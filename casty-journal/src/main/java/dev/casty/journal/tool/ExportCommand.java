@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** Writes the state of one actor into a file that people can read, and {@link ImportCommand} too. */
+/** Writes the state of one actor to a text file that can be edited and then loaded by {@link ImportCommand}. */
 record ExportCommand(Place place, String path, Path file) implements Command {
     @Override
     public int run(PrintStream out) throws IOException {
@@ -30,14 +30,14 @@ record ExportCommand(Place place, String path, Path file) implements Command {
             throw nothing("its state was deleted");
         } else if (actor.key().missing() > 0) {
             throw nothing("entry " + Text.number(actor.key().missing())
-                    + " is missing, so its state is not whole. `show` shows what is left of it");
+                    + " is missing, so its state is incomplete. `show` prints the rest");
         } else if (!read.isWhole()) {
             throw nothing("entry " + Text.number(read.broken()) + " can't be read: " + read.reason());
         }
     }
 
     private UsageException nothing(String reason) {
-        return new UsageException("nothing of " + Text.printable(path) + " was written: " + reason);
+        return new UsageException(Text.printable(path) + " was not exported: " + reason);
     }
 
     private String text(StoredActor actor, ActorState state) {
@@ -48,14 +48,14 @@ record ExportCommand(Place place, String path, Path file) implements Command {
         }
     }
 
-    /** States are nobody else's business. */
+    /** Restricts the file to its owner, because a state may hold sensitive data. */
     private void write(String text) throws IOException {
         try {
             PrivateFile.create(file);
         } catch (FileAlreadyExistsException e) {
-            throw nothing(Text.printable(file.toString()) + " exists. Name a new file");
+            throw nothing(Text.printable(file.toString()) + " already exists. Specify a new file");
         } catch (IOException e) {
-            throw nothing(Text.printable(file.toString()) + " can't be made: " + Text.printable(e.toString()));
+            throw nothing(Text.printable(file.toString()) + " can't be created: " + Text.printable(e.toString()));
         }
         Files.writeString(file, text, StandardOpenOption.TRUNCATE_EXISTING);
     }

@@ -14,10 +14,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of an actor outside of a journal, as a text that people can read and change.
+ * The contents of an export file: an actor's path and state, convertible to and from editable text.
  *
- * @param path of the actor
- * @param snapshot one entry of the journal that has all of it
+ * @param path the actor's path
+ * @param snapshot the whole state as one journal entry
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 record ExportedState(String path, byte[] snapshot) {
@@ -26,14 +26,14 @@ record ExportedState(String path, byte[] snapshot) {
     private static final String STATE = "state";
     private static final int VERSION = 1;
 
-    /** What the keys of a state may be that are no fields' names. */
+    /** The reserved keys that a state may have in addition to its fields. */
     private static final Set<String> OWN_KEYS = Set.of("@type", "@", "@behaviors", "@edits", "@state", "@version");
 
     String text() {
         var items = List.of(
                 item(FORMAT, new Leaf(String.valueOf(VERSION))),
                 item(ACTOR, new Leaf(Text.quoted(path))),
-                item(STATE, Values.exact().read(snapshot)));
+                item(STATE, Values.format(snapshot, Limits.NONE)));
         return new Group("{}", items, 0).text(0) + System.lineSeparator();
     }
 
@@ -41,7 +41,11 @@ record ExportedState(String path, byte[] snapshot) {
         return new Item(Text.quoted(key), value);
     }
 
-    /** Reads what {@link #text} gives. Throws {@link UsageException} that says what is something else. */
+    /**
+     * Parses the output of {@link #text}.
+     *
+     * @throws UsageException if the text is invalid
+     */
     static ExportedState parse(String text) {
         var bytes = ValueParser.parse(text);
         var in = new Unpacker(Unpooled.wrappedBuffer(bytes));
@@ -59,15 +63,15 @@ record ExportedState(String path, byte[] snapshot) {
                         in.skip();
                         state = Arrays.copyOfRange(bytes, start, in.offset());
                     }
-                    default -> throw new UsageException("there is a \"" + Text.printable(key) + "\" in it");
+                    default -> throw new UsageException("unexpected key \"" + Text.printable(key) + "\"");
                 }
             }
         } catch (CodecException e) {
             throw new UsageException(Text.printable(e.getMessage()));
         }
         if (!known || path == null || state == null) {
-            throw new UsageException("expected {\"format\": " + VERSION
-                    + ", \"actor\": PATH, \"state\": {..}}, as `export` writes" + " it");
+            throw new UsageException(
+                    "expected {\"format\": " + VERSION + ", \"actor\": PATH, \"state\": {..}}, as written by `export`");
         }
         check(state);
         return new ExportedState(path, state);
@@ -82,20 +86,20 @@ record ExportedState(String path, byte[] snapshot) {
         var read = new ActorState();
         try {
             if (new Unpacker(Unpooled.wrappedBuffer(state)).nextType() != ValueType.MAP) {
-                throw new UsageException("\"state\" is no {..} with the names of fields");
+                throw new UsageException("\"state\" must be a map {..} from field names to values");
             }
             read.add(state);
-            new Values(Limits.FULL).read(state);
+            Values.format(state, Limits.FULL);
         } catch (CodecException e) {
-            throw new UsageException("\"state\" is not what an actor writes: " + Text.printable(e.getMessage()));
+            throw new UsageException("\"state\" is not a valid actor state: " + Text.printable(e.getMessage()));
         }
         if (read.type().isEmpty()) {
             throw new UsageException("\"state\" lacks \"@type\", the class of the actor");
         }
         for (var name : read.kinds().keySet()) {
             if (name.startsWith("@") && !OWN_KEYS.contains(name) && !Parts.KEYS.contains(name)) {
-                throw new UsageException("there is no " + Text.printable(name) + " in a state"
-                        + Nearest.hint(name, OWN_KEYS) + "; names of fields don't begin with @");
+                throw new UsageException("unknown key " + Text.printable(name) + " in the state"
+                        + Nearest.hint(name, OWN_KEYS) + "; field names must not start with @");
             }
         }
     }

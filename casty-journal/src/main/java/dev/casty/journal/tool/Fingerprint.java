@@ -7,7 +7,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
 
-/** Tells two sets of states apart, in whatever order they come. */
+/** An order-independent checksum over a set of states, used to verify a copy. */
 final class Fingerprint {
     private final MessageDigest digest;
     private long sum;
@@ -17,7 +17,7 @@ final class Fingerprint {
         try {
             digest = MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("each JVM has it", e);
+            throw new AssertionError("every JVM supports SHA-256", e);
         }
     }
 

@@ -3,12 +3,15 @@ package dev.casty.journal.tool;
 import dev.casty.codec.ValueType;
 import java.util.Map;
 
-/** Whether a state can take the place of another one: the class of the actor is not here to tell, but what it wrote last is. */
+/**
+ * Checks that an imported state matches the class name and field types of the state that it replaces. The actor's class
+ * isn't available to the tool, so the stored state stands in for it.
+ */
 record Fit(ActorState before, ActorState after) {
-    /** What does not fit, for a sentence that begins with the actor; empty if all does. */
+    /** Describes the first mismatch, as text to follow the actor's path. Returns an empty string if there is none. */
     String misfit() {
         if (before.type().isEmpty()) {
-            return ""; // it has begun, and never changed
+            return ""; // the actor was created but never changed
         } else if (!before.type().equals(after.type())) {
             return "is a " + Text.printable(before.type()) + ", and the file has the state of a "
                     + Text.printable(after.type());
@@ -18,8 +21,8 @@ record Fit(ActorState before, ActorState after) {
             var misfit = misfit(each, known);
             if (!misfit.isEmpty()) {
                 return misfit
-                        + ". If its class has changed so, let the actor begin with that class first, or `delete` its"
-                        + " state before you import this one";
+                        + ". If the class has changed, run the actor with the new class first, or `delete` its state"
+                        + " before importing";
             }
         }
         return "";

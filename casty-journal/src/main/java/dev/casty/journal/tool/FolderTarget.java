@@ -8,7 +8,7 @@ import dev.casty.runtime.journal.StoredStates;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Copies on their way into a directory. */
+/** Writes copied states into a new file journal. */
 final class FolderTarget implements CopyTarget {
     private final FolderInMaking folder;
     private volatile @Nullable JournalException failure;
@@ -20,7 +20,7 @@ final class FolderTarget implements CopyTarget {
     private final Receipt receipt = new Receipt() {
         @Override
         public void safe() {
-            // All of them are when the journal is closed.
+            // Closing the journal waits until all entries are durable.
         }
 
         @Override

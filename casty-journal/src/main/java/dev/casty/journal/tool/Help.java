@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
-/** What the program says about itself. */
+/** Prints the tool's help text and version. */
 final class Help {
     private static final String ALL = """
         casty-journal looks into the journal of durable actors. DIR is the directory that FileJournal.at(...) was given, or
@@ -46,7 +46,7 @@ final class Help {
 
     static int all(PrintStream out) {
         out.print(ALL.replace("\n", System.lineSeparator()));
-        return Main.WHOLE;
+        return ExitStatus.OK;
     }
 
     static int version(PrintStream out) throws IOException {
@@ -54,6 +54,6 @@ final class Help {
             var version = in == null ? "of unknown version" : new String(in.readAllBytes(), StandardCharsets.UTF_8);
             out.println("casty-journal " + version.strip());
         }
-        return Main.WHOLE;
+        return ExitStatus.OK;
     }
 }

@@ -9,7 +9,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/** Gives an actor the state that a file of {@link ExportCommand} has. */
+/** Sets an actor's state from a file that {@link ExportCommand} wrote. */
 record ImportCommand(Place place, Path file, boolean confirmed) implements Command {
     private static final Pattern LOCAL_PATH = Pattern.compile("(/[^/]+)+");
 
@@ -19,9 +19,9 @@ record ImportCommand(Place place, Path file, boolean confirmed) implements Comma
         StoredActor actor;
         JournalChange change;
         try (var contents = place.inspectForWriting()) {
-            if (contents.status(out) != Main.WHOLE) {
+            if (contents.status(out) != ExitStatus.OK) {
                 out.println("Nothing was imported.");
-                return Main.DAMAGED;
+                return ExitStatus.DAMAGED;
             }
             actor = actor(contents, exported);
             change = new JournalChange(place.journal(contents));
@@ -31,16 +31,16 @@ record ImportCommand(Place place, Path file, boolean confirmed) implements Comma
         change.write(key, stored -> actor.form().next(key, stored.entries(), entry), "nothing was imported");
         out.println(Text.printable(actor.path()) + " has the state of " + Text.printable(file.toString()) + " now");
         Report.advice(actor, out);
-        return Main.WHOLE;
+        return ExitStatus.OK;
     }
 
     private ExportedState read() throws IOException {
         try {
             return ExportedState.parse(Files.readString(file));
         } catch (NoSuchFileException e) {
-            throw nothing("there is no " + Text.printable(file.toString()));
+            throw nothing(Text.printable(file.toString()) + " does not exist" + Text.printable(file.toString()));
         } catch (CharacterCodingException e) {
-            throw nothing(Text.printable(file.toString()) + " is no text in UTF-8");
+            throw nothing(Text.printable(file.toString()) + " is not valid UTF-8");
         } catch (UsageException e) {
             throw nothing(Text.printable(file.toString()) + ", " + e.getMessage());
         }
@@ -50,7 +50,7 @@ record ImportCommand(Place place, Path file, boolean confirmed) implements Comma
         return new UsageException("nothing was imported: " + reason);
     }
 
-    /** Whose state it is to be, if it fits. */
+    /** Returns the actor to import into, after checking that the import is compatible and confirmed. */
     private StoredActor actor(Contents contents, ExportedState exported) throws IOException {
         var path = exported.path();
         var actors = new StoredActors(contents, place);
@@ -70,10 +70,10 @@ record ImportCommand(Place place, Path file, boolean confirmed) implements Comma
         }
         throw nothing(
                 path.contains(":/")
-                        ? "the journal has no state of " + Text.printable(path)
-                                + ", and so nothing says how the cluster makes"
-                                + " that actor. Send it a message that changes it, stop the nodes, and import then"
-                        : "\"" + Text.printable(path) + "\" is no path of an actor, such as /carts/ada");
+                        ? "the journal has no state for " + Text.printable(path)
+                                + ", so the actor's spec is unknown. Send it a message that changes its state, stop"
+                                + " the nodes, and import again"
+                        : "\"" + Text.printable(path) + "\" is not an actor path such as /carts/ada");
     }
 
     private void check(StoredActor actor, ActorState before, ExportedState exported) {
@@ -83,10 +83,9 @@ record ImportCommand(Place place, Path file, boolean confirmed) implements Comma
         if (!misfit.isEmpty()) {
             throw nothing(Text.printable(actor.path()) + " " + misfit);
         } else if (!confirmed) {
-            throw nothing("this would replace all that " + Text.printable(actor.path()) + " has ("
+            throw nothing("this would permanently replace the state of " + Text.printable(actor.path()) + " ("
                     + Text.count(actor.key().state().size(), "entry", "entries") + ", "
-                    + Text.bytes(actor.key().bytes())
-                    + "), and nothing brings it back. Export that first if you may need it, and add --yes");
+                    + Text.bytes(actor.key().bytes()) + "). Export it first if you may need it, then add --yes");
         }
     }
 }

@@ -10,13 +10,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
-/** Writes one entry into a journal that no system has open. */
+/** Appends a single entry to a journal that no actor system has open. */
 record JournalChange(Journal journal) {
     /**
-     * Writes it, and returns when it is on disk.
+     * Appends an entry and waits until it is durable.
      *
-     * @param next makes it of what the journal has under the key
-     * @param otherwise what to say if somebody has the journal open, or it can't be opened
+     * @param next creates the entry from the key's stored state
+     * @param otherwise the prefix of the error message if the journal is locked or can't be opened
      */
     void write(String key, Function<Stored, Entry> next, String otherwise) {
         try (var open = open(otherwise)) {

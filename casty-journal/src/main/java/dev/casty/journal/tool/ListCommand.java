@@ -45,7 +45,7 @@ record ListCommand(Place place) implements Command {
         }
     }
 
-    /** When the actor is due to be woken, as its last entry says. */
+    /** Describes the wake time in the actor's last entry, if it has one. */
     private static String reminder(Contents contents, StoredActor actor) throws IOException {
         var entries = actor.key().state();
         long time = entries.isEmpty() ? WakeTime.NEVER : WakeTime.of(contents.payload(entries.getLast()));
@@ -55,7 +55,7 @@ record ListCommand(Place place) implements Command {
         return time == 0 ? "to be woken at once" : "to be woken at " + Instant.ofEpochMilli(time);
     }
 
-    /** The oldest entry that is needed names the class. */
+    /** Returns the actor's class name, which is normally in its oldest live entry. */
     private static String type(Contents contents, StoredActor actor) throws IOException {
         var entries = actor.key().state();
         if (entries.isEmpty()) {

@@ -12,12 +12,11 @@ import java.util.List;
 import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
 
-/** The program. Its exit status is 0 if all is well, 1 if the journal is damaged, 2 if the command could not be done. */
+/**
+ * The entry point of {@code casty-journal}: runs one command and turns its failures into an error message and an exit
+ * status.
+ */
 public final class Main {
-    static final int WHOLE = 0;
-    static final int DAMAGED = 1;
-    static final int FAILED = 2;
-
     private final PrintStream out;
     private final PrintStream err;
     private final List<StateForm> forms;
@@ -30,7 +29,7 @@ public final class Main {
 
     /** Runs one command and exits. */
     public static void main(String... args) {
-        // There is no logging here, and SLF4J would say so on every run.
+        // The tool has no logging backend, and SLF4J would warn about that on every run.
         System.setProperty("slf4j.internal.verbosity", System.getProperty("slf4j.internal.verbosity", "ERROR"));
         var out = new PrintStream(System.out, false, StandardCharsets.UTF_8);
         var err = new PrintStream(System.err, true, StandardCharsets.UTF_8);
@@ -44,15 +43,15 @@ public final class Main {
 
     int run(List<String> args) {
         try {
-            return Arguments.parse(args, forms).run(out);
+            return new Arguments(forms).parse(args).run(out);
         } catch (UsageException e) {
             return failed(e.getMessage());
         } catch (NoSuchFileException e) {
-            return failed(Text.printable(e.getMessage()) + " is not there any more: is a system using the journal? Run"
-                    + " this again");
+            return failed(Text.printable(e.getMessage())
+                    + " no longer exists, probably because a running system is using the" + " journal. Retry");
         } catch (AccessDeniedException e) {
-            return failed("this process may not read " + Text.printable(e.getMessage())
-                    + ". Run it as the user whose system writes the journal");
+            return failed("permission to read " + Text.printable(e.getMessage())
+                    + " was denied. Run the tool as the user that owns the journal");
         } catch (IOException e) {
             return failed("the journal can't be read: " + Text.printable(e.toString()));
         } catch (JournalException | CodecException e) {
@@ -63,6 +62,6 @@ public final class Main {
     private int failed(@Nullable String message) {
         out.flush();
         err.println("casty-journal: " + message);
-        return FAILED;
+        return ExitStatus.FAILED;
     }
 }

@@ -4,14 +4,14 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.stream.IntStream;
 
-/** What somebody may have meant. */
+/** Suggests the known name that is closest to a misspelled one. */
 final class Nearest {
     private static final int MAX_LENGTH = 200;
     private static final int MAX_CANDIDATES = 100_000;
 
     private Nearest() {}
 
-    /** A question for a message: which of these is nearly that; empty if none is. */
+    /** Returns " (did you mean x?)" for the closest known name, or an empty string if none is close. */
     static String hint(String written, Collection<String> known) {
         if (written.length() > MAX_LENGTH) {
             return "";
@@ -33,7 +33,7 @@ final class Nearest {
         return Math.max(2, written.length() / 3);
     }
 
-    /** Levenshtein's: how many characters to insert, delete or replace. */
+    /** Returns the Levenshtein distance. */
     private static int distance(String from, String to) {
         int[] row = IntStream.rangeClosed(0, to.length()).toArray();
         for (int i = 1; i <= from.length(); i++) {

@@ -10,7 +10,7 @@ import java.util.List;
 final class PendingDeliveries {
     private PendingDeliveries() {}
 
-    /** As the fields of a state have it; nothing if they have nothing. */
+    /** Returns the deliveries in a state, which may be none. */
     static StoredDeliveries of(StoredState state) {
         return StoredDeliveries.read(state.fields().getOrDefault(StoredDeliveries.KEY, new byte[] {(byte) 0x90}));
     }
@@ -32,7 +32,7 @@ final class PendingDeliveries {
             var receiver = each.receiver().isEmpty() ? "" : " to " + Text.printable(each.receiver());
             out.println("  " + Text.printable(each.id()) + receiver + ": "
                     + Text.printable(each.type()) + " "
-                    + new Values(limits).read(each.message()).text(2));
+                    + Values.format(each.message(), limits).text(2));
             if (!each.reason().isEmpty()) {
                 out.println("    " + Text.printable(each.reason()));
             }

@@ -1,7 +1,6 @@
 package dev.casty.journal.tool;
 
 import dev.casty.codec.Packer;
-import dev.casty.journal.WakeTime;
 import dev.casty.runtime.insight.StoredReminders;
 import dev.casty.runtime.insight.StoredReminders.Pending;
 import dev.casty.runtime.insight.StoredState;
@@ -11,22 +10,17 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.time.Instant;
 
-/** The reminders of an actor, as this program shows and exports them. */
+/** Collects an actor's pending reminders from its entries, for printing and export. */
 final class PendingReminders {
     private final StoredReminders reminders = new StoredReminders();
 
-    /** Takes in the next entry. */
+    /** Applies the next entry. */
     void add(byte[] entry) {
         reminders.add(entry);
     }
 
     int count() {
         return reminders.pending().size();
-    }
-
-    /** When the first one is due; {@link WakeTime#NEVER} if there is none. */
-    long wakeMillis() {
-        return reminders.wakeMillis();
     }
 
     /** Adds the pending reminders to a snapshot, and the stored spec if any effect may have to reactivate the actor. */
@@ -43,7 +37,7 @@ final class PendingReminders {
         }
     }
 
-    /** Prints them, the earliest first. */
+    /** Prints the reminders, earliest first. */
     void print(PrintStream out, Limits limits) {
         var pending = reminders.pending();
         if (!pending.isEmpty()) {
@@ -55,6 +49,6 @@ final class PendingReminders {
     private static String text(Pending pending, Limits limits) {
         var again = pending.intervalMillis() == 0 ? "" : ", and every " + Duration.ofMillis(pending.intervalMillis());
         return Instant.ofEpochMilli(pending.dueMillis()) + again + ", " + Text.printable(pending.type()) + " "
-                + new Values(limits).read(pending.message()).text(2);
+                + Values.format(pending.message(), limits).text(2);
     }
 }

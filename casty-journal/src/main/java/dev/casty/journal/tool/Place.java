@@ -6,35 +6,36 @@ import dev.casty.runtime.journal.StoredStates;
 import java.io.IOException;
 import java.util.List;
 
-/** Where a journal is, as it was named: a directory, or tables of a database. */
-interface Place {
-    /** In which other modules keep states. */
+/** The location of a journal as given on the command line: a directory or a database URL. */
+sealed interface Place permits Directory, Tables {
+    /** Returns the formats in which other modules store states. */
     List<StateForm> forms();
 
-    /** Looks into the journal. */
+    /** Opens a read-only view, without taking the journal's lock. */
     Contents inspect() throws IOException;
 
-    /** The same, for a journal that may still have to be made. */
+    /** Like {@link #inspect}, but also accepts a location where the journal has yet to be created. */
     Contents inspectForWriting() throws IOException;
 
-    /** The journal, for whoever has looked into it and changes something now. */
+    /** Returns the journal for writing, configured to match what the view found. */
     Journal journal(Contents contents);
 
-    /** Checks all that can be checked. */
-    Command verify();
-
-    /** Explains what is wrong. */
-    Command explain();
-
-    /** Its states, for being copied. */
+    /** Opens the states as the source of a copy. */
     StoredStates states() throws IOException;
 
-    /** What takes copies. There is no journal yet, or one without any actor. */
+    /** Opens the location as the target of a copy. It must not hold any actor. */
     CopyTarget target() throws IOException;
 
-    /** What is in the way of a copy; nothing if there is no actor. */
+    /** Returns the name of a file or actor that prevents copying into this location, or an empty string. */
     String obstacle() throws IOException;
 
-    /** Whether all nodes of a cluster can have it open. */
+    default String notEmptyMessage(String occupant) {
+        return this + " already has " + Text.printable(occupant) + ". Specify "
+                + (isShared()
+                        ? "tables without actors, for example with ?prefix=new_, or drop these if they aren't needed"
+                        : "a directory that is empty or does not exist");
+    }
+
+    /** Returns whether all nodes of a cluster can have this journal open at once. */
     boolean isShared();
 }

@@ -4,7 +4,7 @@ import dev.casty.journal.Entry;
 import dev.casty.runtime.journal.StateForm;
 import java.util.List;
 
-/** States as the actors themselves have written them, under their paths. */
+/** The default state format: entries are stored as the actor wrote them, under its path. */
 enum PlainForm implements StateForm {
     INSTANCE;
 

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/** A new file that only its owner can read, where the file system knows owners. */
+/** Creates files that only their owner can read, if the file system supports POSIX permissions. */
 final class PrivateFile {
     private PrivateFile() {}
 

@@ -8,7 +8,7 @@ record RenameClusterCommand(Tables place, String from, String to) implements Com
     public int run(PrintStream out) {
         // Opening the journal would create the tables.
         if (!place.tables().exist()) {
-            throw new UsageException(place + " has no tables of a journal; nothing was changed");
+            throw new UsageException(place + " has no journal tables; nothing was changed");
         }
         try (var journal = place.tables().journal().open()) {
             if (place.forms().stream().noneMatch(form -> form.renameCluster(journal, from, to))) {
@@ -18,6 +18,6 @@ record RenameClusterCommand(Tables place, String from, String to) implements Com
             throw new UsageException(Text.printable(String.valueOf(e.getMessage())));
         }
         out.println("the tables now belong to the cluster '" + Text.printable(to) + "'");
-        return Main.WHOLE;
+        return ExitStatus.OK;
     }
 }

@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Lets a cluster go on of whose founders a majority is gone for good, with the journals that are left. Not while one of the founders may live: there could be two clusters, each
- * with answers of its own.
+ * Re-forms a cluster from the surviving journals after a majority of its founders was lost permanently. It refuses
+ * while any founder is reachable, because that could result in two diverging clusters.
  */
 record RescueCommand(List<String> founders, List<Directory> directories, List<StateForm> forms, boolean confirmed)
         implements Command {
@@ -30,9 +30,9 @@ record RescueCommand(List<String> founders, List<Directory> directories, List<St
         }
         for (var each : directories) {
             try (var contents = each.inspect()) {
-                if (contents.status(out) != Main.WHOLE) {
+                if (contents.status(out) != ExitStatus.OK) {
                     out.println("Nothing was changed.");
-                    return Main.DAMAGED;
+                    return ExitStatus.DAMAGED;
                 }
             }
         }
@@ -55,7 +55,7 @@ record RescueCommand(List<String> founders, List<Directory> directories, List<St
                                 + " their journals, or with empty ones"
                         : "Nothing was changed yet. Copy these directories, make sure that no founder comes back, and"
                                 + " add --yes");
-        return Main.WHOLE;
+        return ExitStatus.OK;
     }
 
     private static void requireGone(String founder, List<String> silent) throws IOException {
@@ -66,13 +66,13 @@ record RescueCommand(List<String> founders, List<Directory> directories, List<St
                 throw new NumberFormatException();
             }
             socket.connect(new InetSocketAddress(founder.substring(0, colon), port), CONNECT_MILLIS);
-            throw new UsageException("nothing was changed: something listens at " + Text.printable(founder)
-                    + ", so that founder may live. Stop it if it is one of the nodes that are left; if others live,"
-                    + " too, start those that have stopped, and the cluster goes on by itself");
+            throw new UsageException("nothing was changed: something is listening at " + Text.printable(founder)
+                    + ", so that founder may be alive. If it is one of the surviving nodes, stop it. If other founders"
+                    + " are alive too, restart the stopped ones, and the cluster recovers automatically");
         } catch (NumberFormatException e) {
-            throw new UsageException(Text.printable(founder) + " is no address of a founder, such as node-1:7100");
+            throw new UsageException(Text.printable(founder) + " is not a founder address such as node-1:7100");
         } catch (ConnectException | UnknownHostException e) {
-            // Nobody is there.
+            // The founder is down, as required.
         } catch (IOException e) {
             silent.add(founder);
         }

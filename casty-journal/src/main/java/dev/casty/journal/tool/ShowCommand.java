@@ -80,8 +80,7 @@ record ShowCommand(Place place, String path, boolean entries, boolean full) impl
             return own.isEmpty()
                     ? "nothing, or a part of something larger"
                     : own.stream()
-                            .map(each ->
-                                    new Values(limits()).read(each.payload()).text(2))
+                            .map(each -> Values.format(each.payload(), limits()).text(2))
                             .collect(Collectors.joining(System.lineSeparator() + "  "));
         } catch (CodecException e) {
             return "can't be shown: " + Text.printable(e.getMessage()) + " of " + Text.bytes(bytes);

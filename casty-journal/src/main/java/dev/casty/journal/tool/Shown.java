@@ -3,37 +3,37 @@ package dev.casty.journal.tool;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A value as text that still has to be laid out. */
+/** A tree of formatted values that is laid out on one line if it fits, and on indented lines otherwise. */
 sealed interface Shown {
-    /** How long a line gets before what is in it gets lines of its own. */
+    /** The line width beyond which a group's items get lines of their own. */
     int WIDTH = 100;
 
-    /** What goes on one line whatever its length. */
+    /** Text that is never broken across lines. */
     record Leaf(String text) implements Shown {}
 
     /**
      * An array or a map.
      *
-     * @param brackets the opening and the closing one
-     * @param omitted how many items more there are
+     * @param brackets the opening and the closing bracket
+     * @param omitted the number of items that were left out
      */
     record Group(String brackets, List<Item> items, long omitted) implements Shown {}
 
     /**
-     * What is in a group.
+     * An element of an array or an entry of a map.
      *
      * @param key null in an array
      */
     record Item(@Nullable String key, Shown value) {}
 
-    /** All of it, without a line's end at the end. Lines but the first are indented so far. */
+    /** Lays out the tree, indenting all lines but the first. There is no trailing line break. */
     default String text(int indent) {
         var out = new StringBuilder();
         print(this, indent, out);
         return out.toString();
     }
 
-    /** All of it on one line. */
+    /** Lays out the tree on one line. */
     default String line() {
         var out = new StringBuilder();
         isInline(this, Integer.MAX_VALUE, out);
@@ -74,7 +74,7 @@ sealed interface Shown {
         out.append(separator).append(System.lineSeparator()).append(" ".repeat(indent));
     }
 
-    /** Puts all of it on one line; false as soon as the line is too long. */
+    /** Appends the tree on one line. Gives up and returns false as soon as the line is too long. */
     private static boolean isInline(Shown shown, int end, StringBuilder out) {
         if (shown instanceof Group group) {
             out.append(group.brackets().charAt(0));

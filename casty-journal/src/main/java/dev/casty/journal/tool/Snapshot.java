@@ -7,7 +7,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 
-/** A whole state on its way into one entry: a map from the names of fields to values, then one to the edits that only the actor's class can apply. */
+/** Builds a snapshot entry: a map from field names to values, plus the edits that only the actor's class can apply. */
 final class Snapshot {
     private final ByteBuf values = Unpooled.buffer();
     private final ByteBuf edits = Unpooled.buffer();
@@ -19,7 +19,7 @@ final class Snapshot {
         valueCount++;
     }
 
-    /** Puts as what the values were written that come next; among the edits, if versions that know no signatures have to find them there. */
+    /** Adds the values' type signatures, among the edits if versions that predate signatures must find them there. */
     void putSignatures(String name, String signatures, boolean amongEdits) {
         packer(amongEdits ? edits : values, name).packString(signatures);
         if (amongEdits) {
@@ -29,7 +29,7 @@ final class Snapshot {
         }
     }
 
-    /** Puts a value as it was written whole, and what was done to it since, if anything was. */
+    /** Adds a base value with its edits applied. Edits that can't be applied are kept for {@link #putEdits}. */
     void put(String name, byte[] whole, byte[] since) {
         var value = whole;
         if (since.length > 0) {
@@ -44,7 +44,7 @@ final class Snapshot {
         valueCount++;
     }
 
-    /** Puts the edits that are left, under this name. Once, behind the values to which they belong. */
+    /** Adds the unapplied edits under this key. Call it once, after adding the values that they belong to. */
     void putEdits(String name) {
         if (editCount > 0) {
             packer(values, name).packMapHeader(editCount);

@@ -6,14 +6,14 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * How it went to put an actor's entries together.
+ * The outcome of replaying an actor's journal entries to reconstruct its state.
  *
- * @param entries how many there are
- * @param broken the number of the first one that can't be read; 0 if all can
- * @param reason why it can't be read; empty if all can
+ * @param entries the number of entries
+ * @param broken the sequence number of the first unreadable entry, or 0 if all are readable
+ * @param reason why that entry is unreadable, or an empty string
  */
 record StateReading(int entries, long broken, String reason) {
-    /** Puts them together in {@code state}, as far as they can be read. */
+    /** Applies an actor's entries to {@code state}, stopping at the first unreadable one. */
     static StateReading of(Contents contents, StoredActor actor, ActorState state) throws IOException {
         List<Entry> entries;
         try {
@@ -41,15 +41,15 @@ record StateReading(int entries, long broken, String reason) {
                 return each.sequence();
             }
         }
-        return actor.key().sequence(); // each is whole, and together they make nothing
+        return actor.key().sequence(); // each entry is readable alone, but not together
     }
 
-    /** Whether the actor has no state. */
+    /** Returns whether the actor has no state. */
     boolean isDeleted() {
         return entries == 0;
     }
 
-    /** Whether all could be read. */
+    /** Returns whether every entry was readable. */
     boolean isWhole() {
         return reason.isEmpty();
     }

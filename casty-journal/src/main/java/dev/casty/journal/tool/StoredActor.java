@@ -9,21 +9,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An actor of which a journal has something.
+ * An actor found in a journal.
  *
- * @param key what the journal has of it
- * @param form in which it has that
+ * @param key its journal key and entries
+ * @param form the format in which its state is stored
  */
 record StoredActor(String path, KeyReport key, StateForm form) {
-    /** One of which there is nothing yet. */
+    /** Returns an actor that has no entries yet. */
     static StoredActor begun(String path) {
         return new StoredActor(path, new KeyReport(path, 0, List.of(), 0), PlainForm.INSTANCE);
     }
 
     /**
-     * What the actor has written, the oldest first; nothing if its state was deleted.
+     * Returns the entries that the actor wrote, oldest first. The list is empty if its state was deleted.
      *
-     * @throws dev.casty.codec.CodecException if that can't be told
+     * @throws dev.casty.codec.CodecException if they can't be unwrapped
      */
     List<Entry> entries(Contents contents) throws IOException {
         var journaled = new ArrayList<Entry>();
@@ -33,7 +33,7 @@ record StoredActor(String path, KeyReport key, StateForm form) {
         return form.read(key.key(), journaled);
     }
 
-    /** The same of one entry of the journal alone. */
+    /** Unwraps a single journal entry. */
     List<Entry> entries(Contents contents, EntryReport of) throws IOException {
         return form.read(key.key(), List.of(journaled(contents, of)));
     }
@@ -42,7 +42,7 @@ record StoredActor(String path, KeyReport key, StateForm form) {
         return new Entry(entry.kind(), contents.payload(entry));
     }
 
-    /** The number of one of so many entries, counted from 0: its own, if the journal has it as it is. */
+    /** Returns the sequence number of an unwrapped entry, or its ordinal if entries don't map one to one. */
     long number(int place, int count) {
         return count == key.state().size() ? key.state().get(place).sequence() : place + 1;
     }

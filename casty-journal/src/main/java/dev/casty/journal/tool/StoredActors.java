@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** All actors of which a journal has something, and what else it has. */
+/** Indexes the actors in a journal by path, and separates them from the cluster's metadata keys. */
 final class StoredActors {
     private final SortedMap<String, StoredActor> actors = new TreeMap<>();
     private final Set<String> notes = new HashSet<>();
@@ -34,22 +34,21 @@ final class StoredActors {
         }
     }
 
-    /** In the order of their paths. */
+    /** Returns the actors, sorted by path. */
     Collection<StoredActor> all() {
         return actors.values();
     }
 
-    /** Under how many keys there is something that is no actor's. */
+    /** Returns the number of keys that belong to no actor. */
     int notes() {
         return notes.size();
     }
 
-    /** Whether there is something of an actor. */
     boolean has(String path) {
         return actors.containsKey(path);
     }
 
-    /** An actor, which may be named as it is printed: nobody can type what does not print. */
+    /** Finds an actor by its path, or by the escaped form in which a path with unprintable characters is shown. */
     StoredActor get(String path) {
         var actor = actors.get(path);
         if (actor != null) {
@@ -63,11 +62,10 @@ final class StoredActors {
         }
         throw new UsageException(
                 notes.contains(path)
-                        ? Text.printable(path)
-                                + " is no actor: under this key the nodes of a cluster remember what they"
-                                + " have agreed on, and where actors are"
-                        : "the journal in " + place + " has nothing of " + Text.printable(path)
+                        ? Text.printable(path) + " is not an actor: this key holds cluster metadata, such as agreed"
+                                + " values and actor locations"
+                        : "the journal in " + place + " has no actor " + Text.printable(path)
                                 + Nearest.hint(path, actors.keySet()) + "; `casty-journal list " + place
-                                + "` shows what it has" + Text.mangled(path));
+                                + "` shows its actors" + Text.mangled(path));
     }
 }

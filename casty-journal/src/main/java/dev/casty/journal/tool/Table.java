@@ -4,13 +4,13 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Rows whose columns stand under each other, with a line of titles. */
+/** Prints rows of text in aligned columns, under a header line. */
 final class Table {
     private static final String GAP = "  ";
 
     private final List<String[]> rows = new ArrayList<>();
 
-    /** With these titles; those of columns with numbers begin with a blank, and they are set to the right. */
+    /** Creates a table. A title that starts with a space makes its column right-aligned. */
     Table(String... titles) {
         rows.add(titles);
     }

@@ -16,15 +16,15 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What is in the tables of a database. */
+/** A read-only view of a journal in PostgreSQL. */
 final class TableContents implements Contents {
-    /** So many states are read together, because whoever wants one wants the next ones, too. */
+    /** States are fetched in pages, because commands usually read them in key order. */
     private static final int PAGE = 256;
 
     private final TableReading reading;
     private final Tables tables;
     private final SortedMap<String, KeyReport> keys = new TreeMap<>();
-    /** By key, why a state can't be read. */
+    /** The error of each unreadable state, by key. */
     private final SortedMap<String, String> damages = new TreeMap<>();
 
     private final Map<String, Stored> page = new HashMap<>();
@@ -62,7 +62,7 @@ final class TableContents implements Contents {
                 take(wanted.get(i), states.get(i));
             }
         } catch (JournalException e) {
-            wanted.forEach(this::readAlone); // one of them is damaged
+            wanted.forEach(this::readAlone); // find out which one is damaged
         }
     }
 
@@ -85,7 +85,7 @@ final class TableContents implements Contents {
         return damages;
     }
 
-    /** How many entries belong to no actor. */
+    /** Returns the number of entry rows that belong to no actor. */
     long strays() {
         return reading.strays();
     }
@@ -120,12 +120,12 @@ final class TableContents implements Contents {
     @Override
     public int status(PrintStream out) {
         if (damages.isEmpty()) {
-            return Main.WHOLE;
+            return ExitStatus.OK;
         }
         out.println();
         out.println("The states of " + Text.count(damages.size(), "actor", "actors")
                 + " are damaged. See `casty-journal" + " explain " + tables + "`.");
-        return Main.DAMAGED;
+        return ExitStatus.DAMAGED;
     }
 
     @Override

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
-/** The states in the tables of a database, for being copied. */
+/** Reads the states of a journal in PostgreSQL, as the source of a copy or to verify one. */
 record TableStates(TableReading reading, String describe) implements StoredStates {
     @Override
     public void forEach(BiConsumer<String, Stored> state) {

@@ -5,7 +5,7 @@ import dev.casty.postgres.journal.TableFilling;
 import dev.casty.runtime.journal.MovedState;
 import dev.casty.runtime.journal.StoredStates;
 
-/** Copies on their way into a database. */
+/** Writes copied states into a journal in PostgreSQL. */
 final class TableTarget implements CopyTarget {
     private final TableFilling filling;
     private final Tables tables;
@@ -16,7 +16,7 @@ final class TableTarget implements CopyTarget {
         var known = filling.written().find(tables::isOfActor);
         if (known != null) {
             filling.close();
-            throw new JournalException(CopyCommand.occupied(tables, known));
+            throw new JournalException(tables.notEmptyMessage(known));
         }
     }
 

@@ -9,10 +9,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tables of a journal in a database, as they were named.
+ * The location of a journal in PostgreSQL.
  *
- * @param url as it was typed
- * @param forms in which other modules keep states there
+ * @param url the URL as it was typed
+ * @param forms the formats in which other modules store states
  */
 record Tables(String url, StateTables tables, List<StateForm> forms) implements Place {
     @Override
@@ -31,16 +31,6 @@ record Tables(String url, StateTables tables, List<StateForm> forms) implements 
     }
 
     @Override
-    public Command verify() {
-        return new VerifyTablesCommand(this, false);
-    }
-
-    @Override
-    public Command explain() {
-        return new VerifyTablesCommand(this, true);
-    }
-
-    @Override
     public StoredStates states() {
         return new TableStates(tables.read(), tables.toString());
     }
@@ -50,7 +40,7 @@ record Tables(String url, StateTables tables, List<StateForm> forms) implements 
         return new TableTarget(tables.fill(), this);
     }
 
-    /** What nodes have agreed on is in nobody's way. */
+    /** Returns false for cluster metadata, which doesn't prevent a copy. */
     boolean isOfActor(String key) {
         return path(key) != null;
     }

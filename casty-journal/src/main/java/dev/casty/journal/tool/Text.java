@@ -3,25 +3,28 @@ package dev.casty.journal.tool;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** What is safe to print: nothing that was read from a file tells a terminal what to do, or looks like something else. */
+/**
+ * Formats strings and numbers for the terminal. It escapes unprintable characters, so that text from a journal can't
+ * control the terminal or disguise itself.
+ */
 final class Text {
     private Text() {}
 
-    /** A name as it is, but for characters that don't print. */
+    /** Escapes the unprintable characters in a name. */
     static String printable(@Nullable String name) {
         var out = new StringBuilder();
         String.valueOf(name).codePoints().forEach(each -> append(out, each));
         return out.toString();
     }
 
-    /** What to say of a word of the command line that did not arrive as it was typed; nothing if it did. */
+    /** Returns a hint if an argument was garbled by the locale's encoding, or else an empty string. */
     static String mangled(String word) {
         return word.indexOf('\uFFFD') < 0
                 ? ""
-                : ". The name has characters that the locale of this shell does not know: set LC_ALL=C.UTF-8";
+                : ". The name has characters that this shell's locale can't represent; set LC_ALL=C.UTF-8";
     }
 
-    /** A string in quotes, as in JSON. */
+    /** Quotes a string as in JSON. */
     static String quoted(String value) {
         var out = new StringBuilder("\"");
         value.codePoints().forEach(each -> {
@@ -60,17 +63,16 @@ final class Text {
         };
     }
 
-    /** A number with its thousands apart. */
+    /** Formats a number with thousands separators. */
     static String number(long value) {
         return String.format(Locale.ROOT, "%,d", value);
     }
 
-    /** A number of things. */
+    /** Formats a count, followed by the singular or the plural. */
     static String count(long count, String one, String several) {
         return number(count) + " " + (count == 1 ? one : several);
     }
 
-    /** A number of bytes. */
     static String bytes(long count) {
         return count(count, "byte", "bytes");
     }

@@ -1,17 +1,17 @@
 package dev.casty.journal.tool;
 
-/** A text that is read from its beginning to its end, and says where it is not what it should be. */
+/** The lexer for {@link ValueParser}. Its syntax errors include the line and column. */
 final class TextSource {
     private final String text;
     private int at;
-    /** Where the last word or string began. */
+    /** The start of the last word or string. */
     private int start;
 
     TextSource(String text) {
         this.text = text;
     }
 
-    /** The next character that is no white space; 0 at the end. */
+    /** Skips whitespace and returns the next character without consuming it, or 0 at the end. */
     char next() {
         while (at < text.length() && " \t\r\n".indexOf(text.charAt(at)) >= 0) {
             at++;
@@ -24,7 +24,7 @@ final class TextSource {
         return at == text.length();
     }
 
-    /** Goes on behind this character if it is the next one. */
+    /** Consumes the next character if it is {@code wanted}. */
     boolean take(char wanted) {
         if (next() != wanted) {
             return false;
@@ -39,7 +39,7 @@ final class TextSource {
         }
     }
 
-    /** A name or a number; empty if there is neither. */
+    /** Reads a keyword or a number. Returns an empty string if there is neither. */
     String word() {
         next();
         start = at;
@@ -50,7 +50,7 @@ final class TextSource {
         return text.substring(start, at);
     }
 
-    /** What stands in single quotes, here and now. */
+    /** Reads the text between single quotes, which must start at the current position. */
     String quotedHex() {
         int end = at < text.length() && text.charAt(at) == '\'' ? text.indexOf('\'', at + 1) : -1;
         if (end < 0) {
@@ -61,7 +61,7 @@ final class TextSource {
         return hex;
     }
 
-    /** A string in double quotes, as in JSON. */
+    /** Reads a JSON string. */
     String string() {
         require('"', "a string");
         start = at - 1;
@@ -90,7 +90,7 @@ final class TextSource {
             case 'u' -> {
                 at += 4;
                 if (at > text.length() || !text.substring(at - 4, at).matches("[0-9a-fA-F]{4}")) {
-                    throw wrong("four hexadecimal digits behind \\u");
+                    throw wrong("four hexadecimal digits after \\u");
                 }
                 yield (char) Integer.parseInt(text.substring(at - 4, at), 16);
             }
@@ -98,13 +98,13 @@ final class TextSource {
         };
     }
 
-    /** The next character is something else. */
+    /** Returns an error about the next character. */
     UsageException expected(String what) {
         char found = next();
         return exception(at, what, found == 0 ? "the end" : "'" + found + "'");
     }
 
-    /** The last word or string is something else. */
+    /** Returns an error about the last word or string. */
     UsageException wrong(String what) {
         int end = Math.min(text.length(), Math.max(start + 1, Math.min(at, start + 20)));
         return exception(start, what, start >= text.length() ? "the end" : text.substring(start, end));

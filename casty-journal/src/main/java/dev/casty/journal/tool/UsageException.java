@@ -1,6 +1,6 @@
 package dev.casty.journal.tool;
 
-/** The arguments ask for something that can't be done. The message says what can. */
+/** Thrown when a command can't be carried out as requested. The message is shown to the user. */
 final class UsageException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

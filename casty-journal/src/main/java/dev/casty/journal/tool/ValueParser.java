@@ -10,14 +10,13 @@ import java.util.HashSet;
 import java.util.HexFormat;
 
 /**
- * Reads the text of {@link Values#exact} back into MessagePack: JSON, in which the keys of maps may be any values, {@code h'00ff'} is binary data, and
- * {@code 0.1f} a {@code float}.
+ * Parses the text of an export file back into MessagePack. The syntax is JSON, except that map keys may be any value,
+ * {@code h'00ff'} is binary data, and {@code 0.1f} is a {@code float}.
  */
 final class ValueParser {
-    /** What makes a number a {@code float}. */
     static final String FLOAT_SUFFIX = "f";
 
-    /** What a state may have, and the object around it. */
+    /** The depth of a state, plus the object around it. */
     private static final int MAX_DEPTH = Unpacker.MAX_DEPTH + 1;
 
     private final TextSource text;
@@ -26,20 +25,24 @@ final class ValueParser {
         this.text = text;
     }
 
-    /** The only value of a text. Throws {@link UsageException} that says where it is something else. */
+    /**
+     * Parses a text that consists of one value.
+     *
+     * @throws UsageException on a syntax error
+     */
     static byte[] parse(String text) {
         var source = new TextSource(text);
         var out = Unpooled.buffer(text.length() + 1);
         new ValueParser(source).value(out, 0);
         if (!source.isAtEnd()) {
-            throw source.expected("the end behind the value");
+            throw source.expected("the end of the text after the value");
         }
         return ByteBufUtil.getBytes(out);
     }
 
     private void value(ByteBuf out, int depth) {
         if (depth > MAX_DEPTH) {
-            throw text.expected("values in at most " + Unpacker.MAX_DEPTH + " others");
+            throw text.expected("values nested at most " + Unpacker.MAX_DEPTH + " deep");
         }
         if (text.take('[')) {
             array(out, depth);
@@ -60,7 +63,7 @@ final class ValueParser {
                 value(elements, depth + 1);
                 count++;
             } while (text.take(','));
-            text.require(']', "',' or ']' behind an element");
+            text.require(']', "',' or ']' after an element");
         }
         new Packer(out).packArrayHeader(count);
         out.writeBytes(elements);
@@ -74,12 +77,12 @@ final class ValueParser {
                 int start = entries.writerIndex();
                 value(entries, depth + 1);
                 if (!keys.add(ByteBuffer.wrap(ByteBufUtil.getBytes(entries, start, entries.writerIndex() - start)))) {
-                    throw text.expected("each key once in a map; the one before is there twice");
+                    throw text.expected("unique keys in a map, but the previous key is a duplicate");
                 }
-                text.require(':', "':' behind a key");
+                text.require(':', "':' after a key");
                 value(entries, depth + 1);
             } while (text.take(','));
-            text.require('}', "',' or '}' behind a value");
+            text.require('}', "',' or '}' after a value");
         }
         new Packer(out).packMapHeader(keys.size());
         out.writeBytes(entries);
@@ -111,7 +114,7 @@ final class ValueParser {
                 packer.packLong(Long.parseLong(word));
             } else if (word.endsWith(FLOAT_SUFFIX)) {
                 packer.packFloat(Float.parseFloat(word));
-            } else if (word.endsWith("d")) { // Java would take it
+            } else if (word.endsWith("d")) { // Double.parseDouble would accept this suffix
                 throw new NumberFormatException();
             } else {
                 packer.packDouble(Double.parseDouble(word));

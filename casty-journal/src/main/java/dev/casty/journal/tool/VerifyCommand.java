@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.util.Locale;
 
-/** Checks every record of every segment. */
+/** Checks every record of a file journal, and prints a summary of its segments. */
 record VerifyCommand(Directory directory) implements Command {
     @Override
     public int run(PrintStream out) throws IOException {
@@ -17,11 +17,11 @@ record VerifyCommand(Directory directory) implements Command {
             Report.tornEnd(report, out);
             if (report.refusal() == null) {
                 out.println("whole");
-                return Main.WHOLE;
+                return ExitStatus.OK;
             }
             out.println("DAMAGED: " + Text.printable(report.refusal()));
             out.println("`casty-journal explain " + directory + "` says more");
-            return Main.DAMAGED;
+            return ExitStatus.DAMAGED;
         }
     }
 
@@ -35,11 +35,15 @@ record VerifyCommand(Directory directory) implements Command {
                     each.file(),
                     Text.number(each.records()),
                     Text.number(each.recordBytes()),
-                    Report.live(report, each),
+                    percent(report.live().getOrDefault(each.number(), 0L), each.recordBytes()),
                     end(each));
         }
         table.print(out);
         out.println();
+    }
+
+    private static String percent(long part, long total) {
+        return total == 0 ? "-" : 100 * part / total + " %";
     }
 
     private static String end(SegmentReport segment) {
@@ -55,7 +59,7 @@ record VerifyCommand(Directory directory) implements Command {
                 report.segments().stream().mapToLong(SegmentReport::recordBytes).sum();
         long live = report.live().values().stream().mapToLong(Long::longValue).sum();
         out.println(Text.count(report.keys().size() - deleted, "actor", "actors") + ", " + Text.number(deleted)
-                + " deleted; " + Text.bytes(bytes) + ", " + Report.percent(live, bytes) + " live; "
+                + " deleted; " + Text.bytes(bytes) + ", " + percent(live, bytes) + " live; "
                 + (report.safe().segment() == 0
                         ? "no mark"
                         : "on disk up to segment " + report.safe().segment() + ", offset "

@@ -5,9 +5,9 @@ import java.io.PrintStream;
 import java.util.TreeMap;
 
 /**
- * Checks every state in the tables of a database. What is on its disk, the database checks itself.
+ * Checks that every state of a journal in PostgreSQL is readable. The database checks its own storage.
  *
- * @param explains whether it says what can be done
+ * @param explains whether to print the remedies too
  */
 record VerifyTablesCommand(Tables tables, boolean explains) implements Command {
     @Override
@@ -38,10 +38,10 @@ record VerifyTablesCommand(Tables tables, boolean explains) implements Command {
             broken.forEach((key, why) -> out.println("DAMAGED: " + Text.printable(key) + ", " + Text.printable(why)));
             if (broken.isEmpty()) {
                 out.println("whole");
-                return Main.WHOLE;
+                return ExitStatus.OK;
             }
             out.println(explains ? remedy() : "`casty-journal explain " + tables + "` says what can be done");
-            return Main.DAMAGED;
+            return ExitStatus.DAMAGED;
         }
     }
 

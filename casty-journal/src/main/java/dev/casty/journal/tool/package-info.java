@@ -1,6 +1,6 @@
 /**
- * The program {@code casty-journal}: {@link dev.casty.journal.tool.Main} takes the arguments, a command each looks into the
- * files, and {@link dev.casty.journal.tool.Values} shows what entries hold. All bytes are hostile here.
+ * The entry point and argument parsing of {@code casty-journal}. The tool treats every byte that it reads from a
+ * journal as untrusted.
  */
 @NullMarked
 package dev.casty.journal.tool;

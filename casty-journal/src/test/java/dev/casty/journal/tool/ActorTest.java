@@ -8,7 +8,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a system has written of a real actor. */
+/** Runs the tool on a journal that a real actor system wrote. */
 class ActorTest {
     @TempDir
     Path directory;
@@ -27,18 +27,18 @@ class ActorTest {
     }
 
     @Test
-    void showShowsTheStateOfAnActor() {
+    void showPrintsTheStateOfAnActor() {
         Run.of(directory, "show", directory.toString(), "/order-17").expect("show-actor");
     }
 
     @Test
-    void showShowsWhatEachMessageChanged() {
+    void showPrintsTheChangesOfEachMessage() {
         Run.of(directory, "show", directory.toString(), "/order-17", "--entries")
                 .expect("show-actor-entries");
     }
 
     @Test
-    void listNamesItsClass() {
+    void listPrintsTheActorsClass() {
         Run.of(directory, "list", directory.toString()).expect("list-actor");
     }
 }

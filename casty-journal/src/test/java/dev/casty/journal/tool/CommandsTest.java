@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Journals that are whole. */
+/** Runs the commands on an intact journal. */
 class CommandsTest {
     @TempDir
     Path directory;
@@ -37,22 +37,22 @@ class CommandsTest {
     }
 
     @Test
-    void showShowsFieldsAndBehaviours() {
+    void showPrintsFieldsAndBehaviors() {
         run("show", "/carts/ada").expect("show");
     }
 
     @Test
-    void showShowsEachEntryIfAsked() {
+    void showPrintsEachEntryOnRequest() {
         run("show", "/carts/ada", "--entries").expect("show-entries");
     }
 
     @Test
-    void showCutsWhatIsLong() {
+    void showTruncatesLongValues() {
         run("show", "/carts/bob").expect("show-cut");
     }
 
     @Test
-    void showCutsNothingIfAsked() {
+    void showWithFullTruncatesNothing() {
         run("show", "--full", "/carts/bob").expect("show-full");
     }
 
@@ -68,7 +68,7 @@ class CommandsTest {
     }
 
     @Test
-    void showSaysOfADeletedActorThatItIs() {
+    void showReportsADeletedActor() {
         run("show", "/carts/eve").expect("show-deleted");
     }
 
@@ -87,7 +87,7 @@ class CommandsTest {
     }
 
     @Test
-    void anActorThatBeganAnewAfterItsDeletionIsShownAsAnyOther() {
+    void aRecreatedActorIsShownLikeAnyOther() {
         writeCart("/carts/eve", 3, "");
         assertThat(run("list").out()).containsPattern("/carts/eve +shop.Cart +3 +1 ");
         assertThat(run("show", "/carts/eve").out())
@@ -96,19 +96,19 @@ class CommandsTest {
     }
 
     @Test
-    void aStateLargerThanASegmentIsShownAsAnyOther() {
+    void aStateLargerThanASegmentIsShownLikeAnyOther() {
         writeCart("/carts/fay", 1, "x".repeat(5_000));
         assertThat(run("show", "/carts/fay", "--entries").out()).containsPattern("orders: 7(?s:.)*, in 6 pieces");
-        assertThat(run("verify").status()).isEqualTo(Main.WHOLE);
+        assertThat(run("verify").status()).isEqualTo(ExitStatus.OK);
     }
 
     @Test
-    void verifySaysThatAWholeJournalIsWhole() {
+    void verifyAcceptsAnIntactJournal() {
         run("verify").expect("verify");
     }
 
     @Test
-    void explainSaysThatAWholeJournalIsWhole() {
+    void explainAcceptsAnIntactJournal() {
         run("explain").expect("explain-whole");
     }
 
@@ -134,7 +134,7 @@ class CommandsTest {
     }
 
     @Test
-    void deleteAsksFirst() {
+    void deleteRequiresConfirmation() {
         run("delete", "/carts/ada").expect("delete-unconfirmed");
         assertThat(run("list").out()).contains("/carts/ada  shop.Cart");
     }
@@ -142,7 +142,7 @@ class CommandsTest {
     @Test
     void nothingIsDeletedTwice() {
         assertThat(run("delete", "/carts/eve", "--yes"))
-                .isEqualTo(new Run(2, "", "casty-journal: the state of /carts/eve was deleted before, by entry 2\n"));
+                .isEqualTo(new Run(2, "", "casty-journal: the state of /carts/eve was already deleted, by entry 2\n"));
     }
 
     @Test
@@ -154,7 +154,7 @@ class CommandsTest {
     }
 
     @Test
-    void whatASystemWritesIsSeenAtOnceAndTheSystemIsNotDisturbed() throws IOException {
+    void readingARunningSystemsJournalSeesItsWritesAndDoesNotDisturbIt() throws IOException {
         try (var journal = Shop.journal(directory).open()) {
             Shop.append(journal, "/till", 2, Kind.CHANGE, counted(1));
             var before = filesInUse();
@@ -175,7 +175,7 @@ class CommandsTest {
     }
 
     @Test
-    void allButDeleteChangeNothing() throws IOException {
+    void readOnlyCommandsChangeNothing() throws IOException {
         var before = files();
         for (var command : new String[] {"list", "verify", "explain"}) {
             run(command);
@@ -184,7 +184,7 @@ class CommandsTest {
         assertThat(files()).isEqualTo(before);
     }
 
-    /** Without the next segment, which the system fills with zeros when it has nothing else to do. */
+    /** Omits the spare segment, which an idle system fills with zeros. */
     private Map<String, String> filesInUse() throws IOException {
         var files = files();
         files.remove("next.spare");

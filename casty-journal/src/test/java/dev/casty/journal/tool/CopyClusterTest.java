@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cluster that moves from a directory on each node to one database, and from there to a single process. */
+/** Migrates a cluster from a directory per node to one database, and from there to a single process. */
 @Slow
 class CopyClusterTest {
     private static final String[] TAKEN = {"of-all", "of-two", "of-one", "of-cluster"};
@@ -42,7 +42,7 @@ class CopyClusterTest {
         return system.actor("warehouse", WarehouseRef.spec().scope(scope));
     }
 
-    /** Three nodes with actors of all kinds, whose deliveries nobody takes. */
+    /** Runs three nodes with actors of every scope, and leaves their deliveries pending. */
     private List<String> runNodes() throws InterruptedException {
         Warehouse.isClosed = true;
         var founders = IntStream.range(0, 3)
@@ -75,7 +75,7 @@ class CopyClusterTest {
         return List.of("node-0", "node-1", "node-2");
     }
 
-    /** Timeouts that a busy machine does not reach. */
+    /** Uses timeouts that even a busy machine doesn't reach. */
     private static ClusterConfig.Builder config() {
         return ClusterConfig.local()
                 .lease(Duration.ofSeconds(5))
@@ -98,7 +98,7 @@ class CopyClusterTest {
 
     @Test
     void renamedTablesBelongToTheNewClusterId() {
-        assertThat(run("rename-cluster", url, "casty", "shop").err()).contains("has no tables");
+        assertThat(run("rename-cluster", url, "casty", "shop").err()).contains("has no journal tables");
         start(TestServer.journal(url)).close();
         assertThat(run("rename-cluster", url, "billing", "shop").err()).contains("belongs to the cluster 'casty'");
 
@@ -108,10 +108,10 @@ class CopyClusterTest {
     }
 
     @Test
-    void eachActorIsInTheDatabaseOnceAndGoesOnThere() throws Exception {
+    void eachActorIsCopiedOnceAndResumesInTheDatabase() throws Exception {
         var nodes = runNodes().stream().map(this::path).toList();
         assertThat(run("copy", nodes.getFirst(), url).err())
-                .contains("nothing was copied: ", "may lack the last changes", "Name the journals of all nodes");
+                .contains("nothing was copied: ", "may lack the last changes", "Specify the journals of all nodes");
 
         var copied = run("copy", nodes.get(0), nodes.get(1), nodes.get(2), url);
         assertThat(copied.err()).isEmpty();
@@ -119,8 +119,7 @@ class CopyClusterTest {
         assertThat(run("list", url).out()).contains("shared:/of-all", "shared:/of-cluster", "shared:/warehouse");
 
         try (var system = start(TestServer.journal(url))) {
-            // Nobody has spawned the parcels: the journal says that they have something to deliver, and how they are
-            // made.
+            // The parcels are not spawned. They are reactivated from their stored specs for their pending deliveries.
             CopyTest.awaitTaken(warehouse(system, ClusterScope.cluster()), TAKEN);
             for (var name : TAKEN) {
                 ParcelRef parcel = system.actor(
@@ -154,7 +153,7 @@ class CopyClusterTest {
     }
 
     @Test
-    void aSystemWithoutAClusterBecomesOne() throws Exception {
+    void aStandaloneSystemCanBeCopiedIntoACluster() throws Exception {
         Warehouse.isClosed = true;
         try (var system = ActorSystem.builder()
                 .askTimeout(Duration.ofMinutes(1))

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A system that moves from a directory to a database, and back. See {@link CopyClusterTest} for nodes. */
+/** Migrates a system from a directory to a database and back. {@link CopyClusterTest} covers clusters. */
 class CopyTest {
     @TempDir
     Path directory;
@@ -42,7 +42,7 @@ class CopyTest {
         return Run.of(directory, arguments);
     }
 
-    /** A run that has done what it was told. */
+    /** Runs a command that must succeed. */
     private String done(String... arguments) {
         var run = run(arguments);
         assertThat(run.err()).isEmpty();
@@ -81,7 +81,7 @@ class CopyTest {
     }
 
     @Test
-    void allActorsGoOnInTheDatabaseAndInADirectoryAgain() throws InterruptedException {
+    void actorsResumeAfterACopyToADatabaseAndBack() throws InterruptedException {
         fill();
         var old = folder("old").toString();
         assertThat(done("copy", old, url, "--dry-run"))
@@ -140,17 +140,17 @@ class CopyTest {
         var old = folder("old").toString();
         done("copy", old, url);
         assertThat(run("copy", old, url).err())
-                .contains("nothing was copied: ", " has /parcel already", "?prefix=new_");
+                .contains("nothing was copied: ", " already has /parcel", "?prefix=new_");
         Files.createDirectories(folder("full"));
         Files.writeString(folder("full").resolve("a.txt"), "x");
         assertThat(run("copy", url, folder("full").toString()).err())
-                .contains("DIR/full has a.txt already. Name an empty directory");
-        assertThat(run("copy", url, old).err()).contains("DIR/old has ", ".segment already");
+                .contains("DIR/full already has a.txt. Specify a directory that is empty");
+        assertThat(run("copy", url, old).err()).contains("DIR/old already has ", ".segment");
     }
 
     @Test
     @Slow
-    void whatASystemHasOpenIsNotCopiedFromADirectoryAndIsFromADatabase() {
+    void aDatabaseInUseCanBeCopiedButADirectoryInUseCannot() {
         fill();
         var old = folder("old").toString();
         try (var system = ActorSystem.builder()
@@ -176,7 +176,7 @@ class CopyTest {
 
     @Test
     @Slow
-    void whoeverIsInterruptedBeginsAgain() throws IOException {
+    void anInterruptedCopyCanBeRepeated() throws IOException {
         fill();
         var old = folder("old").toString();
         Files.createDirectories(folder("new").resolve("unfinished"));
@@ -220,14 +220,14 @@ class CopyTest {
         bytes[30] ^= 1;
         Files.write(segment, bytes);
         var run = run("copy", folder("old").toString(), folder("new").toString());
-        assertThat(run.status()).isEqualTo(Main.DAMAGED);
+        assertThat(run.status()).isEqualTo(ExitStatus.DAMAGED);
         assertThat(run.out()).contains("Nothing was copied: ", "is damaged at offset", "explain DIR/old");
         assertThat(folder("new")).doesNotExist();
     }
 
     @Test
     @Slow
-    void aLargeStateGoesAlong() {
+    void aLargeStateIsCopied() {
         var text = "x".repeat(20 << 20);
         try (var journal = FileJournal.at(folder("old")).open()) {
             Shop.append(journal, "/large", 1, Kind.CHANGE, Shop.packed(out -> {
@@ -256,7 +256,7 @@ class CopyTest {
     void aPasswordInTheUrlIsRefusedAndNotPrinted() {
         for (var each : new String[] {url + "&password=secret", "postgresql://casty:secret@127.0.0.1/shop"}) {
             var run = run("list", each);
-            assertThat(run.status()).isEqualTo(Main.FAILED);
+            assertThat(run.status()).isEqualTo(ExitStatus.FAILED);
             assertThat(run.err()).contains("PGPASSWORD", "~/.pgpass").doesNotContain("secret");
         }
         assertThat(run("list", url).err()).contains("there are no tables test_");

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Journals that are not whole. */
+/** Runs the commands on damaged journals. */
 class DamageTest {
     @TempDir
     Path directory;
@@ -30,7 +30,7 @@ class DamageTest {
         second = directory.resolve("0000000000000000002.segment");
     }
 
-    /** One more segment, and the numbers from 4 on of /carts/ada in both. */
+    /** Adds a second segment, with the entries of /carts/ada from 4 onward spread over both. */
     private void fillAnother() {
         try (var journal = Shop.journal(directory).open()) {
             for (int i = 4; i < 24; i++) {
@@ -47,7 +47,7 @@ class DamageTest {
         return Run.of(directory, all);
     }
 
-    /** The offset of the entry, as {@code show --entries} says it. */
+    /** Returns an entry's offset, as printed by {@code show --entries}. */
     private int offset(String entry) {
         var line = run("show", "/carts/ada", "--entries")
                 .out()
@@ -68,9 +68,9 @@ class DamageTest {
     private void assertRefusedByAll() throws IOException {
         assertThatThrownBy(() -> Shop.journal(directory).open()).isInstanceOf(JournalException.class);
         for (var command : new String[] {"list", "verify", "explain"}) {
-            assertThat(run(command).status()).as(command).isEqualTo(Main.DAMAGED);
+            assertThat(run(command).status()).as(command).isEqualTo(ExitStatus.DAMAGED);
         }
-        assertThat(run("show", "/carts/bob").status()).isEqualTo(Main.DAMAGED);
+        assertThat(run("show", "/carts/bob").status()).isEqualTo(ExitStatus.DAMAGED);
         var before = Files.readAllBytes(first);
         assertThat(run("delete", "/carts/bob", "--yes").out()).endsWith("Nothing was deleted.\n");
         assertThat(Files.readAllBytes(first)).isEqualTo(before);
@@ -88,7 +88,7 @@ class DamageTest {
     }
 
     @Test
-    void aChangeWithoutAMarkIsProvenByWhatWasWrittenLater() throws IOException {
+    void withoutASyncMarkLaterRecordsProveTheDamage() throws IOException {
         change(first, offset("CHANGE 2") + 40);
         Files.delete(directory.resolve("safe.mark"));
 
@@ -104,7 +104,7 @@ class DamageTest {
         assertRefusedByAll();
     }
 
-    /** The files of a system that was killed while it wrote. */
+    /** Leaves the files as if the system had been killed during a write. */
     private void kill() throws IOException {
         var mark = directory.resolve("safe.mark");
         byte[] segmentThen;
@@ -124,7 +124,7 @@ class DamageTest {
     }
 
     @Test
-    void aTornEndIsNoDamage() throws IOException {
+    void aTornTailIsNotDamage() throws IOException {
         kill();
 
         run("explain").expect("explain-torn");
@@ -134,7 +134,7 @@ class DamageTest {
     }
 
     @Test
-    void anEndThatTheMarkKnowsIsExplained() throws IOException {
+    void lostRecordsBeforeTheSyncMarkAreExplained() throws IOException {
         byte[] bytes = Files.readAllBytes(first);
         Arrays.fill(bytes, offset("CHANGE 3"), bytes.length, (byte) 0);
         Files.write(first, bytes);
@@ -160,11 +160,11 @@ class DamageTest {
         Files.delete(second);
 
         run("explain").expect("explain-missing-last");
-        assertThat(run("verify").status()).isEqualTo(Main.DAMAGED);
+        assertThat(run("verify").status()).isEqualTo(ExitStatus.DAMAGED);
     }
 
     @Test
-    void aMissingBeginningIsExplained() throws IOException {
+    void aMissingFirstSegmentIsExplained() throws IOException {
         fillAnother();
         Files.delete(first);
 
@@ -192,7 +192,7 @@ class DamageTest {
     }
 
     @Test
-    void aJournalOfAnotherVersionIsNotToBeRestored() throws IOException {
+    void noRestoreIsAdvisedForAJournalOfAnotherVersion() throws IOException {
         byte[] bytes = Files.readAllBytes(first);
         bytes[7] = 3;
         var crc = new CRC32C();

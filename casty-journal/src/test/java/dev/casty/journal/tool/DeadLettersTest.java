@@ -19,11 +19,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Messages that a receiver could not handle, as an operator deals with them. */
+/** Tests the commands with which an operator handles dead letters. */
 class DeadLettersTest {
     private static final int PATIENCE_SECONDS = 60;
 
-    /** Not a part of its state: whether the press is out of order. */
+    /** Whether the press is out of order. This is not part of its state. */
     private static volatile boolean isBroken;
 
     @Actor
@@ -106,7 +106,7 @@ class DeadLettersTest {
         }
     }
 
-    /** Two texts, of which the first can't be printed. */
+    /** Sends two texts, the first of which can't be printed. */
     @BeforeEach
     void leaveADeadLetter() throws InterruptedException {
         isBroken = true;
@@ -123,7 +123,7 @@ class DeadLettersTest {
         letter = listed.replaceAll("(?s)/author ([0-9a-f]+-1): .*", "$1");
     }
 
-    /** What was printed, with an id that is the same in each run. */
+    /** Replaces the random id in the output with a fixed one. */
     private Run fixed(Run run) {
         return new Run(run.status(), run.out().replace(letter, "5d8a3c1f09b2e746-1"), run.err());
     }
@@ -140,7 +140,7 @@ class DeadLettersTest {
     }
 
     @Test
-    void aDeadLetterIsSentOnceMoreUnderTheSameId() throws InterruptedException {
+    void aDeadLetterIsResentWithTheSameId() throws InterruptedException {
         assertThat(run("show", "/author").out()).contains("dead letters", letter + " to /press", "\"poem\"");
         assertThat(run("resend", "/author", letter).out()).contains("/author sends " + letter + " once more");
         assertThat(run("dead-letters").out()).contains("no dead letters");
@@ -181,7 +181,7 @@ class DeadLettersTest {
     }
 
     @Test
-    void aDeadLetterThatCanNotBeHandledEitherIsThereAgain() throws InterruptedException {
+    void aResentMessageThatFailsAgainBecomesADeadLetterAgain() throws InterruptedException {
         run("resend", "/author", letter);
         try (var system = system()) {
             var refused = new CountDownLatch(1);
@@ -192,7 +192,7 @@ class DeadLettersTest {
     }
 
     @Test
-    void aDeadLetterIsDroppedIfThatIsConfirmed() throws InterruptedException {
+    void droppingADeadLetterRequiresConfirmation() throws InterruptedException {
         assertThat(run("drop", "/author", letter).err()).contains("nothing was dropped", "add --yes");
         assertThat(run("drop", "/author", letter, "--yes").out()).contains("dropped " + letter + " of /author");
         assertThat(run("dead-letters").out()).contains("no dead letters");
@@ -203,7 +203,7 @@ class DeadLettersTest {
     }
 
     @Test
-    void deadLettersInADatabaseAreSentOnceMoreOrDropped() throws InterruptedException {
+    void deadLettersInADatabaseCanBeResentOrDropped() throws InterruptedException {
         var sent = TestServer.url();
         var dropped = TestServer.url();
         run("copy", sent);
@@ -221,16 +221,16 @@ class DeadLettersTest {
             await(system, 2);
             assertThat(press(system).ask(new Press.Look())).last().isEqualTo("poem " + letter);
             assertThat(Run.of(directory, "resend", sent, "/author", letter).err())
-                    .contains("nothing will be sent again");
+                    .contains("nothing was resent");
         }
         assertThat(Run.of(directory, "dead-letters", dropped).out()).contains("no dead letters");
     }
 
     @Test
-    void nothingIsChangedWhileASystemHasTheJournal() {
+    void nothingIsChangedWhileASystemHasTheJournalOpen() {
         try (var system = system()) {
             assertThat(system.name()).isNotEmpty();
-            assertThat(run("resend", "/author", letter).err()).contains("nothing will be sent again", "is locked by");
+            assertThat(run("resend", "/author", letter).err()).contains("nothing was resent", "is locked by");
         }
     }
 }

@@ -10,12 +10,12 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Collections of which a system has written the edits. */
+/** Tests collections that the journal stores as edits. */
 class EditsTest {
     @TempDir
     Path directory;
 
-    /** Does each edit in a handler of its own, and shows what the journal has then. */
+    /** Runs each edit in its own handler, and then runs {@code show}. */
     @SafeVarargs
     private Run shownAfter(Consumer<Basket>... edits) {
         try (var system = ActorSystem.builder()
@@ -39,7 +39,7 @@ class EditsTest {
     }
 
     @Test
-    void showShowsWhatTheActorHolds() {
+    void showAppliesTheEdits() {
         shownAfter(
                         EditsTest::fill,
                         basket -> {
@@ -65,8 +65,8 @@ class EditsTest {
     }
 
     @Test
-    void showKnowsASetFromAList() {
-        // The elements could be places in a list.
+    void showDistinguishesASetFromAList() {
+        // The elements could be mistaken for list indexes.
         var run = shownAfter(EditsTest::fill, basket -> basket.coupons.removeAll(List.of(1, 2)));
 
         assertThat(run.out()).contains("  coupons (Collection<int>): [3]\n");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** States that go out of a journal as text, and into one. */
+/** Tests exporting states as text and importing them again. */
 class ExportTest {
     @TempDir
     Path directory;
@@ -47,13 +47,13 @@ class ExportTest {
     }
 
     @Test
-    void anExportedStateIsTextThatPeopleCanRead() throws IOException {
+    void anExportedStateIsReadableText() throws IOException {
         run("export", journal, "/carts/ada", file).expect("export");
         assertThat(file).hasSameTextualContentAs(Path.of("src/test/resources/expected/exported.txt"));
     }
 
     @Test
-    void anActorOfAnotherJournalHasExactlyTheStateThatWasExported() throws IOException {
+    void importingIntoAnotherJournalReproducesTheStateExactly() throws IOException {
         assertThat(run("export", journal, "/carts/bob", file).status()).isZero();
         var other = Files.createDirectory(directory.resolve("other"));
         run("import", other, file).expect("import");
@@ -68,7 +68,7 @@ class ExportTest {
     }
 
     @Test
-    void anActorGoesOnWithWhatWasChangedInTheFile() throws IOException {
+    void anActorResumesWithTheEditedState() throws IOException {
         try (var system = ActorSystem.builder()
                 .askTimeout(Duration.ofMinutes(1))
                 .journal(FileJournal.at(journal))
@@ -110,11 +110,11 @@ class ExportTest {
 
         replaceInFile("\"changes\": 2,", "");
         assertThat(run("import", journal, file, "--yes").err())
-                .contains("\"@\" has the types of 4 values, and there are 3");
+                .contains("\"@\" has the types of 4 values, but the entry has 3");
     }
 
     @Test
-    void nothingIsReplacedUnasked() {
+    void nothingIsOverwrittenWithoutConfirmation() {
         run("export", journal, "/carts/ada", file);
         run("export", journal, "/carts/ada", file).expect("export-again");
         run("import", journal, file).expect("import-unconfirmed");
@@ -122,7 +122,7 @@ class ExportTest {
     }
 
     @Test
-    void aJournalInUseTakesNothing() {
+    void importIntoAJournalInUseIsRejected() {
         run("export", journal, "/till", file);
         try (var open = Shop.journal(journal).open()) {
             assertThat(run("import", journal, file, "--yes").err())
@@ -133,24 +133,24 @@ class ExportTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        "teapot": 2  | "teapot" 2       | line 4, column 54: expected ':' behind a key; found '2'
-        "teapot": 2  | "teapot": 2, 3   | expected ':' behind a key; found '}'
+        "teapot": 2  | "teapot" 2       | line 4, column 54: expected ':' after a key; found '2'
+        "teapot": 2  | "teapot": 2, 3   | expected ':' after a key; found '}'
         "teapot": 2  | "teapot": two    | expected a value: a number of up to 64 bits
         "teapot": 2  | "teapot": 99999999999999999999 | expected a value: a number of up to 64 bits
         "teapot": 2  | "teapot": h'0'   | expected two hexadecimal digits for each byte, as in h'00ff'; found h'0'
-        "teapot": 2  | "teapot": 2, "teapot": 3 | expected each key once in a map
+        "teapot": 2  | "teapot": 2, "teapot": 3 | expected unique keys in a map
         CheckedOut": {}}]} | CheckedOut | expected a string that ends with " on the same line
         "items"      | "itmes"          | /carts/ada has no field itmes (did you mean items?)
         {"teapot": 2}| 7                | has a map in the field items, and the file has a number
         shop.Cart    | shop.Till        | /carts/ada is a shop.Cart, and the file has the state of a shop.Till
-        "@behaviors" | "@behaviours"    | there is no @behaviours in a state (did you mean @behaviors?)
+        "@behaviors" | "@behaviours"    | unknown key @behaviours in the state (did you mean @behaviors?)
         "@type"      | "type"           | lacks "@type", the class of the actor
         "format": 1  | "format": 2      | expected {"format": 1, "actor": PATH, "state": {..}}
-        "actor"      | "path"           | there is a "path" in it
-        /carts/ada   | carts            | "carts" is no path of an actor
-        /carts/ada   | quorum-3:/ada    | nothing says how the cluster makes that actor
+        "actor"      | "path"           | unexpected key "path"
+        /carts/ada   | carts            | "carts" is not an actor path
+        /carts/ada   | quorum-3:/ada    | the actor's spec is unknown
         """)
-    void whatDoesNotFitIsRefusedWithTheReason(String text, String by, String reason) throws IOException {
+    void anInvalidFileIsRejectedWithTheReason(String text, String by, String reason) throws IOException {
         run("export", journal, "/carts/ada", file);
         replaceInFile(text, by);
         var before = payload(journal, "/carts/ada");
@@ -160,14 +160,14 @@ class ExportTest {
         assertThat(refused.err())
                 .startsWith("casty-journal: nothing was imported: ")
                 .contains(reason);
-        assertThat(refused.status()).isEqualTo(Main.FAILED);
+        assertThat(refused.status()).isEqualTo(ExitStatus.FAILED);
         assertThat(payload(journal, "/carts/ada")).isEqualTo(before);
     }
 
     @Test
-    void whatHasNoWholeStateIsNotExported() {
+    void aDeletedStateIsNotExported() {
         assertThat(run("export", journal, "/carts/eve", file).err())
-                .isEqualTo("casty-journal: nothing of /carts/eve was written: its state was deleted\n");
+                .isEqualTo("casty-journal: /carts/eve was not exported: its state was deleted\n");
         assertThat(file).doesNotExist();
     }
 
@@ -195,7 +195,7 @@ class ExportTest {
     }
 
     @Test
-    void statesThatAnotherModuleKeepsAreThoseOfActorsToo() {
+    void statesInAnotherModulesFormatAreTreatedAsActors() {
         var cart = payload(journal, "/carts/bob");
         try (var open = Shop.journal(journal).open()) {
             Shop.append(open, FramedForm.PREFIX + "copy:/bob", 1, Kind.SNAPSHOT, FramedForm.framed(cart));
@@ -203,7 +203,7 @@ class ExportTest {
         }
         run("list", journal).expect("list-copies");
         run("show", journal, "copy:/bob", "--entries").expect("show-copy");
-        assertThat(run("show", journal, FramedForm.NOTE + "1").err()).contains("is no actor");
+        assertThat(run("show", journal, FramedForm.NOTE + "1").err()).contains("is not an actor");
         assertThat(run("explain", journal).out()).isEqualTo("This journal is whole.\n");
 
         run("export", journal, "copy:/bob", file);

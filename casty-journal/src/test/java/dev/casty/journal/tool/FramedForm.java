@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** States with a byte in front of each entry, as another module might keep them; and notes. */
+/** A format that another module might use: each entry has a one-byte prefix, and some keys hold metadata. */
 final class FramedForm implements StateForm {
     static final String PREFIX = "framed:";
     static final String NOTE = "note:";

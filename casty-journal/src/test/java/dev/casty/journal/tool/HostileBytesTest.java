@@ -27,15 +27,15 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whatever the files hold, what comes out is text of a bounded length. A failure names the seed. */
+/** Tests that arbitrary bytes produce text of bounded length. A failure reports its seed. */
 class HostileBytesTest {
     private static final int INPUTS = Depth.scaled(15_000);
     private static final int FLIPS = Depth.scaled(150);
 
-    /** Of one entry: 1,000 values, each on a line of its own and indented, or a string of 200 chars. */
+    /** The bound for one entry: 1,000 values, each on its own indented line and up to 200 characters long. */
     private static final int MAX_CHARS = 400_000;
 
-    /** First bytes of what is long or nested, or nothing. */
+    /** MessagePack headers of long, nested and invalid values. */
     private static final byte[] HEADERS = HexFormat.of().parseHex("8f919fbfc0c1c4c6c7c9cacbcfd3d4d8dbdcdddedfff");
 
     @TempDir
@@ -54,7 +54,7 @@ class HostileBytesTest {
         return random.nextInt(4) == 0 ? Arrays.copyOf(bytes, random.nextInt(bytes.length)) : bytes;
     }
 
-    /** What is printed of a state; null if it is refused by name. */
+    /** Returns the printed state, or null if it is rejected with a {@code CodecException}. */
     private static String printed(byte[] entry, Limits limits) {
         var out = new ByteArrayOutputStream();
         var state = new ActorState();
@@ -62,7 +62,7 @@ class HostileBytesTest {
             state.add(entry);
             state.print(new PrintStream(out, true, StandardCharsets.UTF_8), limits);
             return out.toString(StandardCharsets.UTF_8)
-                    + new Values(limits).read(entry).text(0);
+                    + Values.format(entry, limits).text(0);
         } catch (CodecException e) {
             return null;
         }
@@ -80,7 +80,7 @@ class HostileBytesTest {
         return entries;
     }
 
-    /** A map and what it has recorded since, in one entry. */
+    /** Returns an entry with a map and the edits recorded since. */
     private static byte[] edited() {
         var items = Recording.ofMap(new HashMap<>(Map.of("teapot", 1)), Codecs.STRING, Codecs.INTEGER);
         return Shop.packed(out -> {
@@ -97,7 +97,7 @@ class HostileBytesTest {
     }
 
     @Test
-    void mutatedEntriesAreShownOrRefusedByName() throws IOException {
+    void mutatedEntriesArePrintedOrRejectedCleanly() throws IOException {
         long firstSeed = Seeds.first();
         var entries = entries();
         int shown = 0;
@@ -116,7 +116,7 @@ class HostileBytesTest {
     }
 
     @Test
-    void muchAndDeeplyNestedIsCutToAScreen() {
+    void wideAndDeepValuesAreTruncated() {
         var wide = Shop.packed(out -> {
             out.packMapHeader(1);
             out.packString("wide");
@@ -138,14 +138,14 @@ class HostileBytesTest {
     }
 
     @Test
-    void whatIsNestedDeeperThanCastyReadsIsRefused() {
+    void nestingBeyondTheDepthLimitIsRejected() {
         var deep = HexFormat.of().parseHex("81a161" + "91".repeat(100) + "00");
         assertThat(printed(deep, Limits.FULL)).isNull();
     }
 
-    /** Every command, on files with some bytes changed, agrees with who opens the journal on whether it is damaged. */
+    /** Every command must agree with recovery on whether corrupted files are damaged. */
     @Test
-    void changedFilesAreShownOrRefusedByName() throws IOException {
+    void corruptedFilesArePrintedOrRejectedCleanly() throws IOException {
         Shop.fill(directory);
         try (var journal = Shop.journal(directory).open()) {
             for (int i = 2; i < 12; i++) {
@@ -166,13 +166,13 @@ class HostileBytesTest {
 
     private void assertCommandsAgree(String what) throws IOException {
         int verify = Run.of(directory, "verify", directory.toString()).status();
-        assertThat(verify).as(what).isIn(Main.WHOLE, Main.DAMAGED);
+        assertThat(verify).as(what).isIn(ExitStatus.OK, ExitStatus.DAMAGED);
         for (var args : List.of(
                 List.of("list", directory.toString()),
                 List.of("explain", directory.toString()),
                 List.of("show", directory.toString(), "/till", "--entries"))) {
             var run = Run.of(directory, args.toArray(String[]::new));
-            assertThat(run.status()).as("%s %s", args, what).isIn(verify, args.size() > 2 ? Main.FAILED : verify);
+            assertThat(run.status()).as("%s %s", args, what).isIn(verify, args.size() > 2 ? ExitStatus.FAILED : verify);
             assertThat(run.out().length()).as("%s %s", args, what).isLessThan(MAX_CHARS);
         }
         var copy = Files.createTempDirectory(directory, "copy");
@@ -181,7 +181,7 @@ class HostileBytesTest {
                 Files.copy(each, copy.resolve(each.getFileName()));
             }
         }
-        assertThat(opens(copy)).as(what).isEqualTo(verify == Main.WHOLE);
+        assertThat(opens(copy)).as(what).isEqualTo(verify == ExitStatus.OK);
     }
 
     private static boolean opens(Path copy) {

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the program says to who uses it wrongly. */
+/** Tests argument parsing and the error messages for incorrect usage. */
 class MisuseTest {
     @TempDir
     Path directory;
@@ -21,7 +21,7 @@ class MisuseTest {
     }
 
     @Test
-    void aCommandThatDoesNotExistIsNotDone() {
+    void anUnknownCommandIsRejected() {
         var commands = "list, show, verify, explain, copy, export, import, delete, dead-letters, resend, drop, rescue,"
                 + " rename-cluster, help";
         assertRefused("which command? One of " + commands + "; `casty-journal help` explains them");
@@ -30,7 +30,7 @@ class MisuseTest {
     }
 
     @Test
-    void wordsAndOptionsAreCounted() {
+    void wrongOperandCountsAndUnknownFlagsAreRejected() {
         assertRefused(
                 "casty-journal list DIR, not 0 words after list. DIR is the journal's directory, or the URL of its"
                         + " database",
@@ -51,43 +51,72 @@ class MisuseTest {
     }
 
     @Test
-    void aClusterIsNotRescuedWhileAFounderMayLive() throws IOException {
+    void flagsMayAppearAnywhereAndMoreThanOnce() {
+        Shop.fill(directory);
+        var expected = Run.of(directory, "show", directory.toString(), "/till", "--full");
+
+        assertThat(Run.of(directory, "--full", "show", directory.toString(), "--full", "/till"))
+                .isEqualTo(expected);
+    }
+
+    @Test
+    void anOperandMayStartWithADashOrAnAtSign() throws IOException {
+        var file = Files.writeString(directory.resolve("arguments"), "one two");
+        for (var name : new String[] {"-x", "-1", "@" + file}) {
+            assertThat(Run.of(directory, "list", name).err()).contains(" does not exist. ");
+        }
+    }
+
+    @Test
+    void aFlagTakesNoValue() {
+        assertRefused(
+                "delete has no option --yes=false: casty-journal delete DIR PATH --yes",
+                "delete",
+                "x",
+                "/y",
+                "--yes=false");
+    }
+
+    @Test
+    void aClusterIsNotRescuedWhileAFounderMayBeAlive() throws IOException {
         Shop.fill(directory);
         try (var founder = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             var address = "127.0.0.1:" + founder.getLocalPort();
             assertRefused(
-                    "nothing was changed: something listens at " + address + ", so that founder may live. Stop it if it"
-                            + " is one of the nodes that are left; if others live, too, start those that have stopped,"
-                            + " and the cluster goes on by itself",
+                    "nothing was changed: something is listening at " + address + ", so that founder may be alive. If"
+                            + " it is one of the surviving nodes, stop it. If other founders are alive too, restart the"
+                            + " stopped ones, and the cluster recovers automatically",
                     "rescue",
                     address,
                     directory.toString(),
                     "--yes");
         }
-        assertRefused("node-1 is no address of a founder, such as node-1:7100", "rescue", "node-1", "x");
+        assertRefused("node-1 is not a founder address such as node-1:7100", "rescue", "node-1", "x");
     }
 
     @Test
-    void aDirectoryWithoutAJournalIsToldApart() throws IOException {
+    void eachWayOfMissingAJournalHasItsOwnMessage() throws IOException {
         var file = Files.writeString(directory.resolve("1.segment"), "");
         assertRefused(
-                "there is no DIR/none. It takes the directory that FileJournal.at(...) was given",
+                "DIR/none does not exist. Specify the directory that was passed to FileJournal.at(...)",
                 "list",
                 directory.resolve("none").toString());
         assertRefused(
-                "DIR/1.segment is no directory, but a file: name the directory that it is in", "list", file.toString());
+                "DIR/1.segment is a file, not a directory. Specify the directory that contains it",
+                "list",
+                file.toString());
         var empty = Files.createDirectory(directory.resolve("empty")).toString();
         for (var command : new String[][] {{"list", empty}, {"delete", empty, "/a", "--yes"}}) {
             assertRefused(
-                    "there is no journal in DIR/empty: no file of it is called *.segment or safe.mark. It takes the"
-                            + " directory that FileJournal.at(...) was given",
+                    "there is no journal in DIR/empty: it has no file named *.segment or safe.mark. Specify the"
+                            + " directory that was passed to FileJournal.at(...)",
                     command);
         }
         assertThat(Path.of(empty)).isEmptyDirectory();
     }
 
     @Test
-    void aJournalOfAnotherUserIsNotCalledOneThatIsNotThere() throws IOException {
+    void anInaccessibleJournalIsNotReportedAsMissing() throws IOException {
         var parent = Files.createDirectory(directory.resolve("parent"));
         var journal = parent.resolve("journal");
         Shop.fill(journal);
@@ -95,7 +124,7 @@ class MisuseTest {
         try {
             assumeFalse(Files.exists(journal), "root may read everything");
             assertRefused(
-                    "this process may not read DIR/parent/journal. Run it as the user whose system writes the journal",
+                    "permission to read DIR/parent/journal was denied. Run the tool as the user that owns the journal",
                     "list",
                     journal.toString());
         } finally {
@@ -104,29 +133,29 @@ class MisuseTest {
     }
 
     @Test
-    void anActorThatIsNotThereIsNotShown() {
+    void anUnknownActorIsRejected() {
         Shop.fill(directory);
         assertRefused(
-                "the journal in DIR has nothing of /cart/ada (did you mean /carts/ada?); `casty-journal list DIR` shows"
-                        + " what it has",
+                "the journal in DIR has no actor /cart/ada (did you mean /carts/ada?); `casty-journal list DIR` shows"
+                        + " its actors",
                 "show",
                 directory.toString(),
                 "/cart/ada");
         assertRefused(
-                "the journal in DIR has nothing of /x\\u001b[2J; `casty-journal list DIR` shows what it has",
+                "the journal in DIR has no actor /x\\u001b[2J; `casty-journal list DIR` shows its actors",
                 "delete",
                 "--yes",
                 directory.toString(),
                 "/x\u001b[2J");
     }
 
-    /** So the JVM passes on an umlaut where nobody has set a locale, as in most containers. */
+    /** This is how the JVM passes an umlaut when no locale is set, as in most containers. */
     @Test
-    void aNameThatTheLocaleDoesNotKnowIsSaidToBeOne() {
+    void aNameGarbledByTheLocaleGetsAHint() {
         Shop.fill(directory);
         assertRefused(
-                "the journal in DIR has nothing of /j\uFFFD\uFFFDrg; `casty-journal list DIR` shows what it has. The"
-                        + " name has characters that the locale of this shell does not know: set LC_ALL=C.UTF-8",
+                "the journal in DIR has no actor /j\uFFFD\uFFFDrg; `casty-journal list DIR` shows its actors. The"
+                        + " name has characters that this shell's locale can't represent; set LC_ALL=C.UTF-8",
                 "show",
                 directory.toString(),
                 "/j\uFFFD\uFFFDrg");
@@ -140,7 +169,7 @@ class MisuseTest {
     }
 
     @Test
-    void aJournalThatWasNeverWrittenToIsWhole() {
+    void anEmptyJournalIsIntact() {
         Shop.journal(directory).open().close();
         assertThat(Run.of(directory, "list", directory.toString()))
                 .isEqualTo(new Run(0, "no actor has a state here\n", ""));

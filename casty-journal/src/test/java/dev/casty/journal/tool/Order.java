@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A durable actor with what states are made of. */
+/** A durable actor with fields of many types, and a behavior. */
 @Actor
 @Durable
 final class Order {

@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Has things, and delivers each to a warehouse. */
+/** Holds items, and delivers each to a warehouse. */
 @Actor
 @Durable
 final class Parcel {

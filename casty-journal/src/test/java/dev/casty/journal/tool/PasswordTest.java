@@ -16,7 +16,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Where the password of a database comes from, in a process of its own: its environment says so. */
+/** Tests where the database password comes from. The tool runs in its own process, to control its environment. */
 @Slow
 class PasswordTest {
     private static final String PASSWORD = "tea:4 two";
@@ -36,11 +36,11 @@ class PasswordTest {
     }
 
     @Test
-    void itIsInAVariableOrInAFileAsForPsql() throws IOException, SQLException {
+    void thePasswordComesFromAVariableOrAFileAsForPsql() throws IOException, SQLException {
         assumeTrue(PostgresServer.isInstalled(), PostgresServer.MISSING);
         var rules = Files.createTempFile("casty-rules", ".conf");
         Files.writeString(rules, "host all casty 127.0.0.1/32 trust\nhost all all 127.0.0.1/32 scram-sha-256\n");
-        // The server is another user's.
+        // The server runs as another user.
         Files.setPosixFilePermissions(rules, PosixFilePermissions.fromString("rw-r--r--"));
         try (var server = PostgresServer.start("hba_file=" + rules)) {
             PostgresJournal.at(server.url()).open().close();

@@ -13,7 +13,7 @@ import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Reminders that are to come, as the program shows them and takes them along. */
+/** Tests that pending reminders are shown and exported. */
 class RemindersTest {
     @Actor
     @Durable

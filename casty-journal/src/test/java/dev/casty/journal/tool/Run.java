@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.ServiceLoader;
 
-/** A run of the program: its exit status and what it printed, the directory called {@code DIR}. */
+/** The exit status and output of one run of the tool, with the directory replaced by {@code DIR}. */
 record Run(int status, String out, String err) {
     static Run of(Path directory, String... args) {
         var out = new ByteArrayOutputStream();
@@ -21,7 +21,7 @@ record Run(int status, String out, String err) {
         return new Run(status, text(out, directory), text(err, directory));
     }
 
-    /** Those of the program, and one of a module that there might be. */
+    /** Returns the tool's own formats, plus one for testing. */
     private static List<StateForm> forms() {
         var forms = new ArrayList<StateForm>();
         forms.add(new FramedForm());
@@ -39,9 +39,7 @@ record Run(int status, String out, String err) {
                 .replace(directory.toString(), "DIR");
     }
 
-    /**
-     * Compares what was printed with a file of the folder {@code expected}; {@code -Dcasty.rewrite=true} writes that anew.
-     */
+    /** Compares the output with a file in {@code expected}. {@code -Dcasty.rewrite=true} rewrites the file. */
     void expect(String name) {
         var file = Path.of("src/test/resources/expected", name + ".txt");
         var actual = out + err + "exit status " + status + "\n";

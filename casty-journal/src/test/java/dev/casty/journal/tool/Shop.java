@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** A journal with the carts of a shop, as the runtime would write it. */
+/** Builds a journal with a shop's carts, as the runtime would write it. */
 final class Shop {
     private static final String CART = "shop.Cart";
 
@@ -22,7 +22,7 @@ final class Shop {
         return FileJournal.at(directory).segmentBytes(FileJournal.MIN_SEGMENT_BYTES);
     }
 
-    /** Three carts and a till. */
+    /** Writes three carts and a till. */
     static void fill(Path directory) {
         try (var journal = journal(directory).open()) {
             append(journal, "/carts/ada", 1, Kind.CHANGE, ada(1, true));
@@ -60,7 +60,7 @@ final class Shop {
         });
     }
 
-    /** With a value of every type. */
+    /** Has a value of every type. */
     private static byte[] bob() {
         return packed(out -> {
             out.packMapHeader(9);
@@ -108,7 +108,7 @@ final class Shop {
         return ByteBufUtil.getBytes(buffer);
     }
 
-    /** Returns when it is safe. */
+    /** Appends an entry and waits until it is durable. */
     static void append(OpenJournal journal, String key, long sequence, Kind kind, byte[] payload) {
         var done = new CompletableFuture<Void>();
         journal.append(key, sequence, kind, payload, new Receipt() {

@@ -8,7 +8,10 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The database server of all tests here. Without PostgreSQL they are skipped; with {@code -Dcasty.test.postgres=required} they fail. */
+/**
+ * The PostgreSQL server that these tests share. Without PostgreSQL they are skipped, unless
+ * {@code -Dcasty.test.postgres=required} makes them fail.
+ */
 final class TestServer {
     private static final AtomicInteger JOURNALS = new AtomicInteger();
 
@@ -24,14 +27,14 @@ final class TestServer {
         }
     }
 
-    /** The URL of tables that nobody has, as the program takes it. */
+    /** Returns the URL of unused tables, in the form that the tool accepts. */
     static String url() {
         boolean runs = PostgresServer.isInstalled() || "required".equals(System.getProperty("casty.test.postgres"));
         assumeTrue(runs, PostgresServer.MISSING);
         return Started.SERVER.url() + "&prefix=test_" + JOURNALS.incrementAndGet() + "_";
     }
 
-    /** Returns when somebody waits for a lock. */
+    /** Waits until some session is blocked on a lock. */
     static void awaitLock() throws SQLException, InterruptedException {
         try (var connection = DriverManager.getConnection(Started.SERVER.url());
                 var statement = connection.createStatement()) {
@@ -47,7 +50,7 @@ final class TestServer {
         }
     }
 
-    /** The journal of such a URL, as systems open it. */
+    /** Returns the journal at such a URL, for an actor system. */
     static PostgresJournal journal(String url) {
         int at = url.indexOf("&prefix=");
         return PostgresJournal.at(url.substring(0, at)).prefix(url.substring(at + "&prefix=".length()));

@@ -7,7 +7,7 @@ import dev.casty.annotation.Retry;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Takes what parcels deliver to it, unless it is closed: then they wait. */
+/** Accepts the deliveries of parcels. While it is closed, they stay pending. */
 @Actor
 @Durable
 final class Warehouse {
@@ -15,7 +15,7 @@ final class Warehouse {
 
     record All() {}
 
-    /** Not a part of its state. */
+    /** Not part of its state. */
     static volatile boolean isClosed;
 
     List<String> taken = new ArrayList<>();

@@ -11,7 +11,10 @@ import io.netty.buffer.Unpooled;
 import java.util.List;
 import java.util.Set;
 
-/** What a state has beside fields: arrays, of which each entry brings the elements that are new. */
+/**
+ * Helpers for the reserved keys under which a stored state keeps its outbox, deduplication table, stash and tombstone.
+ * Their values are arrays, to which each entry appends its new elements.
+ */
 public final class Parts {
     /** The key of the tombstone. */
     public static final String TOMBSTONE = "@tombstone";
@@ -60,7 +63,7 @@ public final class Parts {
         return ByteBufUtil.getBytes(out);
     }
 
-    /** An array with the elements of both. */
+    /** Concatenates two serialized arrays. */
     static byte[] join(byte[] before, byte[] more) {
         var first = new Unpacker(Unpooled.wrappedBuffer(before));
         var second = new Unpacker(Unpooled.wrappedBuffer(more));

@@ -11,7 +11,7 @@ import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.Protocol;
 import dev.casty.spi.Target;
 
-/** Writes refs as texts for people, which lead nowhere; so to look at a ref has no effect on the system. */
+/** Serializes refs as plain paths for display. They can't be read back, so inspecting a ref has no side effects. */
 enum ReadableAddresses implements Addresses {
     INSTANCE;
 
@@ -47,6 +47,6 @@ enum ReadableAddresses implements Addresses {
     }
 
     private static CodecException unreadable() {
-        return new CodecException("a ref was written for people here, and can't be read again");
+        return new CodecException("a ref that was serialized for display can't be deserialized");
     }
 }

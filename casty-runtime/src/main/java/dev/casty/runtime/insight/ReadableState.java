@@ -20,18 +20,18 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Shows the state of a durable actor: that which it has, and that which its journal has. */
+/** Converts an actor's live fields, or its history in the journal, to values that an inspector can display. */
 public final class ReadableState {
-    /** As much of a field is written to be shown, however large it is: the actor does nothing else meanwhile. */
+    /** At most this much of a field is serialized for display, because the actor is blocked meanwhile. */
     private static final int MAX_FIELD_BYTES = 64 * 1024;
-    /** For what a large collection says of its size, when the rest is not there. */
+    /** Padding for a truncated value, so that a large collection's header still passes the decoder's size check. */
     private static final int ROOM = 16 * 1024 * 1024;
 
     private static final int MAX_STEPS = 200;
 
     private ReadableState() {}
 
-    /** The fields of an actor. On its thread. */
+    /** Returns an actor's fields. Must be called on the actor's thread. */
     public static List<StateField> of(StateType<Object> type, Object actor, Set<String> hidden) {
         var fields = new ArrayList<StateField>();
         for (int field = 0; field < type.size(); field++) {
@@ -57,14 +57,14 @@ public final class ReadableState {
             writing.accept(new Packer(out, ReadableAddresses.INSTANCE).ofField());
         } catch (IndexOutOfBoundsException full) {
             whole = false;
-        } catch (RuntimeException e) { // the program's own code may write it
+        } catch (RuntimeException e) { // a custom codec may throw anything
             return unreadable(e);
         }
         var bytes = ByteBufUtil.getBytes(out);
         try {
             return whole
                     ? ValueReader.read(bytes, signature, hidden)
-                    : ValueReader.readBeginning(bytes, signature, hidden, ROOM);
+                    : ValueReader.readTruncated(bytes, signature, hidden, ROOM);
         } catch (RuntimeException e) {
             return unreadable(e);
         }
@@ -81,8 +81,8 @@ public final class ReadableState {
     /**
      * Returns the changes that have led to a stored state.
      *
-     * @param sensitive returns the names to redact for a stored class name. If it returns null, the class is unknown and
-     *     all values are redacted
+     * @param sensitive returns the names to redact for a stored class name. If it returns null, the class is unknown
+     *     and all values are redacted
      */
     public static StateHistory history(Stored stored, Function<String, @Nullable Set<String>> sensitive) {
         var state = new StoredState();

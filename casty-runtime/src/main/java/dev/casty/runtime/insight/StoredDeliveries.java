@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
-/** What an actor has yet to deliver to others, and what those could not handle, as its entries have it: for programs that look into journals. */
+/** Reads an actor's pending deliveries and dead letters from its journal entries, for tools and inspectors. */
 public final class StoredDeliveries {
-    /** Under what entries have it. */
+    /** The key of the outbox in an entry. */
     public static final String KEY = "@deliveries";
 
     private final Outbox deliveries;
@@ -27,21 +27,21 @@ public final class StoredDeliveries {
     }
 
     /**
-     * A message.
+     * A stored message.
      *
-     * @param id as {@link dev.casty.ActorContext#deliveryId} gives it to the receiver
+     * @param id the id that the receiver gets from {@link dev.casty.ActorContext#deliveryId}
      * @param receiver the path of the receiver
      * @param type the name of the message's class
-     * @param message as it was written
-     * @param reason why the receiver could not handle it; empty if it waits
+     * @param message the serialized message
+     * @param reason why the receiver could not handle it; empty if it is still pending
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     public record Letter(String id, String receiver, String type, byte[] message, String reason) {}
 
     /**
-     * What {@link StoredState} has under {@link #KEY}.
+     * Parses the value that {@link StoredState} has under {@link #KEY}.
      *
-     * @throws dev.casty.codec.CodecException if it is not what Casty writes
+     * @throws dev.casty.codec.CodecException if it is malformed
      */
     public static StoredDeliveries read(byte[] elements) {
         return new StoredDeliveries(Outbox.read(elements));
@@ -84,7 +84,9 @@ public final class StoredDeliveries {
         return new Letter(entry.id(), path(entry.sequence().receiver()), message.type(), message.bytes(), reason);
     }
 
-    /** Of an address, whoever has written it: its only text with a slash, or a name that all nodes of a cluster know. */
+    /**
+     * Extracts the path from a serialized address: a plain string, or the only part of a cluster's that has a slash.
+     */
     private static String path(byte[] address) {
         var in = new Unpacker(Unpooled.wrappedBuffer(address));
         in.unpackArrayHeader();
@@ -105,22 +107,22 @@ public final class StoredDeliveries {
         return "?";
     }
 
-    /** When the actor has to be woken for them: at once, which is 0, or {@link WakeTime#NEVER}. */
+    /** Returns the wake time that the deliveries require: 0 for immediately, or {@link WakeTime#NEVER}. */
     public long wakeMillis() {
         return deliveries.wakeMillis();
     }
 
-    /** The payload of an entry that has a message sent once more that was put aside. It says the same for each copy of the state. */
+    /** Returns the payload of an entry that resends a dead letter. It is the same for every replica. */
     public byte[] sendAgain(String id) {
         return entry(id, OutboxFormat::writeResend);
     }
 
-    /** The payload of an entry that drops such a message. */
+    /** Returns the payload of an entry that drops a dead letter. */
     public byte[] drop(String id) {
         return entry(id, OutboxFormat::writeDrop);
     }
 
-    /** The actor is woken at once, and then stores its next wake time itself. */
+    /** Builds an entry that wakes the actor immediately. The actor then stores its next wake time itself. */
     private byte[] entry(String id, BiConsumer<OutboxEntry, Packer> element) {
         var deadLetter = deadLetters()
                 .map(Sequence.DeadLetter::entry)

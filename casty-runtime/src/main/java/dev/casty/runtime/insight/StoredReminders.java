@@ -10,27 +10,27 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The reminders of an actor, as its entries have them, and how the actor is made by whoever wakes it for them. */
+/** Reads an actor's pending reminders from its journal entries, along with the stored spec that reactivates it. */
 public final class StoredReminders {
     private final Map<String, Pending> byName = new LinkedHashMap<>();
     private byte[] recipe = {};
 
     /**
-     * One that is to come.
+     * A pending reminder.
      *
-     * @param intervalMillis after what time it comes again; 0 if it comes once
+     * @param intervalMillis the repeat interval, or 0 if it fires once
      * @param type the name of the message's class
-     * @param message as it was written
-     * @param written as an element of the array in which entries have reminders
+     * @param message the serialized message
+     * @param written the whole reminder, serialized as in a journal entry
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     public record Pending(
             String name, long dueMillis, long intervalMillis, String type, byte[] message, byte[] written) {}
 
     /**
-     * Takes in the next entry.
+     * Applies the next entry.
      *
-     * @throws dev.casty.codec.CodecException if it is not what Casty writes
+     * @throws dev.casty.codec.CodecException if it is malformed
      */
     public void add(byte[] entry) {
         var in = new Unpacker(Unpooled.wrappedBuffer(entry));
@@ -72,19 +72,19 @@ public final class StoredReminders {
         }
     }
 
-    /** All that are to come, the next one first. */
+    /** Returns the pending reminders, earliest first. */
     public List<Pending> pending() {
         return byName.values().stream()
                 .sorted(Comparator.comparingLong(Pending::dueMillis))
                 .toList();
     }
 
-    /** When the first one is due; {@link WakeTime#NEVER} if there is none. */
+    /** Returns the earliest due time, or {@link WakeTime#NEVER} if there is no reminder. */
     public long wakeMillis() {
         return byName.values().stream().mapToLong(Pending::dueMillis).min().orElse(WakeTime.NEVER);
     }
 
-    /** As the last entry has it that says how the actor is made; empty if none does. */
+    /** Returns the latest stored spec, or an empty array if no entry has one. */
     public byte[] recipe() {
         return recipe;
     }

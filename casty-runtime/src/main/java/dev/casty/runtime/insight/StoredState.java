@@ -19,45 +19,45 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The state of an actor, put together from its entries without its class: each is a map from the names of fields to values, of which a later one
- * counts, and to edits of them. See {@link dev.casty.runtime.durable.StateMemory}, which reads it for the actor.
+ * Reconstructs an actor's state from its journal entries, without the actor's class. Each entry maps field names to new
+ * values or to edits of a collection. A running actor uses {@link dev.casty.runtime.durable.StateMemory} instead.
  */
 public final class StoredState {
-    /** Under what the behaviours stand, the lowest first. */
+    /** The key of the behavior stack, which is stored from bottom to top. */
     public static final String BEHAVIORS = "@behaviors";
 
-    /** What stands for a field of which only edits are left. */
-    public static final byte[] LOST = {}; // no value is that short
+    /** The placeholder for a field whose edits survive but whose base value is lost. */
+    public static final byte[] LOST = {}; // no real value is empty
 
     private static final String TYPE = "@type";
     private static final String EDITS = "@edits";
-    /** As what the values of the entry were written; that of a {@code @SaveState} method stands among the edits. */
+    /** The key of the type signatures of an entry's values. That of a {@code @SaveState} method is among the edits. */
     private static final String SIGNATURES = "@";
 
     private static final String WAKE_TIME = "";
 
-    /** Under what an entry has how the actor is made by whoever wakes it. */
+    /** The key of the stored spec, from which the actor is reactivated. */
     public static final String RECIPE = "@recipe";
 
-    /** Under what an entry has the reminders that are new, or cancelled. They are no fields. */
+    /** The key of the added and canceled reminders, which are not treated as a field. */
     public static final String REMINDERS = "@reminders";
 
     private static final byte[] NO_BEHAVIORS = {(byte) 0x90};
 
     private String type = "";
     private byte[] behaviors = NO_BEHAVIORS;
-    /** As they were last written whole. */
+    /** The last full value of each field. */
     private final Map<String, byte[]> fields = new LinkedHashMap<>();
-    /** As what they, and the behaviours, were written, as far as the entries say so. */
+    /** The type signatures of the fields and behaviors, where the entries have them. */
     private final Map<String, String> signatures = new HashMap<>();
-    /** What was done since to the collections in them. */
+    /** The collection edits since each field's last full value. */
     private final Map<String, ByteArrayOutputStream> edits = new HashMap<>();
 
     /**
-     * Takes in the next entry. Behind a snapshot may be changes, as if they were entries of their own.
+     * Applies the next entry. A snapshot may be followed by changes in the same payload.
      *
-     * @return the names of the fields that it has written or edited
-     * @throws CodecException if it is not what Casty writes; what came before stays
+     * @return the names of the fields that the entry wrote or edited
+     * @throws CodecException if the entry is malformed; everything before the error remains applied
      */
     public Set<String> add(byte[] entry) {
         var in = new Unpacker(Unpooled.wrappedBuffer(entry));
@@ -100,7 +100,7 @@ public final class StoredState {
         }
     }
 
-    /** Before an entry may stand when the actor wants to be woken, which looks like another class. */
+    /** Ignores format markers, which are disguised as class names so that older versions reject the entry. */
     private void addType(String written) {
         type = FormatGuard.isMarker(written) ? type : written;
     }
@@ -108,14 +108,14 @@ public final class StoredState {
     private void addSignatures(List<String> names, List<String> written) {
         if (names.size() != written.size()) {
             throw new CodecException("\"" + SIGNATURES + "\" has the types of " + written.size()
-                    + " values, and there are " + names.size());
+                    + " values, but the entry has " + names.size());
         }
         for (int i = 0; i < names.size(); i++) {
             signatures.put(names.get(i), written.get(i));
         }
     }
 
-    /** The signatures that stand among them; empty if there are none. */
+    /** Applies an entry's edits, and returns the signatures among them or an empty string. */
     private String addEdits(Unpacker in, byte[] entry, Set<String> changed) {
         var written = "";
         for (int left = in.unpackMapHeader(); left > 0; left--) {
@@ -137,7 +137,7 @@ public final class StoredState {
         return Arrays.copyOfRange(entry, start, in.offset());
     }
 
-    /** The class that the entries name; empty if none does. */
+    /** Returns the name of the actor's class, or an empty string if no entry names it. */
     public String type() {
         return type;
     }
@@ -148,46 +148,44 @@ public final class StoredState {
         return tombstone != null && StateParts.read(Parts.TOMBSTONE, tombstone).isDeleted();
     }
 
-    /** As what a field, or the behaviours, were written. */
+    /** Returns the type signature of a field or of the behaviors. */
     public String signature(String name) {
         return signatures.getOrDefault(name, Signatures.UNKNOWN);
     }
 
-    /** Whether anything says as what something was written. */
     public boolean hasSignatures() {
         return !signatures.isEmpty();
     }
 
-    /** The behaviours, the lowest first. */
+    /** Returns the serialized behavior stack. */
     public byte[] behaviors() {
         return behaviors;
     }
 
-    /** Whether there are any. */
     public boolean hasBehaviors() {
         return !Arrays.equals(behaviors, NO_BEHAVIORS);
     }
 
-    /** The fields as they were last written whole, in the order of their first change; or {@link #LOST}. */
+    /** Returns the last full value of each field, or {@link #LOST}, in the order in which they were first written. */
     public Map<String, byte[]> fields() {
         return Collections.unmodifiableMap(fields);
     }
 
-    /** What was done to a field since. */
+    /** Returns the edits to a field since its last full value. */
     public byte[] edits(String field) {
         var since = edits.get(field);
         return since == null ? new byte[0] : since.toByteArray();
     }
 
     /**
-     * What a field holds after that.
+     * Returns a field's value with its edits applied.
      *
-     * @throws CodecException if that can't be told without its class
+     * @throws CodecException if the base value is lost, or the edits can't be applied without the actor's class
      */
     public byte[] value(String field) {
         var whole = fields.getOrDefault(field, LOST);
         if (whole.length == 0) {
-            throw new CodecException("only edits of it are left");
+            throw new CodecException("its base value is lost, and only edits remain");
         }
         var since = edits(field);
         if (since.length == 0) {

@@ -10,17 +10,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** Finds out from the entries of an actor what it has still to do. */
+/** Builds an actor's {@link PendingWork} (reminders, deliveries and dead letters) from its journal entries. */
 final class StoredWork {
-    /** Of each kind. */
+    /** The limit applies to each kind of work separately. */
     private static final int MOST_SHOWN = 100;
 
     private StoredWork() {}
 
     /**
-     * What is left when all entries are taken in.
+     * Returns the work that is pending after the last entry.
      *
-     * @param state put together from them
+     * @param state the state reconstructed from the same entries
      */
     static PendingWork of(List<Entry> entries, StoredState state) {
         var reminders = new StoredReminders();
@@ -35,7 +35,7 @@ final class StoredWork {
                 refused = deliveries.refused();
             }
         } catch (CodecException e) {
-            return PendingWork.NONE; // the steps of the history say what can't be read
+            return PendingWork.NONE; // the history's steps report the error
         }
         var pending = reminders.pending();
         return new PendingWork(
@@ -57,7 +57,7 @@ final class StoredWork {
                 each.intervalMillis() == 0 ? null : Duration.ofMillis(each.intervalMillis()));
     }
 
-    /** As the names of messages are elsewhere. */
+    /** Formats a class name like the message names elsewhere in the inspector. */
     private static String withoutPackage(String type) {
         return type.substring(type.lastIndexOf('.') + 1).replace('$', '.');
     }

@@ -1,4 +1,7 @@
-/** Makes values readable for people: out of the bytes of codecs, and without the classes that have written them. */
+/**
+ * Decodes actor states, reminders and deliveries for inspectors and tools. It works from the serialized bytes, without
+ * the actors' classes.
+ */
 @NullMarked
 package dev.casty.runtime.insight;
 

@@ -17,14 +17,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The segment at the end of the log, and the batch of records that is written to it next. For one thread at a time.
+ * Appends records to the last segment of the log, in batches. Not thread-safe.
  *
- * <p>A batch lies in one segment. It is written, synced, noted in the mark, and only then do the receipts say so. A batch for which the disk has no room is taken
- * back, and the next one is written in its place. After any other {@link IOException} nobody knows what is on disk: nothing more may be written.
+ * <p>A batch never spans segments. It is written, synced and recorded in the sync mark before its receipts are
+ * completed. If the disk is full, the batch is rolled back and the next batch overwrites it. After any other
+ * {@link IOException} the contents of the disk are unknown, so nothing more may be written.
  */
 final class ActiveSegment {
     private static final int BATCH_BYTES = 1 << 20;
-    /** What a segment has room for beside its largest record. */
+    /** The bytes that a segment needs in addition to its largest record. */
     static final int FRAME_BYTES = Segment.HEADER_BYTES + Records.MARK_BYTES + Records.DROP_BYTES;
 
     private final Storage storage;
@@ -38,28 +39,28 @@ final class ActiveSegment {
     private List<Staged> staged = new ArrayList<>();
 
     private boolean sealed;
-    /** Where the batch begins that is in the buffer. */
+    /** The segment offset of the buffered batch. */
     private int batch;
 
     private int lastCrc;
-    /** The CRC before the batch. */
+    /** The CRC of the last record before the batch. */
     private int crcBefore;
-    /** Up to where there may be something of a batch that found no room. */
+    /** The offset up to which a rolled-back batch may have left bytes. */
     private int dirty;
-    /** Whether the last batch found none. */
+    /** Whether the last batch was rejected because the disk was full. */
     private boolean refusing;
-    /** How large that was. */
+
     private int refusedBytes;
 
     private long written;
-    /** The last segment that has, or may have, entries with a {@link WakeTime}; 0 if none has. */
+    /** The last segment that may contain entries with a {@link WakeTime}, or 0 if there is none. */
     private long waking;
 
-    /** A record in the buffer. One that is copied, or with which its entry does not end, has no receipt. */
+    /** A buffered record. Copies, and pieces that don't complete their entry, have no receipt. */
     private record Staged(
             KnownKey of, Position position, @Nullable Receipt receipt, long wakeMillis) {}
 
-    /** Of a record that says nothing new of when its actor wants to be woken. */
+    /** The wake time of a record that leaves its actor's wake time unchanged. */
     private static final long AS_BEFORE = Long.MIN_VALUE;
 
     ActiveSegment(Storage storage, SpareSegment spare, SyncedMark mark, Recovery recovery, Obstacles obstacles) {
@@ -86,21 +87,21 @@ final class ActiveSegment {
         return activity;
     }
 
-    /** The longest record of a segment that has room for at least so many, and for as many as it has batches. */
+    /** Returns the largest record size such that a segment holds {@code minRecords} and no record exceeds a batch. */
     static int recordBytes(int segmentBytes, int atLeast) {
         return (segmentBytes - FRAME_BYTES) / Math.max(atLeast, Math.ceilDiv(segmentBytes, BATCH_BYTES));
     }
 
-    // ---- the batch. Each record needs room first
+    // ---- Building a batch. Callers reserve space for each record first.
 
-    /** Puts a record with all of an entry behind the batch. */
+    /** Adds a record that holds a complete entry to the batch. */
     void putEntry(KnownKey of, Entry.Kind kind, long number, byte[] key, byte[] payload, @Nullable Receipt receipt) {
         int start = buffer.position();
         Records.putEntry(buffer, kind, number, key, payload);
         stage(of, start, receipt, WakeTime.of(payload));
     }
 
-    /** Puts a record with the next bytes of a long entry behind the batch. */
+    /** Adds a record that holds the next piece of a large entry to the batch. */
     void putPiece(KnownKey of, LogWriter.Append append, long number, int piece, ByteBuffer left, int length) {
         int start = buffer.position();
         Records.putPiece(buffer, append.kind(), number, append.keyBytes(), piece, left, length);
@@ -111,7 +112,7 @@ final class ActiveSegment {
         }
     }
 
-    /** Makes room for a record that is in another place, too, and puts it behind the batch. */
+    /** Reserves space for a copy of an existing record and adds the copy to the batch. */
     void copy(KnownKey of, ByteBuffer body) throws IOException {
         makeRoom(Records.HEADER_BYTES + body.remaining(), WakeTime.isIn(Records.payload(body)));
         int start = buffer.position();
@@ -119,7 +120,7 @@ final class ActiveSegment {
         stage(of, start, null, AS_BEFORE);
     }
 
-    /** Ends the record that begins there in the buffer. */
+    /** Completes the header of the record at buffer position {@code start}, and stages the record. */
     private void stage(KnownKey of, int start, @Nullable Receipt receipt, long wakeMillis) {
         long segment = segments.getLast().number();
         int offset = batch + start;
@@ -129,7 +130,7 @@ final class ActiveSegment {
         staged.add(new Staged(of, position, receipt, wakeMillis));
     }
 
-    /** Says for ever that what is needed of all segments up to this one is in later ones. */
+    /** Durably records that all segments up to {@code segment} are obsolete, because their live records were copied. */
     void writeDrop(long segment) throws IOException {
         if (room() < Records.DROP_BYTES) {
             begin();
@@ -139,17 +140,16 @@ final class ActiveSegment {
         writeBatch();
     }
 
-    /** Whether nothing is in the batch. */
     boolean isEmpty() {
         return buffer.position() == 0;
     }
 
-    /** How much room there is, but for the record that ends the segment. */
+    /** Returns the free bytes in the segment, excluding those reserved for its seal record. */
     int room() {
         return sealed ? 0 : segments.getLast().size() - Records.MARK_BYTES - batch - buffer.position();
     }
 
-    /** Sees to it that a record of this size fits behind the batch, or begins another one, or another segment. */
+    /** Ensures that a record of this size fits, starting a new batch or segment if necessary. */
     private void makeRoom(int bytes) throws IOException {
         if (room() < bytes + Records.DROP_BYTES) {
             begin();
@@ -160,8 +160,9 @@ final class ActiveSegment {
     }
 
     /**
-     * As {@link #makeRoom(int)}, and sees to it that earlier versions of Casty refuse a segment with a record that they don't know. The next segments have the
-     * same format until nothing is left of such records: so what is needed of them can be copied, also if the disk is full.
+     * Like {@link #makeRoom(int)}, but puts a record with a wake time into a segment whose format older versions of
+     * Casty reject. Later segments keep that format for as long as such records exist, so that compaction can copy them
+     * even when the disk is full.
      */
     void makeRoom(int bytes, boolean isWaking) throws IOException {
         if (isWaking) {
@@ -175,7 +176,7 @@ final class ActiveSegment {
         waking = isWaking ? segments.getLast().number() : waking;
     }
 
-    /** Makes safe what is in the batch, and tells everybody; then the batch is empty. */
+    /** Writes and syncs the batch, and completes its receipts. */
     void writeBatch() throws IOException {
         if (buffer.position() == 0) {
             return;
@@ -211,16 +212,19 @@ final class ActiveSegment {
         }
     }
 
-    /** An older mark is true as well. */
+    /** Updates the sync mark. A full disk is harmless here, because an older mark is still correct. */
     private void mark(Segment segment) throws IOException {
         try {
             mark.write(segment.number(), batch);
         } catch (DiskFullException e) {
-            Log.LOG.debug("no room to write the mark", e);
+            Log.LOG.debug("Could not update the sync mark because the disk is full", e);
         }
     }
 
-    /** What was refused must not be found behind what is written in its place: it would be valid there if the records before are the same. */
+    /**
+     * Zeroes the remains of a rolled-back batch. They would be valid records if the batch that replaces them starts
+     * with the same records.
+     */
     private void clean(Segment segment, int from) throws IOException {
         if (dirty > from) {
             segment.write(ByteBuffer.allocate(dirty - from), from);
@@ -229,8 +233,8 @@ final class ActiveSegment {
     }
 
     /**
-     * There was no room to write the batch in a segment that is there: some file systems never write in place. Nothing of it counts, and the next one is written over
-     * it.
+     * Rolls back a batch for which the disk had no space. This can happen even in a preallocated segment, because
+     * copy-on-write file systems never write in place. The next batch overwrites it.
      */
     private JournalFullException takeBack(Segment segment, int bytes, DiskFullException cause) {
         dirty = Math.max(dirty, batch + bytes);
@@ -239,12 +243,12 @@ final class ActiveSegment {
         try {
             clean(segment, batch);
         } catch (IOException e) {
-            // Then the next batch does it.
+            // The next batch zeroes the remains.
             dirty = Math.max(dirty, batch + bytes);
         }
         var refusal = new JournalFullException(
-                "there is no room to write to " + segment.describe() + ": " + cause.getMessage()
-                        + ". Make room, and try again",
+                "there is no space to write to " + segment.describe() + ": " + cause.getMessage()
+                        + ". Free some disk space and retry",
                 cause);
         refusedBytes = bytes;
         obstacles.refused(String.valueOf(refusal.getMessage()));
@@ -264,13 +268,13 @@ final class ActiveSegment {
         return all;
     }
 
-    /** Nothing is written any more: tells all who wait for the batch. */
+    /** Discards the batch and fails its receipts, after the journal has failed. */
     void abandon(JournalException why) {
         buffer.clear();
         unstage().forEach(each -> Receipts.tell(each.receipt(), why));
     }
 
-    /** Where the batch would be. */
+    /** Returns the location of the current segment, for messages. */
     String describe() {
         return segments.isEmpty() ? storage.describe("") : segments.getLast().describe();
     }
@@ -279,14 +283,17 @@ final class ActiveSegment {
         return batch;
     }
 
-    /** How many bytes were written since the journal was opened. */
+    /** Returns the number of bytes written since the journal was opened. */
     long written() {
         return written;
     }
 
-    // ---- the next segment
+    // ---- Rolling to the next segment
 
-    /** Ends this segment and begins another. Not before there is one: in this one there may be room for less. */
+    /**
+     * Seals this segment and starts the next. The spare is allocated first, so that if the disk is full, smaller
+     * records can still go into this segment.
+     */
     private void begin() throws IOException {
         writeBatch();
         spare.complete(nextNumber());
@@ -311,12 +318,11 @@ final class ActiveSegment {
         writeBatch();
     }
 
-    /** The number of the segment after this one. */
     long nextNumber() {
         return segments.isEmpty() ? 1 : segments.getLast().number() + 1;
     }
 
-    /** Tries whether there is room for the batch that was refused last. */
+    /** Probes whether the disk now has space for the last rejected batch. */
     void tryRefused() {
         if (refusing && RoomTrial.succeeds(storage, refusedBytes)) {
             refusing = false;
@@ -324,20 +330,20 @@ final class ActiveSegment {
         }
     }
 
-    // ---- the end
+    // ---- Closing
 
-    /** Writes what is in the batch, and that the journal was closed. */
+    /** Writes the remaining batch, followed by a close record. */
     void end() throws IOException {
         if (!sealed) {
             writeBatch();
-            // Else the record that ends the segment would find no room.
+            // The close record must leave space for the seal record.
             if (room() >= Records.MARK_BYTES) {
                 writeMark(Records.CLOSE);
             }
         }
     }
 
-    /** Made when there is something to log. */
+    /** Defers initializing the logger until it is needed. */
     private static final class Log {
         private static final Logger LOG = LoggerFactory.getLogger(ActiveSegment.class);
     }

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** What a journal on disk does, for its operator. Written by whoever does the journal's work; any thread may look. */
+/** Collects the file journal's metrics and reports its writes. Updated by the writing thread; readable by any. */
 final class Activity {
     private static final Measure SEGMENTS =
             Measure.level("casty.journal.segments", "files", "Segments of the journal.");
@@ -17,8 +17,8 @@ final class Activity {
             Measure.level("casty.journal.size", "bytes", "Disk space that the segments of the journal take.");
     private static final Measure ROOM =
             Measure.level("casty.journal.room", "bytes", "Disk space that is left for the journal.");
-    private static final Measure WRITTEN =
-            Measure.count("casty.journal.written", "bytes", "Bytes that the journal has written, also to make space.");
+    private static final Measure WRITTEN = Measure.count(
+            "casty.journal.written", "bytes", "Bytes that the journal has written, including by compaction.");
 
     private final Storage storage;
     private final int segmentBytes;
@@ -39,12 +39,12 @@ final class Activity {
         segments = now;
     }
 
-    /** A write begins. What this returns is for {@link #written}. */
+    /** Starts the JFR event of a write. Pass the result to {@link #written}. */
     Object begins() {
         return Flight.writes();
     }
 
-    /** A batch is safe. */
+    /** Records that a batch has been synced. */
     void written(Object begun, int bytes, long nanos) {
         Flight.written(begun, bytes);
         long sum = written + bytes;
@@ -52,7 +52,7 @@ final class Activity {
         listener.accept(new JournalWrite(bytes, Duration.ofNanos(nanos)));
     }
 
-    /** How much more the disk takes; -1 if that is not known. */
+    /** Returns the free disk space in bytes, or -1 if it is unknown. */
     long roomBytes() {
         double usable = storage.usableBytes();
         return Double.isNaN(usable) ? -1 : (long) usable;

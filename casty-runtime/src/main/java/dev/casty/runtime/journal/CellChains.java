@@ -8,37 +8,38 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Numbered strings of bytes that grow and shrink in place. Each is a chain of small cells of one size, which lie in large arrays. So millions of strings
- * are a few thousand objects for the garbage collector, and a change of one leaves no garbage. For one thread at a time.
+ * Stores many resizable byte strings, addressed by index, in a few large arrays. Each string is a chain of fixed-size
+ * blocks, so millions of strings are only a few thousand objects to the garbage collector, and updates create no
+ * garbage. Not thread-safe.
  */
 final class CellChains {
     private static final VarHandle LINK = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.nativeOrder());
-    /** A line of the processor's cache. */
+    /** One cache line. */
     private static final int CELL_BYTES = 64;
 
     private static final int CONTENT_BYTES = CELL_BYTES - Integer.BYTES;
     private static final int PAGE_BITS = 10;
 
     private final List<byte[]> pages = new ArrayList<>();
-    /** How many cells were ever used. They are counted from 1: 0 is the end of a chain. */
+    /** The number of blocks ever allocated. Blocks are numbered from 1, because 0 ends a chain. */
     private int cells;
-    /** The first cell that is free again; it is linked to the next one. */
+    /** The head of the free list. */
     private int free;
 
     private int freeCells;
 
-    /** Of each chain the last cell, which is linked to the one before. */
+    /** The last block of each chain. Every block links to its predecessor. */
     private int[] last = new int[4];
 
     private int[] lengths = new int[4];
     private int count;
 
-    /** The number of chains. */
+    /** Returns the number of chains. */
     int count() {
         return count;
     }
 
-    /** Adds an empty chain, whose number is the count before. */
+    /** Adds an empty chain, whose index is the previous count. */
     void add() {
         if (count == last.length) {
             int more = count + count / 4 + 4;
@@ -52,7 +53,7 @@ final class CellChains {
         return lengths[chain];
     }
 
-    /** Copies all bytes of a chain to the beginning of an array, which has room for them. */
+    /** Copies a chain to the start of {@code into}, which must be large enough. */
     void read(int chain, byte[] into) {
         int length = lengths[chain];
         int cell = last[chain];
@@ -62,20 +63,20 @@ final class CellChains {
         }
     }
 
-    /** Makes a chain as long as this, with the bytes of an array. Those before {@code from} are the same already. */
+    /** Replaces a chain with the first {@code length} bytes. The bytes before {@code from} must be unchanged. */
     void write(int chain, byte[] bytes, int from, int length) {
         resize(chain, length);
         copy(chain, bytes, 0, from);
     }
 
-    /** Adds the first bytes of an array to a chain. */
+    /** Appends the first {@code length} bytes to a chain. */
     void append(int chain, byte[] bytes, int length) {
         int before = lengths[chain];
         resize(chain, before + length);
         copy(chain, bytes, before, before);
     }
 
-    /** Writes what a chain has from a place on. The array begins with what is at {@code origin}. */
+    /** Overwrites a chain starting at offset {@code from}. {@code bytes[0]} belongs at offset {@code origin}. */
     private void copy(int chain, byte[] bytes, int origin, int from) {
         int length = lengths[chain];
         int cell = last[chain];
@@ -89,12 +90,12 @@ final class CellChains {
         }
     }
 
-    /** What all chains take, without the cells that are free. */
+    /** Returns the memory in use, excluding free blocks. */
     long bytes() {
         return (long) (cells - freeCells) * CELL_BYTES + 2L * Integer.BYTES * last.length;
     }
 
-    /** Where the last cell of so many bytes begins; negative if there are none. */
+    /** Returns the offset of the last block in a chain of this length; negative if the chain is empty. */
     private static int lastStart(int length) {
         return (length + CONTENT_BYTES - 1) / CONTENT_BYTES * CONTENT_BYTES - CONTENT_BYTES;
     }
@@ -115,7 +116,7 @@ final class CellChains {
         lengths[chain] = length;
     }
 
-    /** A cell that comes behind this one. */
+    /** Allocates a block and links it to its predecessor. */
     private int take(int before) {
         int cell = free;
         if (cell == 0) {

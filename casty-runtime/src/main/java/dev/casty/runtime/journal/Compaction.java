@@ -9,16 +9,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes space: what is needed of the oldest segment is copied to the end, a step at a time, and the segment is deleted
- * (Rosenblum and Ousterhout's log-structured file system, 1992). For one thread at a time.
+ * Reclaims disk space by incrementally copying the live records of the oldest segment to the end of the log, and then
+ * deleting that segment (Rosenblum and Ousterhout's log-structured file system, 1992). Not thread-safe.
  *
- * <p>It needs room to make room. So the writer leaves it {@link #needs} bytes, in the last segment or in a spare one, and a
- * full disk can't keep it from going on.
+ * <p>Compaction itself needs space. The writer therefore keeps {@link #needs} bytes free in the last segment or the
+ * spare, so that compaction can make progress on a full disk.
  */
 final class Compaction {
     /**
-     * What is unused of a segment that has no room for another entry: its frame, and the record that the one before it is dropped. Where each has room for almost two
-     * there is nothing to gain, however many there are.
+     * The bytes of a segment that compaction can never reclaim: its overhead, and the record that drops its
+     * predecessor. Without this allowance, segments that hold little else would be compacted forever.
      */
     private static final int UNUSED_BYTES = ActiveSegment.FRAME_BYTES + Records.DROP_BYTES;
 
@@ -27,16 +27,16 @@ final class Compaction {
     private final KeyIndex index;
     private final Deque<Segment> segments;
     private final int segmentBytes;
-    /** What superseded entries count for, which are only looked at: one part in so many of what it takes to copy them. */
+    /** Skipping a superseded record is assumed to be this many times cheaper than copying it. */
     private static final int LOOKED_AT = 8;
 
-    /** Where there are fewer keys than one for so many bytes of a segment, they are asked what they need of it: that takes less time than to read it. */
+    /** With fewer than one key per this many segment bytes, scanning the index is faster than reading the segment. */
     private static final int BYTES_A_KEY = 1024;
 
-    /** Null if the oldest segment is not being emptied. */
+    /** Null unless the oldest segment is being compacted. */
     private @Nullable Rest left;
 
-    /** What is yet to be looked at in the oldest segment, in the order in which it lies there. */
+    /** The records of the oldest segment that remain to be examined, in file order. */
     private record Rest(SegmentWindow window, Iterator<Map.Entry<String, Position>> entries) {}
 
     Compaction(ActiveSegment active, SpareSegment spare, KeyIndex index, Deque<Segment> segments) {
@@ -47,14 +47,14 @@ final class Compaction {
         segmentBytes = spare.size();
     }
 
-    /** The room that it takes to empty the oldest segment. */
+    /** Returns the free space needed to compact the oldest segment. */
     int needs() {
         return segments.size() < 2
                 ? 0
                 : (int) index.liveBytes(segments.getFirst().number()) + Records.DROP_BYTES;
     }
 
-    /** Whether there is enough to gain. */
+    /** Returns whether compaction is under way or would reclaim enough space. */
     boolean isWorthIt() {
         if (segments.size() < 2) {
             return false;
@@ -65,13 +65,12 @@ final class Compaction {
         }
         return left != null
                 || superseded > index.liveBytes() + Math.max(segmentBytes, (long) segments.size() * UNUSED_BYTES)
-                // While the disk is full, segments are emptied although not half of all is superseded: each that was
-                // there then, once.
+                // Once the disk has been full, a lower threshold applies to the segments that existed at that time.
                 || segments.getFirst().number() + 1 < spare.fullSince()
                         && superseded > index.liveBytes() / 4 + segmentBytes;
     }
 
-    /** Copies about so many bytes; when nothing is left to copy, deletes the segment. Says whether it did that. */
+    /** Copies about {@code bytes} bytes, and deletes the segment once nothing in it is live. Returns whether it did. */
     boolean run(int bytes) throws IOException {
         var oldest = segments.getFirst();
         var rest = left == null ? begin(new SegmentWindow(oldest)) : left;
@@ -114,7 +113,7 @@ final class Compaction {
     private void copy(Segment oldest, Rest rest, int most) throws IOException {
         var entries = rest.entries();
         try {
-            // Often nothing is needed of it, or nothing more: then there is no use in reading the rest.
+            // Stop as soon as no live record is left, which is often right away.
             for (int bytes = 0; bytes < most && isNeeded(oldest) && entries.hasNext(); ) {
                 var next = entries.next();
                 var position = next.getValue();
@@ -127,7 +126,7 @@ final class Compaction {
                 }
             }
         } catch (DamagedRecordException e) {
-            // Nobody may need what is damaged. So each key is asked what it needs, which takes longer.
+            // The damaged record may be superseded. Fall back to scanning the index for the live ones, which is slower.
             left = needed(rest.window());
         }
     }

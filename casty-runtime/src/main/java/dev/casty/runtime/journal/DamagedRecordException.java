@@ -1,6 +1,6 @@
 package dev.casty.runtime.journal;
 
-/** A record can't be read that was valid before. Whether that matters depends on who needs it. */
+/** Thrown when compaction finds that a record is no longer valid. This is harmless if the record is superseded. */
 final class DamagedRecordException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -5,21 +5,21 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is due when, the earliest first: a binary heap in two arrays, so that each takes some 12 bytes. Everything knows its place in it. For one
- * thread at a time.
+ * A priority queue of elements ordered by due time. It is a binary heap in two arrays, at about 12 bytes per element,
+ * and each element stores its heap index so that it can be rescheduled. Not thread-safe.
  *
- * @param <T> what is due
+ * @param <T> the element type
  */
 public final class DueTimes<T extends DueTimes.Timed> {
     private long[] times = {};
     private @Nullable Timed[] all = {};
     private int size;
-    /** While many come at once, they are put behind each other: to order them at the end takes a step for each. */
+    /** False during bulk loading, when elements are only appended. Heapifying once at the end takes linear time. */
     private boolean isOrdered;
 
-    /** Something that may be due. */
+    /** An element of the heap. */
     public abstract static class Timed {
-        /** Where it is, counted from 1; 0 if it is never due. */
+        /** The heap index, starting at 1; 0 if the element is not scheduled. */
         private int place;
     }
 
@@ -27,33 +27,31 @@ public final class DueTimes<T extends DueTimes.Timed> {
         this.isOrdered = isOrdered;
     }
 
-    /** Without anything. */
     public static <T extends Timed> DueTimes<T> empty() {
         return new DueTimes<>(true);
     }
 
-    /** Without anything, for many that are about to come. Nobody asks for the first of them before {@link #order}. */
+    /** Creates a heap for bulk loading. Call {@link #order} before asking for the earliest element. */
     static <T extends Timed> DueTimes<T> unordered() {
         return new DueTimes<>(false);
     }
 
-    /** How many are due sometime. */
     public int size() {
         return size;
     }
 
-    /** When the first is due; {@link WakeTime#NEVER} if none is. */
+    /** Returns the earliest due time, or {@link WakeTime#NEVER} if the heap is empty. */
     public long next() {
         return size == 0 ? WakeTime.NEVER : times[1];
     }
 
-    /** What is due first. There is something. */
-    @SuppressWarnings("unchecked") // only such are put in
+    /** Returns the earliest element. The heap must not be empty. */
+    @SuppressWarnings("unchecked") // only instances of T are added
     public T first() {
         return (T) at(1);
     }
 
-    /** When something is due; {@link WakeTime#NEVER} if it never is. */
+    /** Returns an element's due time, or {@link WakeTime#NEVER} if it is not scheduled. */
     long time(T timed) {
         int place = ((Timed) timed).place;
         return place == 0 ? WakeTime.NEVER : times[place];
@@ -62,12 +60,12 @@ public final class DueTimes<T extends DueTimes.Timed> {
     private Timed at(int place) {
         var found = all[place];
         if (found == null) {
-            throw new AssertionError("nothing is at " + place + " of " + size);
+            throw new AssertionError("no element at index " + place + " of " + size);
         }
         return found;
     }
 
-    /** Something is due at this time, whatever was said before; never, if that is {@link WakeTime#NEVER}. */
+    /** Schedules or reschedules an element. {@link WakeTime#NEVER} removes it. */
     public void set(T timed, long time) {
         Timed known = timed;
         int place = known.place;
@@ -81,7 +79,7 @@ public final class DueTimes<T extends DueTimes.Timed> {
         }
     }
 
-    /** A place at the end. */
+    /** Grows the heap by one and returns the new index. */
     private int add() {
         if (++size >= times.length) {
             int more = size + size / 8 + 4;
@@ -107,7 +105,7 @@ public final class DueTimes<T extends DueTimes.Timed> {
         timed.place = place;
     }
 
-    /** Brings what is at this place where it belongs. */
+    /** Restores the heap order at this index. */
     private void settle(int place) {
         if (isOrdered && !rises(place)) {
             sink(place);
@@ -146,7 +144,7 @@ public final class DueTimes<T extends DueTimes.Timed> {
         }
     }
 
-    /** All that were to come are here. */
+    /** Ends bulk loading. */
     void order() {
         isOrdered = true;
         for (int place = size / 2; place > 0; place--) {

@@ -6,17 +6,20 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A time for each of many numbered places, and which place has the earliest: a tournament. Of eight places the earliest time goes on to the next
- * round, until one is left. For one thread at a time.
+ * An eight-way tournament tree that stores a time for each slot and finds the slot with the earliest time. Not
+ * thread-safe.
  */
 final class EarliestTimes {
     private static final int GROUP_BITS = 3;
     private static final int GROUP = 1 << GROUP_BITS;
 
-    /** The first has the times of all places. Each is as long as some groups; the last has one time. None while all is {@link WakeTime#NEVER}. */
+    /**
+     * The levels of the tree, from the leaves to the root. Each but the root is a multiple of the group size. Empty
+     * until a time other than {@link WakeTime#NEVER} is set.
+     */
     private List<long[]> rounds = List.of();
 
-    /** Of the first places; none if all have {@link WakeTime#NEVER}. */
+    /** Creates a tree whose first slots have these times. */
     static EarliestTimes of(long... times) {
         var all = new EarliestTimes();
         if (Arrays.stream(times).anyMatch(each -> each != WakeTime.NEVER)) {
@@ -25,12 +28,12 @@ final class EarliestTimes {
         return all;
     }
 
-    /** The earliest time of all; {@link WakeTime#NEVER} if no place has one. */
+    /** Returns the earliest time, or {@link WakeTime#NEVER} if no slot has one. */
     long next() {
         return rounds.isEmpty() ? WakeTime.NEVER : rounds.getLast()[0];
     }
 
-    /** A place that has the earliest time. There is one. */
+    /** Returns a slot with the earliest time. At least one slot must have a time. */
     int first() {
         int place = 0;
         long time = next();
@@ -43,7 +46,6 @@ final class EarliestTimes {
         return place;
     }
 
-    /** The time of a place. */
     long get(int place) {
         return rounds.isEmpty() || place >= rounds.getFirst().length ? WakeTime.NEVER : rounds.getFirst()[place];
     }
@@ -66,7 +68,7 @@ final class EarliestTimes {
         }
     }
 
-    /** What it takes. */
+    /** Returns the memory in use. */
     long bytes() {
         return rounds.stream()
                 .mapToLong(each -> (long) each.length * Long.BYTES)
@@ -101,7 +103,7 @@ final class EarliestTimes {
         rounds = all;
     }
 
-    /** At least so many, in whole groups. */
+    /** Returns at least this many empty slots, rounded up to whole groups. */
     private static long[] never(int atLeast) {
         var times = new long[(atLeast + GROUP - 1) & -GROUP];
         Arrays.fill(times, WakeTime.NEVER);

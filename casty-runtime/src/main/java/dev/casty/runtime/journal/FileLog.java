@@ -28,45 +28,45 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * An open {@link dev.casty.journal.FileJournal}: what any thread asks for is done by one thread at a time, in order. It takes all that
- * waits and makes it safe together, so the slower the disk, the more entries share a write.
+ * An open {@link dev.casty.journal.FileJournal}: queues requests from any thread and executes them on one thread at a
+ * time, in order. All queued entries share one sync (group commit), so batches grow as the disk gets slower.
  *
- * <p>That is the journal's own thread, or one that waits for a receipt and {@linkplain #help helps}. Reads are for the journal's own; they see what was
- * appended before. There may be hundreds of thousands of them, when a system starts again: what is appended meanwhile goes ahead of them, a few at a time.
+ * <p>Writes are performed by the journal thread, or by a caller that is waiting for a receipt and
+ * {@linkplain #help drains the queue itself}. Reads run only on the journal thread and see all earlier appends. A
+ * restart may queue hundreds of thousands of reads, so they run a few at a time and new appends overtake them.
  */
 public final class FileLog implements OpenJournal {
-    /** Who {@linkplain #help helps} comes back late by what a write takes: only where that is less than this. */
+    /** A caller {@linkplain #help drains the queue} only while writes are faster than this, because they delay it. */
     private static final long QUICK_NANOS = 5_000_000;
 
-    /** How many reads hold up what is to be written: at some 10 us each, as long as it takes to write. */
+    /** The most reads between two writes. At about 10 us each, they take as long as one write. */
     private static final int READS = 16;
 
     private static final int HELPED_BATCHES = 2;
-    /** More than it takes to write. */
+    /** More stack frames than a write needs. */
     private static final int FRAMES_NEEDED = 512;
 
     private final LogWriter writer;
     private final Obstacles obstacles;
-    /** Whether somebody has been told to look whether there is room again. */
+    /** Whether a probe for free disk space is queued. */
     private final AtomicBoolean looking = new AtomicBoolean();
 
     private final Closeable lockFile;
     private final Thread thread;
 
     private final Tasks tasks = new Tasks();
-    /** What is yet to be read, in order. For the journal's own thread, and for a guest to see whether there is anything. */
-    private final Queue<Question> questions = new ArrayDeque<>();
-    /** Whether the last write was; for whoever does the work. */
+    /** Pending reads, in order. Only the journal thread runs them; a draining caller checks whether there are any. */
+    private final Queue<Query> questions = new ArrayDeque<>();
+    /** Whether the last write was fast. Accessed only by the thread that is writing. */
     private boolean isQuick = true;
 
-    /** Something for whoever does the journal's work. */
+    /** A queued request. */
     sealed interface Task {}
 
-    /** An entry to write. */
     private sealed interface Appended extends Task {
         Receipt receipt();
 
-        /** Called when it is about to be written. */
+        /** Returns the final entry. Called just before it is written. */
         LogWriter.Append finish();
     }
 
@@ -84,48 +84,8 @@ public final class FileLog implements OpenJournal {
         }
     }
 
-    /** Something to read. */
-    private sealed interface Question extends Task {
-        void answer(LogWriter writer);
-    }
-
-    private record Read(String key, CompletableFuture<Stored> result) implements Question {
-        @Override
-        public void answer(LogWriter writer) {
-            complete(result, () -> writer.read(key));
-        }
-    }
-
-    private record Keys(CompletableFuture<Set<String>> result) implements Question {
-        @Override
-        public void answer(LogWriter writer) {
-            complete(result, writer::keys);
-        }
-    }
-
-    private record WhoIsDue(long nowMillis, long againMillis, int max, CompletableFuture<Due> result)
-            implements Question {
-        @Override
-        public void answer(LogWriter writer) {
-            complete(result, () -> writer.due(nowMillis, againMillis, max));
-        }
-    }
-
-    private record Describe(CompletableFuture<JournalSummary> result) implements Question {
-        @Override
-        public void answer(LogWriter writer) {
-            complete(result, writer::describe);
-        }
-    }
-
-    /** Whether there is room again. */
-    private record Look(AtomicBoolean looking) implements Question {
-        @Override
-        public void answer(LogWriter writer) {
-            looking.set(false);
-            writer.lookForRoom();
-        }
-    }
+    /** A request that only the journal thread executes. */
+    private record Query(Runnable action) implements Task {}
 
     private FileLog(LogWriter writer, Obstacles obstacles, Closeable lockFile) {
         this.writer = writer;
@@ -134,12 +94,12 @@ public final class FileLog implements OpenJournal {
         thread = Thread.ofPlatform().name("casty-journal").daemon().unstarted(this::run);
     }
 
-    /** Opens what is in the storage. If that fails, nothing stays open. */
+    /** Opens and recovers the journal in {@code storage}. If that fails, all files are closed again. */
     public static FileLog open(Storage storage, int segmentBytes) {
         return open(storage, segmentBytes, new KeyIndex());
     }
 
-    /** With an index in which there is nothing. */
+    /** Opens the journal using the given index, which must be empty. */
     static FileLog open(Storage storage, int segmentBytes, KeyIndex index) {
         var opened = new ArrayDeque<Closeable>();
         try {
@@ -169,7 +129,7 @@ public final class FileLog implements OpenJournal {
         return log;
     }
 
-    /** The last one that was opened first, the lock at the end. */
+    /** Closes the resources in reverse order of opening, so that the lock is released last. */
     private static void close(Deque<Closeable> opened, Throwable because) {
         for (var each : opened) {
             try {
@@ -202,8 +162,12 @@ public final class FileLog implements OpenJournal {
 
     @Override
     public CompletableFuture<Stored> readAsync(String key) {
-        var result = new CompletableFuture<Stored>();
-        if (!tasks.submit(new Read(key, result), 0)) {
+        return submitQuery(() -> writer.read(key));
+    }
+
+    private <T> CompletableFuture<T> submitQuery(Supplier<T> reading) {
+        var result = new CompletableFuture<T>();
+        if (!tasks.submit(new Query(() -> complete(result, reading)), 0)) {
             result.completeExceptionally(closed());
         }
         return result;
@@ -212,7 +176,7 @@ public final class FileLog implements OpenJournal {
     @Override
     public Set<String> keys() {
         var result = new CompletableFuture<Set<String>>();
-        if (!tasks.submit(new Keys(result), 0)) {
+        if (!tasks.submit(new Query(() -> complete(result, writer::keys)), 0)) {
             throw closed();
         }
         return result.join();
@@ -223,13 +187,9 @@ public final class FileLog implements OpenJournal {
         return describe().thenApply(JournalSummary::states);
     }
 
-    /** What there is of it, for people. The future completes on the journal's thread. */
+    /** Returns a summary for inspection. The future completes on the journal thread. */
     public CompletableFuture<JournalSummary> describe() {
-        var result = new CompletableFuture<JournalSummary>();
-        if (!tasks.submit(new Describe(result), 0)) {
-            result.completeExceptionally(closed());
-        }
-        return result;
+        return submitQuery(writer::describe);
     }
 
     @Override
@@ -239,20 +199,21 @@ public final class FileLog implements OpenJournal {
 
     @Override
     public CompletableFuture<Due> due(long nowMillis, long againMillis, int max) {
-        var result = new CompletableFuture<Due>();
-        if (!tasks.submit(new WhoIsDue(nowMillis, againMillis, max, result), 0)) {
-            result.completeExceptionally(closed());
-        }
-        return result;
+        return submitQuery(() -> writer.due(nowMillis, againMillis, max));
     }
 
     @Override
     public Optional<Obstacle> obstacle() {
         var worst = obstacles.worst();
         if (worst.isPresent() && !worst.get().lasting() && looking.compareAndSet(false, true)) {
-            tasks.submit(new Look(looking), 0);
+            tasks.submit(new Query(this::probeFreeSpace), 0);
         }
         return worst;
+    }
+
+    private void probeFreeSpace() {
+        looking.set(false);
+        writer.lookForRoom();
     }
 
     @Override
@@ -269,10 +230,10 @@ public final class FileLog implements OpenJournal {
         return new JournalException("the journal is closed");
     }
 
-    /** Never worth it: a disk takes longer. */
+    /** Always returns false, because a disk write takes too long to be worth spinning for. */
     @Override
     public boolean help(BooleanSupplier done) {
-        // A virtual thread would keep its core while the disk writes.
+        // A virtual thread would pin its carrier during the write.
         if (!Thread.currentThread().isVirtual() && !tasks.isCrowded() && hasRoomOnStack() && tasks.enter()) {
             try {
                 writeUntil(done);
@@ -284,7 +245,7 @@ public final class FileLog implements OpenJournal {
     }
 
     private void writeUntil(BooleanSupplier done) {
-        // What others have appended may come first, and then what the caller waits for.
+        // The first batch may hold only other threads' entries, and the second the caller's.
         for (int i = 0; i < HELPED_BATCHES && isQuick; i++) {
             var batch = tasks.awaitShortly(done);
             if (batch.isEmpty()) {
@@ -294,7 +255,7 @@ public final class FileLog implements OpenJournal {
         }
     }
 
-    /** An overflow in the middle of a write would be the end of the journal; here it is nothing. */
+    /** Probes the stack. An overflow here is harmless, but during a write it would fail the journal. */
     private static boolean hasRoomOnStack() {
         try {
             return deeper(FRAMES_NEEDED) == 0;
@@ -323,7 +284,7 @@ public final class FileLog implements OpenJournal {
         }
     }
 
-    // ---- the journal's thread
+    // ---- The journal thread
 
     private void run() {
         for (var batch = next(); !batch.isEmpty(); batch = next()) {
@@ -338,16 +299,16 @@ public final class FileLog implements OpenJournal {
         try {
             lockFile.close();
         } catch (IOException e) {
-            // It is gone with the process at the latest.
+            // The lock is released when the process exits.
         }
     }
 
-    /** All that waits; nothing, if the journal is closed and nothing more comes. */
+    /** Waits for the next tasks. Returns an empty list once the journal is closed and drained. */
     private List<Task> next() {
         return tasks.await(this::hasMore, this::doMore);
     }
 
-    /** Whether there is something to do while nothing is to be written. */
+    /** Returns whether there are reads or maintenance to run while no write is queued. */
     private boolean hasMore() {
         return !questions.isEmpty() || writer.hasWork();
     }
@@ -362,11 +323,11 @@ public final class FileLog implements OpenJournal {
 
     private void answerSome() {
         for (int i = 0; i < READS && !questions.isEmpty(); i++) {
-            questions.remove().answer(writer);
+            questions.remove().action().run();
         }
     }
 
-    // ---- whoever does its work, one at a time
+    // ---- The writing thread: the journal thread or a draining caller, never both at once
 
     private void write(List<Task> batch) {
         long begun = System.nanoTime();
@@ -378,7 +339,7 @@ public final class FileLog implements OpenJournal {
                     append(entry);
                     writes = true;
                 }
-                case Question question -> questions.add(question);
+                case Query question -> questions.add(question);
             }
         }
         if (writes) {
@@ -388,7 +349,10 @@ public final class FileLog implements OpenJournal {
         obstacles.hasWritten();
     }
 
-    /** A mistake of ours, or no memory: nobody may wait for ever, and nothing be acknowledged by guess. */
+    /**
+     * Runs a step, and fails the journal on a bug or an {@link OutOfMemoryError}, so that no caller waits forever and
+     * no uncertain write is acknowledged.
+     */
     private void guarded(Runnable step) {
         obstacles.beginsToWrite(System.nanoTime());
         try {
@@ -411,7 +375,7 @@ public final class FileLog implements OpenJournal {
         try {
             result.complete(reading.get());
         } catch (RuntimeException | Error e) {
-            // Whatever it is: who has asked must not wait for ever.
+            // Catch errors too, or the caller would wait forever.
             result.completeExceptionally(
                     e instanceof JournalException ? e : new JournalException("the journal can't be read: " + e, e));
         }

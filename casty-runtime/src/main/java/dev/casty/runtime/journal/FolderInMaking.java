@@ -14,11 +14,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A journal that is written in a directory where there is none, and that is there as soon as all of it is. Until then it lies in a directory below. Whoever is interrupted begins again.
+ * Builds a new file journal in a staging subdirectory, and moves it into place only when it is complete. An interrupted
+ * attempt must start over.
  */
 public final class FolderInMaking implements Closeable {
     private static final String UNFINISHED = "unfinished";
-    /** What may be there before: the lock of a journal without any file, and what file systems put into their topmost directory. */
+    /** Names that don't make a directory non-empty: the lock, the staging directory, and a mount point's own. */
     private static final Set<String> NOTHING = Set.of("lock", UNFINISHED, "lost+found");
 
     private final Path directory;
@@ -33,7 +34,7 @@ public final class FolderInMaking implements Closeable {
         unfinished = directory.resolve(UNFINISHED);
     }
 
-    /** What is in a directory, in which there must be nothing; empty if so. */
+    /** Returns the name of a file that makes the directory non-empty, or an empty string if there is none. */
     public static String obstacle(Path directory) throws IOException {
         if (!Files.exists(directory)) {
             return "";
@@ -48,16 +49,16 @@ public final class FolderInMaking implements Closeable {
     }
 
     /**
-     * Begins. What an earlier try has left is gone then.
+     * Locks the directory, deletes the remains of an earlier attempt, and opens the staged journal.
      *
-     * @throws JournalException if somebody else is at it, or something is there
+     * @throws JournalException if the directory is locked or not empty
      */
     public static FolderInMaking begin(Path directory) throws IOException {
         var lock = new DiskStorage(directory).lock("lock");
         try {
             var obstacle = obstacle(directory);
             if (!obstacle.isEmpty()) {
-                throw new JournalException(directory + " is not empty: it has " + obstacle);
+                throw new JournalException(directory + " is not empty: it contains " + obstacle);
             }
             delete(directory.resolve(UNFINISHED));
             return new FolderInMaking(
@@ -85,18 +86,18 @@ public final class FolderInMaking implements Closeable {
         }
     }
 
-    /** What takes the entries. */
+    /** Returns the staged journal, for appending entries. */
     public OpenJournal journal() {
         return journal;
     }
 
-    /** Ends writing, and reads what is there. */
+    /** Closes the staged journal and opens it again for reading. */
     public StoredStates written() {
         journal.close();
         return FolderStates.open(unfinished);
     }
 
-    /** It is a journal from now on. The first segment comes last: a system that finds the others alone refuses them. */
+    /** Moves the files into place. The first segment goes last, because recovery rejects a journal that lacks it. */
     public void finish() throws IOException {
         journal.close();
         var segments = files(unfinished).stream()
@@ -115,7 +116,7 @@ public final class FolderInMaking implements Closeable {
         Files.move(file, directory.resolve(file.getFileName()), StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** Nothing is left of what was not finished. */
+    /** Deletes any files that are still staged, and releases the lock. */
     @Override
     public void close() throws IOException {
         journal.close();

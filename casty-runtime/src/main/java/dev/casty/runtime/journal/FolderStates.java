@@ -1,6 +1,5 @@
 package dev.casty.runtime.journal;
 
-import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.storage.DiskStorage;
@@ -9,16 +8,15 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /**
- * The states in the directory of a journal. It has the journal's lock, so no system changes anything, and changes nothing itself. Of each key it keeps no more in memory than a system does: see {@link KeyIndex}.
+ * Reads the states in a file journal without changing it. It holds the journal's lock, so no actor system can write
+ * meanwhile, and it needs no more memory per key than a running system; see {@link KeyIndex}.
  */
 public final class FolderStates implements StoredStates {
     private final Path directory;
@@ -34,9 +32,9 @@ public final class FolderStates implements StoredStates {
     }
 
     /**
-     * Opens them.
+     * Locks and reads the journal in {@code directory}.
      *
-     * @throws JournalException if a system has the journal open, or it is damaged
+     * @throws JournalException if a system has the journal open, or if it is damaged
      */
     public static FolderStates open(Path directory) {
         var opened = new ArrayDeque<Closeable>();
@@ -59,7 +57,7 @@ public final class FolderStates implements StoredStates {
     @Override
     public void forEach(BiConsumer<String, Stored> state) {
         index.known().forEach(each -> {
-            var entries = entries(KeyIndex.entries(each));
+            var entries = Records.readEntries(KeyIndex.entries(each), this::body);
             if (!entries.isEmpty()) {
                 state.accept(each.key, new Stored(each.given(each.sequence), entries));
             }
@@ -74,19 +72,7 @@ public final class FolderStates implements StoredStates {
     @Override
     public Stored read(String key) {
         index.rest();
-        return new Stored(index.sequence(key), entries(index.entries(key)));
-    }
-
-    private List<Entry> entries(List<List<Position>> stored) {
-        var entries = new ArrayList<Entry>(stored.size());
-        for (var pieces : stored) {
-            var kind = pieces.getFirst().kind();
-            if (kind != Entry.Kind.DELETION) {
-                var payloads = pieces.stream().map(each -> Records.payload(body(each)));
-                entries.add(new Entry(kind, Records.join(payloads.toList())));
-            }
-        }
-        return entries;
+        return new Stored(index.sequence(key), Records.readEntries(index.entries(key), this::body));
     }
 
     private ByteBuffer body(Position position) {
@@ -112,7 +98,7 @@ public final class FolderStates implements StoredStates {
             try {
                 opened.pop().close();
             } catch (IOException e) {
-                // Nothing was written.
+                // Nothing was written, so nothing is lost.
             }
         }
     }

@@ -1,11 +1,11 @@
 package dev.casty.runtime.journal;
 
-/** Whose journal it is into which states are moved. */
+/** The kind of journal that states are copied into, which determines their stored form. */
 public enum Home {
-    /** That of a system that knows no cluster. */
+    /** The journal of a standalone actor system. */
     SYSTEM,
-    /** That of one node of a cluster. */
+    /** The private journal of one cluster node. */
     NODE,
-    /** That of all nodes of a cluster together. */
+    /** A journal that all nodes of a cluster share. */
     CLUSTER
 }

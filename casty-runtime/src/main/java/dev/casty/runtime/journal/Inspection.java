@@ -15,12 +15,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A journal that is looked at and not opened: without its lock, and changing nothing. It may be damaged, and a system may
- * be writing to it meanwhile; then what is seen is what was there at some moment, and an entry that was half written looks
- * like a torn end. The files stay open until this is closed, so that entries can be read though a system deletes them.
+ * A read-only, lock-free view of a file journal for diagnostics. The journal may be damaged or in use. If it is in use,
+ * the view shows its contents at some moment, and a half-written entry looks like a torn tail. The files stay open
+ * until the view is closed, so entries remain readable even if compaction deletes their segments.
  */
 public final class Inspection implements Closeable {
-    /** How often a journal is looked at that changes meanwhile, before what was seen last is believed. */
+    /** The most attempts to read a journal that keeps changing. The last result is accepted as it is. */
     private static final int TRIES = 10;
 
     private final Map<Long, StorageFile> files;
@@ -31,15 +31,15 @@ public final class Inspection implements Closeable {
         this.report = report;
     }
 
-    /** Whether there is anything of a journal in a directory. */
+    /** Returns whether a directory contains a segment or a sync mark. */
     public static boolean isJournal(Path directory) throws IOException {
         return new ReadOnlyStorage(directory)
                 .list().stream().anyMatch(each -> Segment.isSegment(each) || each.equals(SyncedMark.NAME));
     }
 
     /**
-     * Reads all of a journal. A file that vanishes, or damage that is another one the next time, shows that somebody writes:
-     * then once more.
+     * Reads a whole journal. If a file vanishes, or two attempts report different damage, a system is writing
+     * concurrently and the read is retried.
      */
     public static Inspection of(Path directory) throws IOException {
         var storage = new ReadOnlyStorage(directory);
@@ -61,7 +61,7 @@ public final class Inspection implements Closeable {
         }
     }
 
-    /** The mark is read before the files: what it says was there then. */
+    /** Reads the sync mark before the segments, so that everything it covers is already in them. */
     private static Inspection look(ReadOnlyStorage storage) throws IOException {
         var place = mark(storage);
         var refusal = JournalSurvey.refusal(storage, place);
@@ -80,7 +80,7 @@ public final class Inspection implements Closeable {
         }
     }
 
-    /** The mark that is there. */
+    /** Reads the sync mark without creating its file. */
     static SyncedMark.Place mark(ReadOnlyStorage storage) throws IOException {
         if (!storage.list().contains(SyncedMark.NAME)) {
             return SyncedMark.Place.NONE;
@@ -90,12 +90,11 @@ public final class Inspection implements Closeable {
         }
     }
 
-    /** What was found. */
     public JournalReport report() {
         return report;
     }
 
-    /** The contents of an entry. */
+    /** Reads the payload of an entry. */
     public byte[] payload(EntryReport entry) throws IOException {
         var pieces = new ArrayList<ByteBuffer>();
         for (var each : entry.places()) {
@@ -107,7 +106,7 @@ public final class Inspection implements Closeable {
     private ByteBuffer body(Place place) throws IOException {
         var file = files.get(place.segment());
         if (file == null) {
-            throw new IllegalArgumentException(place + " is of another journal");
+            throw new IllegalArgumentException(place + " belongs to another journal");
         }
         var record = ByteBuffer.allocate(place.length());
         file.read(record, place.offset());

@@ -7,14 +7,14 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the files of a journal hold, as {@link Inspection} found them.
+ * Describes the segments, keys and damage of a file journal, as found by {@link Inspection}.
  *
- * @param segments the files, the oldest first
- * @param keys what is there of each key, in the order of keys; of a damaged journal, what can still be read
- * @param live the bytes of each segment that are still needed, by its number
- * @param safe up to where the journal was on disk when it was written last, as the mark says
- * @param missing the numbers of segments that were there and are not
- * @param refusal what whoever opens this journal is told; null if it opens
+ * @param segments the segment files, oldest first
+ * @param keys the entries of each key, sorted by key; in a damaged journal, those that are still readable
+ * @param live the live bytes of each segment, by segment number
+ * @param safe the position up to which the sync mark says the journal is durable
+ * @param missing the numbers of segments that should exist but don't
+ * @param refusal the error that opening this journal would report, or null if it would open
  */
 public record JournalReport(
         List<SegmentReport> segments,
@@ -24,33 +24,33 @@ public record JournalReport(
         List<Long> missing,
         @Nullable String refusal) {
 
-    /** The segment, and the offset in it, that the mark holds; 0 if it holds none that is valid. */
+    /** The position in the sync mark; both numbers are 0 if the mark is missing or invalid. */
     public record Safe(long segment, int offset) {}
 
-    /** How the records of a segment end. */
+    /** How a segment's records end. */
     public enum End {
-        /** With the record that says that another segment follows. */
+        /** With a seal record, so another segment follows. */
         SEALED,
-        /** With nothing behind: the next record goes there. */
+        /** With free space for the next record. */
         OPEN,
-        /** With the record that says that the journal was closed. */
+        /** With the record of a clean shutdown. */
         CLOSED,
-        /** With bytes that are no record and were being written: cut when the journal is opened. */
+        /** With an interrupted write, which recovery discards. */
         TORN,
-        /** With bytes that were something else once. */
+        /** With bytes that have changed since they were written. */
         DAMAGED
     }
 
     /**
-     * A file of the journal.
+     * A segment file.
      *
-     * @param records how many valid records it has
-     * @param recordBytes what these take
-     * @param end how those end that come in an unbroken row
-     * @param offset where these end
-     * @param rest how many bytes come behind, up to the last that is not zero
-     * @param superseded whether nothing of it is needed, and it goes when the journal is opened
-     * @param damage what is wrong with it; null if nothing is
+     * @param records the number of valid records
+     * @param recordBytes their total size
+     * @param end how the unbroken chain of records ends
+     * @param offset where that chain ends
+     * @param rest the number of bytes after the chain, up to the last that is not zero
+     * @param superseded whether the segment is obsolete, so that recovery will delete it
+     * @param damage the first damage, or null if there is none
      */
     public record SegmentReport(
             long number,
@@ -63,7 +63,7 @@ public record JournalReport(
             int rest,
             boolean superseded,
             @Nullable Damage damage) {
-        /** The same, if it is whole and a later segment says that nothing of it is needed. */
+        /** Returns a copy that is marked as superseded, unless the segment is damaged. */
         SegmentReport asSuperseded() {
             return new SegmentReport(
                     number, file, size, records, recordBytes, end, offset, rest, damage == null, damage);
@@ -71,26 +71,26 @@ public record JournalReport(
     }
 
     /**
-     * What is there of a key.
+     * The stored entries of a key.
      *
-     * @param sequence the number of its last entry
-     * @param entries those that are needed, the oldest first
-     * @param missing the number of an entry that must be there and is not; 0 if none is missing
+     * @param sequence the sequence number of its last entry
+     * @param entries its live entries, oldest first
+     * @param missing the sequence number of the first missing entry, or 0 if none is missing
      */
     public record KeyReport(String key, long sequence, List<EntryReport> entries, long missing) {
-        /** Whether its state was deleted, so that nothing but that is kept. */
+        /** Returns whether the last entry is a deletion. */
         public boolean isDeleted() {
             return !entries.isEmpty() && entries.getLast().kind() == Entry.Kind.DELETION;
         }
 
-        /** The entries that its state is made of. One that has begun anew has them behind its deletion. */
+        /** Returns the entries that make up the state, without the deletion that precedes a recreated key. */
         public List<EntryReport> state() {
             return entries.stream()
                     .filter(each -> each.kind() != Entry.Kind.DELETION)
                     .toList();
         }
 
-        /** The bytes that its entries take. */
+        /** Returns the size of the entries on disk. */
         public long bytes() {
             return entries.stream().mapToLong(EntryReport::length).sum();
         }
@@ -99,57 +99,57 @@ public record JournalReport(
     /**
      * An entry.
      *
-     * @param places where its records are; a long one has several
+     * @param places the locations of its records; a large entry has several
      */
     public record EntryReport(String key, Entry.Kind kind, long sequence, List<Place> places) {
-        /** The name of the file in which it begins. */
+        /** Returns the file name of the entry's first record. */
         public String file() {
             return Segment.name(places.getFirst().segment());
         }
 
-        /** Where it begins. */
+        /** Returns the offset of the entry's first record. */
         public int offset() {
             return places.getFirst().offset();
         }
 
-        /** The bytes that it takes. */
+        /** Returns the size of the entry on disk. */
         public long length() {
             return places.stream().mapToLong(Place::length).sum();
         }
     }
 
-    /** Where a record is. */
+    /** The location of a record. */
     public record Place(long segment, int offset, int length) {}
 
-    /** Why bytes are damaged, and not torn or unknown. */
+    /** The evidence that a segment is damaged or unreadable, rather than torn by a crash. */
     public enum Rule {
-        /** No segment has so many bytes. */
+        /** The file is too small or too large to be a segment. */
         SIZE,
-        /** Each segment begins with its number. */
+        /** The segment header is invalid. */
         BEGINNING,
-        /** It begins so, and in another format than this version writes. */
+        /** The header is valid, but has a format that this version doesn't know. */
         VERSION,
-        /** A segment that has a successor ends with a record that says so. */
+        /** The segment has a successor, but doesn't end with a seal record. */
         NOT_LAST,
-        /** Up to the mark all was on disk. */
+        /** The invalid bytes lie before the sync mark. */
         MARKED,
-        /** A batch is written only when the one before is on disk: a valid record proves all before its batch. */
+        /** A later batch has a valid record. A batch is written only after the previous one is durable. */
         PROVEN,
-        /** The record is valid, and of no kind that this version writes. */
+        /** A record is valid, but of a kind that this version doesn't know. */
         KIND
     }
 
     /**
-     * The first bytes of a segment that are not what was written.
+     * The first damage in a segment.
      *
-     * @param proof the offset up to which the rule proves that all was on disk; for {@link Rule#PROVEN} that of the record
-     * @param found what stands there as a header; null if there is no room for one
-     * @param expectedBefore the CRC of the record before
-     * @param suspect what the bytes say that they are, if they say it; perhaps not what they were
-     * @param holes where no record is valid, the first at {@code offset}
-     * @param before the last entries before
-     * @param after the first valid entries behind
-     * @param recordsAfter how many valid records are behind
+     * @param proof the offset up to which the rule proves durability; for {@link Rule#PROVEN}, that of the later record
+     * @param found the bytes at {@code offset} read as a record header, or null if a header can't be there
+     * @param expectedBefore the CRC of the previous record
+     * @param suspect the entry that the damaged bytes resemble, if any; they may have been something else
+     * @param holes the ranges without a valid record, the first starting at {@code offset}
+     * @param before the last entries before the damage
+     * @param after the first valid entries after the damage
+     * @param recordsAfter the number of valid records after the damage
      */
     public record Damage(
             Rule rule,
@@ -163,14 +163,14 @@ public record JournalReport(
             List<EntryReport> after,
             int recordsAfter) {}
 
-    /** Bytes between two valid records, or up to the end of what was written. */
+    /** An unreadable range between two valid records, or up to the end of the written bytes. */
     public record Hole(int from, int to) {}
 
     /**
-     * What stands where a header should.
+     * The bytes found where a record header was expected.
      *
-     * @param fits whether there are as many bytes as the length says
-     * @param computed the CRC that the bytes have, if they fit
+     * @param fits whether the segment has as many bytes left as the length claims
+     * @param computed the actual CRC of those bytes, if they fit
      */
     public record Header(int length, boolean fits, int crc, int computed, int before, int batch) {}
 }

@@ -22,17 +22,20 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Describes a journal, whatever its files hold. Whether that is damage has been decided by {@link Recovery}. */
+/**
+ * Builds a {@link JournalReport} from segment files with arbitrary contents. It only describes them: whether the
+ * journal counts as damaged is decided by {@link Recovery}.
+ */
 final class JournalSurvey {
     private final SyncedMark.Place mark;
     private final @Nullable String refusal;
     private final KeyIndex index = new KeyIndex();
     private final List<Surveyed> surveyed = new ArrayList<>();
 
-    /** For one segment after the other: all of them may be more than there is memory. */
+    /** Reused for each segment, because all of them together may not fit in memory. */
     private ByteBuffer buffer = ByteBuffer.allocate(0);
 
-    /** A segment that was gone through, and the last one of which a record there says that it is not needed. */
+    /** A segment's report, and the highest segment number that it declares obsolete. */
     private record Surveyed(SegmentReport report, long dropped) {}
 
     JournalSurvey(SyncedMark.Place mark, @Nullable String refusal) {
@@ -40,7 +43,7 @@ final class JournalSurvey {
         this.refusal = refusal;
     }
 
-    /** Goes through these files, the oldest first. */
+    /** Analyzes these files, which must be sorted by segment number. */
     JournalReport run(Map<Long, StorageFile> files) throws IOException {
         var numbers = new ArrayList<>(files.keySet());
         for (var each : files.entrySet()) {
@@ -117,7 +120,7 @@ final class JournalSurvey {
         return live;
     }
 
-    /** In the middle, at the end as far as the mark knows, and at the beginning unless a record says that they may be. */
+    /** Finds gaps in the middle, at the end according to the sync mark, and at the start unless they were dropped. */
     private List<Long> missing(List<Long> numbers, List<SegmentReport> segments, long dropped) {
         var missing = new ArrayList<Long>();
         if (numbers.isEmpty()) {
@@ -138,7 +141,7 @@ final class JournalSurvey {
         return missing;
     }
 
-    /** What opening this journal would say; null if it opens. Nothing is changed. */
+    /** Runs recovery on read-only storage and returns its error message, or null if it succeeds. */
     static @Nullable String refusal(Storage storage, SyncedMark.Place mark) throws IOException {
         var recovery = new Recovery(storage, mark);
         try {

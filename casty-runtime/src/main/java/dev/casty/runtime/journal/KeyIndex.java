@@ -17,37 +17,38 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the entries are that are still needed: of each key the newest snapshot and what came after it. For the journal's
- * thread.
+ * The file journal's in-memory index, which locates the live entries of each key: its latest snapshot and the changes
+ * since. Recently used keys are kept as objects (hot), and the rest are packed into bytes (cold). Not thread-safe.
  *
- * <p>Of keys that were deleted only the last are known: else what ever existed would take room for ever. The older entries of
- * one that is forgotten may lie in the segments that are there, in none behind that of the deletion, and they must not come back. So a key that begins
- * while there are any begins with a {@linkplain RebornKey deletion} itself, whose number is above all of theirs.
+ * <p>Only the most recent deletions are remembered, or the index would grow with every key that ever existed. Old
+ * entries of a forgotten key may remain in segments up to the one that holds its deletion, and must not be resurrected.
+ * Once any deletion has been forgotten, every {@linkplain RebornKey new key} therefore starts with a deletion whose
+ * sequence number is higher than all forgotten ones.
  */
 final class KeyIndex {
     /**
-     * So many keys are kept as objects, ready for their next entry: those that were used last. The others are {@link PackedKeys packed}, in a tenth of the memory; to
-     * unpack one takes less than a microsecond.
+     * The number of hot keys. {@linkplain PackedKeys Cold keys} need a tenth of the memory, and unpacking one takes
+     * less than a microsecond.
      */
     private static final int KEPT_READY = 1 << 16;
 
-    /** Of how many deleted keys the numbers are kept, in which whoever deletes one may go on. */
+    /** The number of deleted keys whose sequence numbers are remembered, so that a writer can continue from them. */
     static final int KEPT_DELETIONS = 1_000;
 
     private final int keptDeletions;
     private final Deque<String> deletions = new ArrayDeque<>();
     private final ReadyKeys ready;
     private final PackedKeys packed = PackedKeys.unordered();
-    /** How many of these were deleted, or lack an entry. */
+    /** The number of cold keys that are deleted or incomplete. */
     private int packedOddities;
-    /** The longest record that was ever put. */
+    /** The length of the longest record ever indexed. */
     private int longest;
 
     private final PackedForm form = new PackedForm();
     private final NeededBytes needed = new NeededBytes();
-    /** The greatest number of a deletion that was forgotten; 0 if none was. */
+    /** The highest sequence number of a forgotten deletion, or 0 if none was forgotten. */
     private long deleted;
-    /** Of the keys that are ready, those whose actors want to be woken. */
+    /** The wake times of the hot keys. */
     private final DueTimes<KnownKey> dueTimes = DueTimes.unordered();
 
     KeyIndex() {
@@ -63,13 +64,13 @@ final class KeyIndex {
         ready = new ReadyKeys(keptReady);
     }
 
-    /** The number that a key's last entry has for whoever appends to it; 0 if there is none. */
+    /** Returns the sequence number of a key's last entry as its writer sees it, or 0 if there is none. */
     long sequence(String key) {
         var of = find(key);
         return of == null ? 0 : of.given(of.sequence);
     }
 
-    /** What is known of a key, to be asked and told without looking it up each time. */
+    /** Returns a key's index entry, creating it if necessary. It stays valid until the next call of {@link #rest}. */
     KnownKey of(String key) {
         var of = find(key);
         if (of != null) {
@@ -90,9 +91,9 @@ final class KeyIndex {
         return of;
     }
 
-    // ---- keys that rest
+    // ---- Cold keys
 
-    /** Lets some keys rest if there are many. Nobody may go on with what he has got from {@link #of}. */
+    /** Packs some hot keys if there are too many. This invalidates the objects returned by {@link #of}. */
     void rest() {
         ready.makeRoom(key -> {
             packedOddities += key.isOdd() ? 1 : 0;
@@ -102,7 +103,7 @@ final class KeyIndex {
         });
     }
 
-    /** Makes a key ready that was taken out of those that rest. */
+    /** Adds a key that was removed from the cold keys to the hot keys. */
     private KnownKey unpack(String key, Packed found) {
         var of = PackedForm.read(key, found.value());
         of.segment = needed.segment(of.entries.getFirst().segment());
@@ -117,8 +118,8 @@ final class KeyIndex {
     }
 
     /**
-     * Does what {@link #put} and {@link #wake} do, for an entry in one record that is read while the journal is opened, and leaves the key at rest. Does
-     * nothing, and says so, if more is known of the key than one entry.
+     * A fast path for recovery that combines {@link #put} and {@link #wake} for a single-record entry and leaves the
+     * key cold. Returns false without indexing the entry if the key is hot or would have more than one entry.
      */
     boolean putAtRest(byte[] name, Position position, long wakeMillis) {
         if (ready.size() > 0 && ready.get(new String(name, StandardCharsets.UTF_8)) != null) {
@@ -145,12 +146,12 @@ final class KeyIndex {
         return true;
     }
 
-    /** All keys, those that rest as they were. */
+    /** Returns all keys. Cold keys are unpacked into temporary objects and stay cold. */
     private Stream<KnownKey> all() {
         return all(any -> true);
     }
 
-    /** Those that are ready, and of those that rest the ones of which this is known. */
+    /** Returns the hot keys, and the cold keys whose packed value matches the filter. */
     private Stream<KnownKey> all(Predicate<byte[]> which) {
         return Stream.concat(
                 ready.all().stream(),
@@ -160,7 +161,7 @@ final class KeyIndex {
                                 PackedForm.read(each.getKey(), each.getValue().value())));
     }
 
-    /** Those among which is any that was deleted, or lacks an entry. */
+    /** Returns a superset of the keys that are deleted or incomplete. */
     private Stream<KnownKey> odd() {
         return packedOddities == 0 ? ready.all().stream() : all(KeyIndex::mayBeOdd);
     }
@@ -170,9 +171,9 @@ final class KeyIndex {
         return single == null || single.isOddAlone();
     }
 
-    // ---- keys that were deleted
+    // ---- Deleted keys
 
-    /** A key was deleted, and that is safe. Forgets the one whose deletion is the oldest, unless somebody has appended something since. */
+    /** Records a durable deletion. Beyond the limit, forgets the oldest deleted key unless it was written since. */
     void deleted(String key) {
         deletions.addLast(key);
         while (deletions.size() > keptDeletions) {
@@ -186,7 +187,7 @@ final class KeyIndex {
         }
     }
 
-    /** All was read: of the keys that were deleted, the last are known from now on. */
+    /** Forgets all but the most recent deletions. Called at the end of recovery. */
     void forgetOldDeletions() {
         odd().filter(KnownKey::isDeleted)
                 .sorted(Comparator.comparing(
@@ -198,8 +199,8 @@ final class KeyIndex {
     }
 
     /**
-     * An entry is in its place: a new one, the copy of an old one, or, while the journal is opened, one of any age, for copies
-     * lie behind what is newer.
+     * Indexes a record: a new one, a copy made by compaction or, during recovery, one of any age, because copies follow
+     * newer records in the log.
      */
     void put(KnownKey of, Position position) {
         if (of.isNext(position)) {
@@ -217,8 +218,7 @@ final class KeyIndex {
             drop(0, of.indexOf(position.sequence(), 0), of);
         }
         int at = of.indexOf(position.sequence(), position.piece());
-        // What it is a copy of. Where the entry ends, there may be more of one that was begun before it, and was
-        // longer.
+        // Drop the original of a copy. After a last piece, also drop the leftovers of a longer, abandoned attempt.
         int behind = position.isLast()
                 ? of.indexOf(position.sequence() + 1, 0)
                 : of.indexOf(position.sequence(), position.piece() + 1);
@@ -234,20 +234,20 @@ final class KeyIndex {
         count(position, 1, of);
     }
 
-    // ---- who wants to be woken
+    // ---- Wake times
 
-    /** The last entry of a key says when its actor wants to be woken. */
+    /** Sets a key's wake time from its last entry. */
     void wake(KnownKey of, long wakeMillis) {
         dueTimes.set(of, wakeMillis);
     }
 
-    /** All was read: from now on it is known who is first. */
+    /** Ends the bulk loading of wake times. Called at the end of recovery. */
     void orderDueTimes() {
         dueTimes.order();
         packed.orderTimes();
     }
 
-    /** The keys that are due by now, so many at most. They are due again at another time. */
+    /** Returns up to {@code max} keys that are due, and reschedules them for {@code againMillis}. */
     List<String> due(long nowMillis, long againMillis, int max) {
         var due = new ArrayList<String>();
         while (due.size() < max && nextDue() <= nowMillis) {
@@ -261,19 +261,19 @@ final class KeyIndex {
         return due;
     }
 
-    /** When the next key is due. */
+    /** Returns the earliest wake time. */
     long nextDue() {
         return Math.min(packed.nextDue(), dueTimes.next());
     }
 
-    /** Forgets an entry that was begun and will not be ended. */
+    /** Drops the pieces of an entry that will never be completed. */
     void dropUnfinished(KnownKey of) {
         drop(of.indexOf(of.sequence + 1, 0), of.entries.size(), of);
     }
 
-    /** All that were begun and not ended when the process stopped. */
+    /** Drops the pieces of all entries that were incomplete when the process stopped. */
     void dropUnfinished() {
-        // One with such an entry is always ready.
+        // A key with an incomplete entry is always hot.
         for (var each : List.copyOf(ready.all())) {
             dropUnfinished(each);
             if (each.sequence == 0 && each.entries.isEmpty()) {
@@ -282,7 +282,7 @@ final class KeyIndex {
         }
     }
 
-    /** Forgets some entries of a key: all of them, as a rule, which lie in one segment. */
+    /** Drops a range of a key's records. The common case, all of them and in one segment, is accounted in one step. */
     private void drop(int from, int to, KnownKey of) {
         if (from >= to) {
             return;
@@ -304,18 +304,19 @@ final class KeyIndex {
         needed.add(needed.segment(position.segment()), bytes);
     }
 
-    /** Nothing is needed of a segment any more, and nothing will be. */
+    /** Stops tracking a segment that is being deleted. */
     void forget(long segment) {
         needed.forget(segment);
     }
 
-    /** The entries that are needed of a key, the oldest first, each with all of its pieces; of a damaged journal, those that have them all. */
+    /**
+     * Returns a key's live entries, oldest first, each as a list of pieces. Entries with a missing piece are omitted.
+     */
     List<List<Position>> entries(String key) {
         var of = find(key);
         return of == null ? List.of() : entries(of);
     }
 
-    /** The same, of what is known of a key. */
     static List<List<Position>> entries(KnownKey of) {
         var entries = new ArrayList<List<Position>>();
         var pieces = new ArrayList<Position>();
@@ -332,17 +333,17 @@ final class KeyIndex {
         return entries;
     }
 
-    /** All keys with what is known of them. Nobody asks for one meanwhile. */
+    /** Returns all keys. The index must not be accessed while the stream is consumed. */
     Stream<KnownKey> known() {
         return all();
     }
 
-    /** Keys with the number of an entry that must be there and is not. */
+    /** Returns the first missing sequence number of each key that has a gap. */
     Map<String, Long> gaps() {
         return odd().filter(each -> each.gap() > 0).collect(Collectors.toMap(each -> each.key, KnownKey::gap));
     }
 
-    /** The keys that have a state. */
+    /** Returns the keys that have a state. */
     Set<String> keys() {
         return all().filter(KeyIndex::hasState).map(each -> each.key).collect(Collectors.toUnmodifiableSet());
     }
@@ -356,34 +357,33 @@ final class KeyIndex {
         return key.entries.stream().anyMatch(entry -> entry.kind() != Entry.Kind.DELETION);
     }
 
-    /** All keys, also those that were deleted. */
+    /** Returns all keys, including the deleted ones that are still remembered. */
     Set<String> everKnown() {
         return all().map(each -> each.key).collect(Collectors.toUnmodifiableSet());
     }
 
-    /** The key, if this entry of it is needed, and no copy of it; null if not. */
+    /** Returns the key if the record at this position is live, or null if it was superseded or copied. */
     @Nullable
     KnownKey needing(String key, Position position) {
         var of = find(key);
         return of != null && of.needs(position) ? of : null;
     }
 
-    /** How many keys it knows, also deleted ones. */
+    /** Returns the number of keys, including deleted ones. */
     int size() {
         return ready.size() + packed.size();
     }
 
-    /** What is needed of a segment. Asks all keys, of which there may be millions. */
+    /** Returns the live records of a segment. This scans all keys, of which there may be millions. */
     Stream<Map.Entry<String, Position>> liveIn(long number) {
         return all().flatMap(each -> each.in(number));
     }
 
-    /** The bytes of the entries that are needed of a segment. */
     long liveBytes(long segment) {
         return needed.of(segment);
     }
 
-    /** The bytes of the longest entry that is needed; 0 if none has more than {@code few}. */
+    /** Returns the length of the longest live record, or 0 if no record ever exceeded {@code threshold}. */
     int longest(int few) {
         return longest <= few
                 ? 0
@@ -393,17 +393,15 @@ final class KeyIndex {
                         .orElse(0);
     }
 
-    /** What the keys that rest take. */
+    /** Returns the memory used by cold keys. */
     long packedBytes() {
         return packed.bytes();
     }
 
-    /** How many keys are ready. */
     int ready() {
         return ready.size();
     }
 
-    /** The bytes of all entries that are needed. */
     long liveBytes() {
         return needed.total();
     }

@@ -8,43 +8,43 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries of one key that are needed. One that stands for all before it drops those, so only the first is ever another
- * than a change.
+ * The index entry of one journal key: its sequence number and the positions of its live records. A snapshot or deletion
+ * supersedes everything before it, so all entries but the first are changes.
  *
- * <p>An entry that has begun and not ended, because the disk was full or the process stopped, was acknowledged to nobody. The next one
- * has its number, and takes its place.
+ * <p>An entry that was left incomplete by a full disk or a crash was never acknowledged. The next entry reuses its
+ * sequence number and replaces it.
  */
 class KnownKey extends DueTimes.Timed {
     final String key;
-    /** Whether it was used since it was looked at last. */
+    /** The reference bit for eviction: whether the key was used since the clock hand last passed it. */
     boolean isUsed;
-    /** Whether it is not ready any more, and another object stands for the key. */
+    /** Whether this object was removed from the hot keys, and no longer represents the key. */
     boolean isGone;
 
     long sequence;
-    /** By their numbers, and those of their pieces. Most are put at the end. */
+    /** Sorted by sequence number and piece. */
     final List<Position> entries = new ArrayList<>();
-    /** No entry has a greater number. */
+    /** An upper bound for the sequence numbers in {@code entries}. */
     private long newest;
-    /** What they take. */
+    /** The total length of the records. */
     long bytes;
-    /** The segment in which all of them are; null if they are in several. */
+    /** The segment that holds all of the records, or null if they span several. */
     NeededBytes.@Nullable Segment segment;
-    /** The number of a deletion that is about to be written; 0 if something comes behind it. */
+    /** The sequence number of a pending deletion, or 0 if there is none or another entry follows it. */
     private long deletion;
-    /** How much higher numbers on disk are than those of whoever appends. */
+    /** The difference between the sequence numbers on disk and those that the writer uses. */
     long ahead;
 
     KnownKey(String key) {
         this.key = key;
     }
 
-    /** The number that the key's last entry has; 0 if there is none. */
+    /** Returns the on-disk sequence number of the last entry, or 0 if there is none. */
     long sequence() {
         return sequence;
     }
 
-    /** The number on disk of an entry that has this one for whoever appends it. Behind a deletion he may begin with 1 again. */
+    /** Converts a writer's sequence number to the one on disk. After a deletion, the writer may restart at 1. */
     long number(long given) {
         if (given == 1 && sequence > 0 && (sequence == deletion || isDeleted())) {
             ahead = sequence;
@@ -52,17 +52,17 @@ class KnownKey extends DueTimes.Timed {
         return given + ahead;
     }
 
-    /** What {@link #number} makes of a number, the other way round. */
+    /** The inverse of {@link #number}. */
     long given(long number) {
         return number - ahead;
     }
 
-    /** Whether the entry of this number has to come behind a deletion, which is not there yet. */
+    /** Returns whether a deletion must be written before the entry with this sequence number. */
     boolean isBirth(long number) {
         return false;
     }
 
-    /** What was reserved since the last entry is free again: it was not written. */
+    /** Releases the sequence numbers that were reserved for entries that could not be written. */
     void takeBack() {
         sequence = firstFree() - 1;
         for (var each : entries) {
@@ -72,48 +72,47 @@ class KnownKey extends DueTimes.Timed {
         ahead = sequence < ahead ? 0 : ahead;
     }
 
-    /** The number of the first entry that the key may have. */
+    /** Returns the lowest sequence number that an entry of this key may have. */
     long firstFree() {
         return 1;
     }
 
-    /** Where the last entry begins; null if none is there. */
+    /** Returns the first record of the last entry, or null if there is none. */
     @Nullable
     Position lastEntry() {
         int at = indexOf(sequence, 0);
         return at < entries.size() ? entries.get(at) : null;
     }
 
-    /** Whether a deletion is all that is known of it. */
+    /** Returns whether the only live entry is a deletion. */
     boolean isDeleted() {
         return entries.size() == 1
                 && entries.getFirst().kind() == Entry.Kind.DELETION
                 && entries.getFirst().sequence() == sequence;
     }
 
-    /** Reserves the number of an entry that is about to be written. */
+    /** Reserves the sequence number of an entry that is about to be written. */
     void reserve(long number) {
         sequence = number;
         deletion = 0;
     }
 
-    /** The entry whose number was reserved last deletes the key. */
+    /** Marks the entry that was reserved last as a deletion. */
     void deletes() {
         deletion = sequence;
     }
 
-    /** Adds an entry, or a piece of one. */
     void add(int at, Position position) {
         entries.add(at, position);
         newest = Math.max(newest, position.sequence());
     }
 
-    /** Whether an entry only has to be put behind the others. Most do, and this looks at none of them. */
+    /** Returns whether a record can simply be appended. This is the common case, and touches no other record. */
     boolean isNext(Position position) {
         return position.sequence() > newest && position.isWholeEntry() && position.kind() == Entry.Kind.CHANGE;
     }
 
-    /** Where this piece of this entry is, or would be. */
+    /** Returns the index of this piece of this entry, or its insertion point. */
     int indexOf(long number, int piece) {
         int from = 0;
         int to = entries.size();
@@ -131,30 +130,30 @@ class KnownKey extends DueTimes.Timed {
         return from;
     }
 
-    /** Whether this entry, and no copy of it, is needed. */
+    /** Returns whether the record at exactly this position is live. */
     boolean needs(Position position) {
         int at = indexOf(position.sequence(), position.piece());
         return at < entries.size() && position.equals(entries.get(at));
     }
 
-    /** What is needed of it in a segment. */
+    /** Returns the live records in a segment. */
     Stream<Map.Entry<String, Position>> in(long segment) {
         return entries.stream().filter(each -> each.segment() == segment).map(each -> Map.entry(key, each));
     }
 
-    /** Whether nothing is known that {@link PackedForm} would not write. */
+    /** Returns whether {@link PackedForm} can represent this key, which requires that no write is in progress. */
     boolean mayRest() {
         return !entries.isEmpty()
                 && entries.getLast().isLast()
                 && entries.getLast().sequence() == sequence;
     }
 
-    /** Whether it has to be looked at when the journal was read. */
+    /** Returns whether the key needs attention at the end of recovery. */
     boolean isOdd() {
         return isDeleted() || gap() > 0;
     }
 
-    /** The number of an entry that must be there and is not; 0 if none is missing. */
+    /** Returns the first missing sequence number, or 0 if none is missing. */
     long gap() {
         long expected = 1;
         int piece = 0;
@@ -169,7 +168,7 @@ class KnownKey extends DueTimes.Timed {
         return 0;
     }
 
-    /** Whether this comes before an entry that stands for all before it. */
+    /** Returns whether a complete snapshot or deletion supersedes this record. */
     boolean hasLeftBehind(Position position) {
         if (entries.isEmpty() || entries.getFirst().sequence() <= position.sequence()) {
             return false;

@@ -21,21 +21,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes the entries of all keys, puts them into the batch of the {@link ActiveSegment}, and makes space between two batches. For one thread at a time.
+ * The single-threaded core of the file journal: adds entries to the {@link ActiveSegment}'s batch, serves reads, and
+ * runs compaction between batches. Not thread-safe.
  *
- * <p>If anything but room is missing when a batch is written, the journal has failed: whether it is on disk nobody knows, and a second sync may say yes without
- * having done anything.
+ * <p>Any write error other than a full disk fails the journal permanently. It is then unknown whether the batch reached
+ * the disk, and a second sync may report success without writing anything.
  */
 final class LogWriter {
     private static final int STEP_BYTES = 256 << 10;
-    /** A segment has room for so many of the longest records, or more. So little is left at its end where none fits. */
+    /** A segment holds at least this many records of the maximum size, which limits the space wasted at its end. */
     private static final int MIN_RECORDS = 4;
 
     private static final byte[] NOTHING = {};
-    /** Beside an actor's path, however long, a record has room for so much of an entry. */
+    /** A record holds at least this much payload, however long its key is. */
     private static final int MIN_PIECE_BYTES = 64;
 
-    /** For people. */
     private final String place;
 
     private final SyncedMark mark;
@@ -45,15 +45,15 @@ final class LogWriter {
     private final ActiveSegment active;
     private final Compaction compaction;
     private final Obstacles obstacles;
-    /** The longest record, unless its key is longer. */
+    /** The maximum record size. Only a very long key makes a record larger. */
     private final int recordBytes;
 
     private final int maxKeyBytes;
-    /** The keys that were deleted, until that is safe. */
+    /** The keys whose deletions are not durable yet. */
     private final List<String> deletions = new ArrayList<>();
 
     private @Nullable JournalException failure;
-    /** How much had been written after the last step of compaction. */
+    /** The number of bytes that had been written after the last compaction step. */
     private long compacted;
 
     LogWriter(Storage storage, int segmentBytes, SyncedMark mark, Recovery recovery, Obstacles obstacles) {
@@ -62,7 +62,7 @@ final class LogWriter {
         this.obstacles = obstacles;
         index = recovery.index;
         segments = recovery.segments;
-        // Segments were perhaps larger once: what was written into them has to fit when it is copied.
+        // Segments may have been larger in an earlier run, and their records must still fit when they are copied.
         int size = Math.max(
                 segmentBytes, index.longest(segmentBytes - ActiveSegment.FRAME_BYTES) + ActiveSegment.FRAME_BYTES);
         recordBytes = ActiveSegment.recordBytes(size, MIN_RECORDS);
@@ -73,7 +73,7 @@ final class LogWriter {
         compaction = new Compaction(active, spare, index, segments);
     }
 
-    /** An entry to append, and whom to tell. */
+    /** An entry to append, with its receipt. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Append(String key, byte[] keyBytes, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
         long bytes() {
@@ -81,12 +81,11 @@ final class LogWriter {
         }
     }
 
-    /** What it does, for its operator. Any thread. */
+    /** Returns the metrics. Thread-safe. */
     Activity activity() {
         return active.activity();
     }
 
-    /** What there is of it, for people. */
     JournalSummary describe() {
         return new JournalSummary(
                 place,
@@ -97,7 +96,7 @@ final class LogWriter {
                 activity().roomBytes());
     }
 
-    /** Puts an entry into the batch; a long one, into several. */
+    /** Adds an entry to the batch. A large entry may span several batches. */
     void append(Append append) {
         if (failure != null) {
             Receipts.tell(append.receipt(), failure);
@@ -111,21 +110,21 @@ final class LogWriter {
         if (number != of.sequence() + 1) {
             refuse(
                     append,
-                    new JournalException("entry " + append.sequence() + " of " + append.key() + " comes where "
-                            + (of.given(of.sequence()) + 1)
-                            + " is expected: one before it was refused, or two write this key"));
+                    new JournalException("entry " + append.sequence() + " of " + append.key()
+                            + " is out of sequence, expected " + (of.given(of.sequence()) + 1)
+                            + ": an earlier entry was rejected, or the key has two writers"));
         } else if (append.keyBytes().length > maxKeyBytes) {
             refuse(
                     append,
-                    new JournalException("the key " + append.key() + " has " + append.keyBytes().length
-                            + " bytes, and " + maxKeyBytes
-                            + " are the most: give the actor, and those above it, shorter names"));
+                    new JournalException(
+                            "the key " + append.key() + " must have at most " + maxKeyBytes + " bytes, but has "
+                                    + append.keyBytes().length + ". Give the actor and its ancestors shorter names"));
         } else {
             put(of, append, number);
         }
     }
 
-    /** In its turn: what was appended before is told first. */
+    /** Fails an append. Flushes first, so that receipts complete in order. */
     private void refuse(Append append, JournalException cause) {
         flush();
         Receipts.tell(append.receipt(), cause);
@@ -172,7 +171,7 @@ final class LogWriter {
         }
     }
 
-    /** For a record of this size, and to copy what is needed of the oldest segment. */
+    /** Reserves space for a record, while keeping enough free to compact the oldest segment. */
     private void makeRoom(int bytes, boolean isWaking) throws IOException {
         active.makeRoom(bytes, isWaking);
         if (!spare.isComplete() && active.room() - bytes < compaction.needs()) {
@@ -180,28 +179,28 @@ final class LogWriter {
         }
     }
 
-    /** Makes safe what is in the batch, and tells everybody. */
+    /** Writes and syncs the batch, and completes its receipts. */
     void flush() {
         if (failure == null) {
             try {
                 active.writeBatch();
-                // Not with each batch: whoever has begun an entry goes on with what is known of its key.
+                // Not after every batch: this may remove keys, and an append that spans batches still holds its key.
                 deletions.forEach(index::deleted);
                 deletions.clear();
             } catch (JournalFullException e) {
-                // All whom it concerns were told.
+                // The affected receipts have already been failed.
             } catch (IOException e) {
                 fail(e);
             }
         }
     }
 
-    /** Acknowledges nothing more, and tells all who wait. */
+    /** Fails the journal permanently, along with all pending receipts. */
     JournalException fail(Throwable cause) {
         var known = new JournalException(
                 active.describe() + " could not be written at offset " + active.offset() + ": " + cause.getMessage()
-                        + ". The journal acknowledges nothing more; close the system, repair the disk and open it"
-                        + " again",
+                        + ". The journal rejects all further writes. Close the actor system, repair the disk and"
+                        + " restart",
                 cause);
         failure = known;
         obstacles.failed(String.valueOf(known.getMessage()));
@@ -209,30 +208,13 @@ final class LogWriter {
         return known;
     }
 
-    // ---- reading
+    // ---- Reading
 
     Stored read(String key) {
         flush();
         index.rest();
-        var entries = new ArrayList<Entry>();
-        for (var pieces : index.entries(key)) {
-            var kind = pieces.getFirst().kind();
-            if (kind != Entry.Kind.DELETION) {
-                var payloads = pieces.stream().map(each -> Records.payload(body(each)));
-                entries.add(new Entry(kind, Records.join(payloads.toList())));
-            }
-        }
+        var entries = Records.readEntries(index.entries(key), each -> Segment.readBody(segments, each));
         return new Stored(index.sequence(key), entries);
-    }
-
-    /** The body of a record that is in its place. */
-    private ByteBuffer body(Position position) {
-        for (var segment : segments) {
-            if (segment.number() == position.segment()) {
-                return segment.readBody(position.offset(), position.length());
-            }
-        }
-        throw new AssertionError(position);
     }
 
     Set<String> keys() {
@@ -249,9 +231,9 @@ final class LogWriter {
         return new Due(index.due(nowMillis, againMillis, max), index.nextDue());
     }
 
-    // ---- what can be done between two batches
+    // ---- Maintenance between batches
 
-    /** Whether there is something to do that makes nobody wait who comes meanwhile for long. */
+    /** Returns whether there is maintenance to do. Each step is short, so it barely delays new appends. */
     boolean hasWork() {
         return failure == null && (canCompact() || canFillSpare());
     }
@@ -264,7 +246,7 @@ final class LogWriter {
         return !spare.isFull() && !spare.isComplete() && !segments.isEmpty();
     }
 
-    /** A step of it. To make space comes first: a segment that is deleted has room for the next. */
+    /** Runs one maintenance step. Compaction comes first, because deleting a segment frees space for the spare. */
     void work() {
         try {
             if (canCompact()) {
@@ -273,24 +255,24 @@ final class LogWriter {
                 spare.fill(active.nextNumber());
             }
         } catch (JournalFullException e) {
-            // KnownKey by now, and logged. Who appends is told when the last segment has no room either.
+            // Already logged. Appends fail only once the last segment is full too.
         } catch (IOException e) {
             fail(e);
         }
     }
 
-    /** What must be done between two batches, or writing would outrun it. */
+    /** Runs the maintenance that can't wait for an idle moment, because sustained writes would outrun it. */
     void keepUp() {
         if (failure == null && canCompact()) {
             work();
         }
-        // The spare segment is filled twice as fast as the last one.
+        // Fill the spare twice as fast as the active segment.
         while (failure == null && canFillSpare() && spare.filled() < Math.min(2L * active.offset(), spare.size())) {
             work();
         }
     }
 
-    /** Of what is copied at least as much again is superseded: so to copy as much as was written is enough. */
+    /** Copies as much as was written since the last step. That keeps up, because about half of the log is garbage. */
     private void compact() throws IOException {
         int bytes = Math.clamp(active.written() - compacted, STEP_BYTES, Integer.MAX_VALUE);
         if (compaction.run(bytes)) {
@@ -299,7 +281,7 @@ final class LogWriter {
         compacted = active.written();
     }
 
-    /** Tries again whether there is room: a journal to which nobody writes would not notice. */
+    /** Checks whether disk space has been freed, which an idle journal would otherwise not notice. */
     void lookForRoom() {
         flush();
         if (failure == null) {
@@ -309,14 +291,14 @@ final class LogWriter {
                     spare.fill(active.nextNumber());
                 }
             } catch (JournalFullException e) {
-                // There is still none.
+                // The disk is still full.
             } catch (IOException e) {
                 fail(e);
             }
         }
     }
 
-    // ---- the end
+    // ---- Closing
 
     void close() {
         try {
@@ -324,7 +306,7 @@ final class LogWriter {
                 active.end();
             }
         } catch (JournalFullException e) {
-            // To be closed without a word is to be killed.
+            // Without a close record, the next start recovers as it would after a crash.
         } catch (IOException e) {
             Log.LOG.error("{}", fail(e).getMessage());
         } finally {
@@ -338,11 +320,11 @@ final class LogWriter {
         try {
             file.close();
         } catch (IOException e) {
-            Log.LOG.warn("a file of the journal could not be closed; what it holds is safe", e);
+            Log.LOG.warn("Could not close a journal file; no data is lost", e);
         }
     }
 
-    /** Made when there is something to log. */
+    /** Defers initializing the logger until it is needed. */
     private static final class Log {
         private static final Logger LOG = LoggerFactory.getLogger(LogWriter.class);
     }

@@ -4,14 +4,14 @@ import dev.casty.journal.Entry;
 import java.util.List;
 
 /**
- * A state as another journal is to have it.
+ * An actor's state, converted for the journal that it is being copied into.
  *
- * @param key where
- * @param range the range to which the key belongs there; {@value #NO_RANGE} if to none
- * @param entries what it is made of, the oldest first
+ * @param key the key in the target journal
+ * @param range the key's range in the target journal, or {@value #NO_RANGE} if it belongs to none
+ * @param entries the entries of the state, oldest first
  */
 public record MovedState(String key, int range, List<Entry> entries) {
-    /** Of a journal that has no ranges. */
+    /** The range in a journal that has no ranges. */
     public static final int NO_RANGE = -1;
 
     public MovedState {

@@ -4,15 +4,15 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** How many bytes of each segment are still needed, and of all together. For the journal's thread. */
+/** Counts the bytes of live records, per segment and in total. Not thread-safe. */
 final class NeededBytes {
     private final Map<Long, Segment> segments = new HashMap<>();
-    /** Most entries are in the segment of the one before. */
+    /** Caches the last lookup, because consecutive records are usually in the same segment. */
     private @Nullable Segment lastCounted;
 
     private long total;
 
-    /** How many bytes are needed of a segment. */
+    /** The counter of one segment. */
     static final class Segment {
         private final long number;
         private long bytes;
@@ -31,13 +31,13 @@ final class NeededBytes {
         return segment;
     }
 
-    /** So many more are needed of a segment; fewer, if this is negative. */
+    /** Adjusts a segment's count; {@code bytes} may be negative. */
     void add(Segment segment, long bytes) {
         total += bytes;
         segment.bytes += bytes;
     }
 
-    /** Nothing is needed of a segment any more, and nothing will be. */
+    /** Stops tracking a segment that is being deleted. */
     void forget(long segment) {
         segments.remove(segment);
         lastCounted = null;

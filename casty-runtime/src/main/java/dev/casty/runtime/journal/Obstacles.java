@@ -7,40 +7,43 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What keeps a journal from taking entries, the worst first. Whoever does the journal's work says it, and any thread may look. */
+/**
+ * Tracks the problems that keep the file journal from accepting writes, for health checks. Updated by the writing
+ * thread; readable by any.
+ */
 final class Obstacles {
-    /** A disk that takes longer for one write does not work, whatever it says later. */
+    /** A write that takes longer than this is reported as stalled, even if it succeeds later. */
     private static final long STUCK_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private volatile @Nullable Obstacle failure;
     private volatile @Nullable Obstacle refusal;
     private volatile @Nullable Obstacle lackOfRoom;
-    /** Since when somebody writes; 0 if nobody does. */
+    /** The {@link System#nanoTime} at which the current write started, or 0 if none is in progress. */
     private volatile long writingSince;
 
-    /** The journal takes nothing more. */
+    /** Records that the journal has failed permanently. */
     void failed(String text) {
         failure = new Obstacle(text, Instant.now(), true);
     }
 
-    /** There was no room for a batch. */
+    /** Records that a batch was rejected because the disk is full. */
     void refused(String text) {
         refusal = first(refusal, text);
     }
 
-    /** A batch is on disk. */
+    /** Records that a batch was synced. */
     void written() {
         if (refusal != null) {
             refusal = null;
         }
     }
 
-    /** There is no room for another segment, when this one is full. */
+    /** Records that the spare segment can't be allocated. */
     void lacksRoom(String text) {
         lackOfRoom = first(lackOfRoom, text);
     }
 
-    /** There is another segment. */
+    /** Records that the spare segment is ready. */
     void hasRoom() {
         lackOfRoom = null;
     }
@@ -57,7 +60,7 @@ final class Obstacles {
         writingSince = 0;
     }
 
-    /** The worst one, if there is any. */
+    /** Returns the most severe current problem. */
     Optional<Obstacle> worst() {
         return Stream.of(
                         Optional.ofNullable(failure),
@@ -74,8 +77,8 @@ final class Obstacles {
         return since == 0 || nanos < STUCK_NANOS
                 ? Optional.empty()
                 : Optional.of(new Obstacle(
-                        "the disk of the journal has not finished a write since then. Durable actors wait for it:"
-                                + " look whether the disk, or what it is mounted from, still answers",
+                        "a write to the journal's disk has stalled, and durable actors are waiting for it. Check"
+                                + " that the disk, or the server that it is mounted from, still responds",
                         Instant.now().minusNanos(nanos),
                         false));
     }

@@ -7,8 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Goes through packed keys that lie behind each other. Each has the length of its name, the length of the rest with a bit that says whether it has
- * a time, the name, the time, and what is known of it.
+ * Iterates over the keys packed into one bucket of {@link PackedKeys}. Each consists of the name's length, the
+ * remainder's length with a flag for the wake time, the name, the optional wake time, and the value.
  */
 final class PackedCursor {
     private final byte[] bytes;
@@ -19,13 +19,12 @@ final class PackedCursor {
     private int end;
     private boolean isTimed;
 
-    /** Through so many bytes of an array. */
     PackedCursor(byte[] bytes, int length) {
         this.bytes = bytes;
         in = ByteBuffer.wrap(bytes, 0, length);
     }
 
-    /** Writes a key. */
+    /** Writes a key in the layout that the cursor reads. */
     static void put(ByteBuffer out, byte[] name, Packed what) {
         boolean isTimed = what.wakeMillis() != WakeTime.NEVER;
         int rest = what.value().length + (isTimed ? numberBytes(what.wakeMillis()) : 0);
@@ -38,7 +37,7 @@ final class PackedCursor {
         out.put(what.value());
     }
 
-    /** Goes to the next key; false if there is none. */
+    /** Advances to the next key. Returns false at the end. */
     boolean next() {
         if (end == in.limit()) {
             return false;
@@ -54,12 +53,12 @@ final class PackedCursor {
         return true;
     }
 
-    /** Where the key begins. */
+    /** Returns the offset of the current key. */
     int start() {
         return start;
     }
 
-    /** Where the next one begins, or would. */
+    /** Returns the offset just after the current key. */
     int end() {
         return end;
     }
@@ -86,9 +85,9 @@ final class PackedCursor {
         return new Packed(Arrays.copyOfRange(bytes, in.position(), end), wakeMillis);
     }
 
-    // ---- numbers, seven bits in a byte
+    // ---- Variable-length integers
 
-    /** Writes a number: the smaller, the shorter. Negative ones are the longest. */
+    /** Writes seven bits per byte, so small numbers are short and negative ones are the longest. */
     static void putNumber(ByteBuffer out, long number) {
         long left = number;
         for (; (left & ~Byte.MAX_VALUE) != 0; left >>>= Byte.SIZE - 1) {
@@ -101,7 +100,6 @@ final class PackedCursor {
         return (Long.SIZE - Long.numberOfLeadingZeros(number | 1) + Byte.SIZE - 2) / (Byte.SIZE - 1);
     }
 
-    /** Reads one. */
     static long number(ByteBuffer in) {
         long number = 0;
         int shift = 0;

@@ -7,27 +7,30 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known of a key, as bytes. Most keys have one entry in one record: these take eight bytes or so, and are read without looking at anything else. For one
- * thread at a time.
+ * Encodes a {@link KnownKey} as compact bytes for the cold part of the index, and decodes it. The common case, one
+ * entry in one record, has a short form of about eight bytes. Not thread-safe.
  */
 final class PackedForm {
     private static final List<Entry.Kind> KINDS = List.of(Entry.Kind.values());
 
-    /** The first number says the form in its last bits. A single entry has its kind there, and before it its number. */
+    /**
+     * The low bits of the first varint select the form. In the short form they hold the entry's kind, and the high bits
+     * its sequence number.
+     */
     private static final int FORM_BITS = 3;
 
     private static final int SEVERAL = 3;
-    /** The same, of a key whose numbers on disk are not those of whoever appends. */
+    /** The long form of a key that is recreated or has a sequence offset. */
     private static final int SEVERAL_AHEAD = 4;
 
-    /** In one number with the length, which is as long as both. Only the segments of an old journal may be larger. */
+    /** The short form packs offset and length into one varint. Only segments of old journals need more bits. */
     private static final int OFFSET_BITS = 24;
 
     private static final int MAX_ENTRY_BYTES = 48;
 
     private ByteBuffer out = ByteBuffer.allocate(1024);
 
-    /** What is known of a key that has this entry and no other. */
+    /** Encodes a key that has only this entry. */
     byte[] write(Position only) {
         out.clear();
         if (hasShortForm(only)) {
@@ -86,7 +89,7 @@ final class PackedForm {
         PackedCursor.putNumber(out, number);
     }
 
-    /** The entry that the key has; null if it has several, or has a longer form for another reason. */
+    /** Decodes the short form. Returns null if the key is in a long form. */
     static @Nullable Position single(byte[] bytes) {
         return (bytes[0] & (1 << FORM_BITS) - 1) < SEVERAL ? single(ByteBuffer.wrap(bytes)) : null;
     }
@@ -100,7 +103,6 @@ final class PackedForm {
         return new Position(segment, offset, (int) (place >>> OFFSET_BITS), kind, first >>> FORM_BITS, 0, true);
     }
 
-    /** What is known of a key, as it was written. */
     static KnownKey read(String key, byte[] bytes) {
         var single = single(bytes);
         if (single != null) {

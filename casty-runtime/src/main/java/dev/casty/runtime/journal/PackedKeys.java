@@ -14,12 +14,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known of keys that rest, in some 15 bytes for each beside the key's own, and 7 more if its actor wants to be woken. About {@value #KEYS_IN_ONE} keys share a
- * chain of bytes. When there are more, a new chain takes half of those of an older one (linear hashing; Litwin, 1980): so it grows without a pause. For one
- * thread at a time.
+ * A compact hash table for the index entries of keys that were not used recently. Each key takes about 15 bytes plus
+ * its name, and 7 more if it has a wake time. A bucket holds about {@value #KEYS_IN_ONE} keys. The table grows by
+ * splitting one bucket at a time (linear hashing; Litwin, 1980), so it never pauses to rehash. Not thread-safe.
  */
 final class PackedKeys {
-    /** More would take longer to look through; fewer would take more memory for chains. */
+    /** Larger buckets take longer to search; smaller ones need more memory. */
     private static final int KEYS_IN_ONE = 16;
 
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
@@ -27,20 +27,20 @@ final class PackedKeys {
     private static final int MAX_NUMBERS_BYTES = 30;
 
     private final CellChains chains = new CellChains();
-    /** For each chain a bit for each of its keys, one of 64: most keys that are not there need not be looked for. */
+    /** A 64-bit Bloom filter per bucket, with one bit per key, which avoids most searches for absent keys. */
     private long[] marks = new long[4];
-    /** The earliest time of each chain; empty until they are {@linkplain #orderTimes in order}. */
+    /** The earliest wake time of each bucket; empty during {@linkplain #orderTimes bulk loading}. */
     private EarliestTimes times = new EarliestTimes();
 
     private boolean isOrdered = true;
-    /** Whether any key ever had one. */
+    /** Whether any key has ever had a wake time. */
     private boolean hasTimes;
 
     private int size;
     private ByteBuffer chain = ByteBuffer.allocate(1024);
     private ByteBuffer added = ByteBuffer.allocate(1024);
 
-    /** What is known of a key, and when its actor wants to be woken. */
+    /** A key's encoded index entry and its wake time. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Packed(byte[] value, long wakeMillis) {}
 
@@ -48,14 +48,14 @@ final class PackedKeys {
         chains.add();
     }
 
-    /** For many keys that are about to come. Nobody asks who is due before {@link #orderTimes}. */
+    /** Creates a table for bulk loading. Call {@link #orderTimes} before asking for wake times. */
     static PackedKeys unordered() {
         var keys = new PackedKeys();
         keys.isOrdered = false;
         return keys;
     }
 
-    /** All that were to come are here. */
+    /** Ends bulk loading. */
     void orderTimes() {
         isOrdered = true;
         if (hasTimes) {
@@ -64,17 +64,16 @@ final class PackedKeys {
         }
     }
 
-    /** How many keys are here. */
     int size() {
         return size;
     }
 
-    /** The bytes of all of them. */
+    /** Returns the memory in use. */
     long bytes() {
         return chains.bytes() + (long) marks.length * Long.BYTES + times.bytes();
     }
 
-    /** Adds a key that is not here. */
+    /** Adds a key, which must be absent. */
     void put(byte[] name, Packed what) {
         if (++size > chains.count() * KEYS_IN_ONE) {
             split();
@@ -91,7 +90,7 @@ final class PackedKeys {
         }
     }
 
-    /** Takes a key out, and what was known of it; null if it is not here. */
+    /** Removes a key and returns its value, or null if it is absent. */
     @Nullable
     Packed take(byte[] name) {
         long hash = hash(name, 0, name.length);
@@ -119,7 +118,7 @@ final class PackedKeys {
         size--;
     }
 
-    /** All keys. Nothing may change meanwhile. */
+    /** Returns all keys. The table must not change while the stream is consumed. */
     Stream<Map.Entry<String, Packed>> all() {
         return IntStream.range(0, chains.count()).boxed().flatMap(at -> entries(at).stream());
     }
@@ -132,14 +131,14 @@ final class PackedKeys {
         return entries;
     }
 
-    // ---- who wants to be woken
+    // ---- Wake times
 
-    /** The earliest time of all; {@link WakeTime#NEVER} if no key has one. */
+    /** Returns the earliest wake time, or {@link WakeTime#NEVER} if no key has one. */
     long nextDue() {
         return times.next();
     }
 
-    /** A key that has the earliest time. There is one. */
+    /** Returns a key with the earliest wake time. At least one key must have a wake time. */
     String firstDue() {
         var each = look(times.first());
         while (each.next()) {
@@ -147,7 +146,7 @@ final class PackedKeys {
                 return each.key();
             }
         }
-        throw new AssertionError("no key has the time " + times.next());
+        throw new AssertionError("no key has the wake time " + times.next());
     }
 
     private long earliest(int at) {
@@ -158,9 +157,9 @@ final class PackedKeys {
         return earliest;
     }
 
-    // ---- where a key is
+    // ---- Buckets
 
-    /** Reads a chain, to look at one key after the other. */
+    /** Copies a bucket into the scratch buffer and returns a cursor over it. */
     private PackedCursor look(int at) {
         int length = chains.length(at);
         chain = withRoom(chain, length).limit(length);
@@ -172,14 +171,14 @@ final class PackedKeys {
         return buffer.capacity() < bytes ? ByteBuffer.allocate(bytes + bytes / 2) : buffer.clear();
     }
 
-    /** Those that no chain has yet are in one of the first half. */
+    /** Returns the bucket of a hash. If that bucket doesn't exist yet, returns the one it will be split from. */
     private int indexOf(long hash) {
         int half = Integer.highestOneBit(chains.count());
         int at = (int) hash & 2 * half - 1;
         return at < chains.count() ? at : at - half;
     }
 
-    /** One chain more, with what belongs there of the one that had it before. */
+    /** Adds a bucket, and moves the keys that belong there out of the bucket being split. */
     private void split() {
         int next = chains.count();
         int divided = next - Integer.highestOneBit(next);

@@ -4,13 +4,13 @@ import dev.casty.journal.Entry;
 import java.nio.ByteBuffer;
 
 /**
- * The place of an entry, or of a piece of one.
+ * The location and identity of a record that holds a journal entry, or one piece of a large entry.
  *
- * @param piece the number of the piece; 0 for an entry that has one record
- * @param isLast whether the entry ends there
+ * @param piece the index of the piece; 0 for an entry that has one record
+ * @param isLast whether this record completes the entry
  */
 record Position(long segment, int offset, int length, Entry.Kind kind, long sequence, int piece, boolean isLast) {
-    /** That of a record with this body. */
+    /** Returns the position of the record with this body. */
     static Position of(long segment, int offset, ByteBuffer body) {
         return new Position(
                 segment,
@@ -22,22 +22,21 @@ record Position(long segment, int offset, int length, Entry.Kind kind, long sequ
                 Records.isLast(body));
     }
 
-    /** Whether the entry has one record. */
     boolean isWholeEntry() {
         return piece == 0 && isLast;
     }
 
-    /** Whether it comes before this piece of this entry. */
+    /** Returns whether this record sorts before the given piece of the given entry. */
     boolean isBefore(long number, int ofPiece) {
         return sequence < number || sequence == number && piece < ofPiece;
     }
 
-    /** Whether a key has to be looked at when the journal was read, of which this is the only entry. */
+    /** Returns whether a key that has only this entry is deleted or incomplete. */
     boolean isOddAlone() {
         return kind == Entry.Kind.DELETION || kind == Entry.Kind.CHANGE && sequence != 1;
     }
 
-    /** Whether no entry before is needed. */
+    /** Returns whether this record completes a snapshot or deletion, which supersedes all earlier entries. */
     boolean isWhole() {
         return isLast && kind != Entry.Kind.CHANGE;
     }

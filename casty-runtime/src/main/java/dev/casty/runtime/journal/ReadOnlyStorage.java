@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 
-/** A directory that somebody else may be using: all of it can be read, and what would change it does nothing. */
+/** A view of a journal directory that ignores all writes and takes no lock, so another process may be using it. */
 record ReadOnlyStorage(Path directory) implements Storage {
     @Override
     public List<String> list() throws IOException {

@@ -9,23 +9,26 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The keys that are kept as objects, ready for their next entry: those that were used last. For the journal's thread. */
+/**
+ * A cache of the recently used keys of the index, kept as objects and evicted with the clock (second-chance) algorithm.
+ * Not thread-safe.
+ */
 final class ReadyKeys {
-    /** What is looked at for each key that was added: each one twice, before it may rest, and some that may not. */
+    /** The eviction steps per added key: two to evict one key, and more for the keys that can't be packed. */
     private static final int LOOKS = 4;
-    /** So many that are gone may stay in line before it is worth to look for them. */
+    /** Removed keys are purged from the queue only when there are more than this. */
     private static final int FEW_GONE = 1_000;
 
     private final int most;
     private final Map<String, KnownKey> byName = new HashMap<>();
-    /** The same, in the order in which they may have to go. */
+    /** The same keys, in eviction order. */
     private final Deque<KnownKey> line = new ArrayDeque<>();
-    /** How many came there since some have gone. */
+    /** The number of keys added since the last eviction. */
     private int added;
-    /** How many stand there still that are gone. */
+    /** The number of removed keys that are still in the queue. */
     private int gone;
 
-    /** Keeps so many, once {@link #makeRoom} was called. */
+    /** Creates a cache that {@link #makeRoom} shrinks to this size. */
     ReadyKeys(int most) {
         this.most = most;
     }
@@ -41,7 +44,7 @@ final class ReadyKeys {
         added++;
     }
 
-    /** Forgets a key. If there is room for all, nobody else takes it out of the line. */
+    /** Removes a key. This also purges the queue occasionally, because eviction never runs if the cache isn't full. */
     void remove(KnownKey key) {
         dismiss(key);
         gone++;
@@ -64,7 +67,7 @@ final class ReadyKeys {
         return byName.size();
     }
 
-    /** Removes some if there are too many, and hands them over. */
+    /** Evicts keys if the cache is over its limit, and passes each to the consumer. */
     void makeRoom(Consumer<KnownKey> removed) {
         if (size() <= most) {
             return;

@@ -1,8 +1,9 @@
 package dev.casty.runtime.journal;
 
 /**
- * A key that begins while older entries of it may be on disk. Whoever appends to it counts from 1, or goes on behind the deletion, of which only he still
- * knows; on disk its numbers are higher than all that were deleted. After a restart they are his, too.
+ * The index entry of a new key that may have been deleted and forgotten, so that old entries may still be on disk. Its
+ * writer starts at 1 or continues after its own deletion, but on disk its sequence numbers exceed those of all
+ * forgotten deletions. After a restart, the writer uses the on-disk numbers.
  */
 final class RebornKey extends KnownKey {
     final long birth;

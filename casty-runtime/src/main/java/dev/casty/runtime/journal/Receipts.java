@@ -6,15 +6,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells what became of entries. Whatever a receipt throws, memory that has run out too, is no matter of the next one. */
+/** Completes journal receipts, catching whatever one throws (even an error) so that later ones are still completed. */
 final class Receipts {
     private Receipts() {}
 
     /**
-     * Tells it.
+     * Completes a receipt.
      *
-     * @param receipt null for a record that has none
-     * @param cause why the entry is not written; null if it is safe
+     * @param receipt the receipt, or null if the record has none
+     * @param cause the reason why the entry was not written, or null if it is durable
      */
     static void tell(@Nullable Receipt receipt, @Nullable JournalException cause) {
         if (receipt == null) {
@@ -33,13 +33,14 @@ final class Receipts {
 
     private static void log(Throwable thrown) {
         try {
-            Log.LOG.error("a receipt of the journal threw; nothing but that receipt is lost", thrown);
+            Log.LOG.error(
+                    "A journal receipt threw an exception; the journal and other receipts are not affected", thrown);
         } catch (RuntimeException | Error e) {
-            // There is no memory for that either.
+            // Logging failed too, probably for lack of memory.
         }
     }
 
-    /** Made when there is something to log. */
+    /** Defers initializing the logger until it is needed. */
     private static final class Log {
         private static final Logger LOG = LoggerFactory.getLogger(Receipts.class);
     }

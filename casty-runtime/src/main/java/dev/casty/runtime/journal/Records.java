@@ -3,45 +3,47 @@ package dev.casty.runtime.journal;
 import dev.casty.journal.Entry;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The form of a record:
+ * Reads and writes the binary format of the records in a segment.
  *
  * <pre>
- *  length of the body   int
- *  CRC                  int   CRC32C of segment, offset, the three other ints, and the body
- *  CRC before           int   the CRC of the record before, or the number of the segment: records form a chain
- *  batch                int   the offset at which the records begin that were made safe together with this one
- *  body                       kind, and for an entry: sequence long, length of the key short, key, payload
+ *  body length    int
+ *  CRC            int   CRC32C of the segment number, the offset, the other three ints and the body
+ *  previous CRC   int   the CRC of the previous record or of the segment header, so records form a chain
+ *  batch          int   the offset of the first record that was synced together with this one
+ *  body                 the kind and, for an entry: sequence (long), key length (short), key, payload
  * </pre>
  *
- * <p>A long entry has several records, each with a piece of the payload, before which stands the piece's number as an int, 0 for the first. It counts
- * when the last is there.
+ * <p>A large entry is split into several records. Each holds the index of its piece (an int, starting at 0) before its
+ * part of the payload. The entry takes effect when its last piece is present.
  *
- * <p>The CRC covers the place, so that a record is valid nowhere else: not in another segment, and not in the payload of
- * another record.
+ * <p>Because the CRC covers the location, a record is not valid anywhere else, such as in another segment or inside
+ * another record's payload.
  */
 final class Records {
     static final int HEADER_BYTES = 4 * Integer.BYTES;
 
-    /** Not an entry: the segment ends here, and there is another one. */
+    /** A control record: this segment ends here, and another follows. */
     static final byte SEAL = 1;
-    /** Not an entry: the journal was closed here. */
+    /** A control record: the journal was closed cleanly here. */
     static final byte CLOSE = 2;
 
-    /** Not an entry: what is needed of all segments up to a number is in later ones. */
+    /** A control record: all segments up to a given number are obsolete. */
     static final byte DROP = 3;
 
-    /** An entry; what kind of one is added to this. */
+    /** The base kind of an entry record, to which the index in {@code KINDS} is added. */
     private static final byte ENTRY = 16;
 
     private static final List<Entry.Kind> KINDS = List.of(Entry.Kind.CHANGE, Entry.Kind.SNAPSHOT, Entry.Kind.DELETION);
-    /** Added where it is a piece, and not the last. */
+    /** Added to the kind for every piece but the last. */
     private static final byte PIECE = 4;
-    /** Added where it is the last piece. */
+    /** Added to the kind for the last piece. */
     private static final byte LAST_PIECE = 8;
 
     private static final int ENTRY_BYTES = 1 + Long.BYTES + Short.BYTES;
@@ -49,23 +51,23 @@ final class Records {
 
     private Records() {}
 
-    /** What a record takes that is no entry. */
+    /** The size of a seal or close record. */
     static final int MARK_BYTES = HEADER_BYTES + 1;
 
-    /** What a record takes that says which segments are dropped. */
+    /** The size of a drop record. */
     static final int DROP_BYTES = MARK_BYTES + Long.BYTES;
 
-    /** What an entry takes that has one record. */
+    /** Returns the size of a record that holds a complete entry. */
     static long bytes(byte[] key, byte[] payload) {
         return (long) HEADER_BYTES + ENTRY_BYTES + key.length + payload.length;
     }
 
-    /** What a record takes that has a piece of an entry, beside that piece. */
+    /** Returns the size of a piece's record, excluding its payload. */
     static int pieceFrameBytes(int keyBytes) {
         return HEADER_BYTES + ENTRY_BYTES + keyBytes + Integer.BYTES;
     }
 
-    /** Whether it is an entry, or a piece of one. The numbers of entries begin with 1. */
+    /** Returns whether the body is a well-formed entry or piece. Sequence numbers start at 1. */
     static boolean isEntry(ByteBuffer body) {
         int code = code(body);
         return code >= 0
@@ -77,7 +79,7 @@ final class Records {
                 && sequence(body) < Long.MAX_VALUE;
     }
 
-    /** What its kind says beside that it is an entry. */
+    /** Returns the kind byte relative to {@link #ENTRY}. */
     private static int code(ByteBuffer body) {
         return body.get(body.position()) - ENTRY;
     }
@@ -86,12 +88,12 @@ final class Records {
         return KINDS.get(code(body) & (PIECE - 1));
     }
 
-    /** Whether the entry ends with this record. */
+    /** Returns whether this record completes its entry. */
     static boolean isLast(ByteBuffer body) {
         return (code(body) & PIECE) == 0;
     }
 
-    /** Which piece of the entry it has; 0 if it has all of it. */
+    /** Returns the index of the piece, or 0 if the record holds a complete entry. */
     static int piece(ByteBuffer body) {
         return code(body) < PIECE ? 0 : body.getInt(body.position() + payloadAt(body) - Integer.BYTES);
     }
@@ -115,13 +117,26 @@ final class Records {
         return bytes;
     }
 
-    /** The payload, or the piece of it. */
+    /** Returns this record's part of the payload. */
     static ByteBuffer payload(ByteBuffer body) {
         int start = payloadAt(body);
         return body.slice(body.position() + start, body.remaining() - start);
     }
 
-    /** A payload from its pieces. */
+    /** Assembles entries from the record bodies of their pieces, omitting deletions. */
+    static List<Entry> readEntries(List<List<Position>> positions, Function<Position, ByteBuffer> bodies) {
+        var entries = new ArrayList<Entry>(positions.size());
+        for (var pieces : positions) {
+            var kind = pieces.getFirst().kind();
+            if (kind != Entry.Kind.DELETION) {
+                var payloads = pieces.stream().map(each -> payload(bodies.apply(each)));
+                entries.add(new Entry(kind, join(payloads.toList())));
+            }
+        }
+        return entries;
+    }
+
+    /** Concatenates the pieces of a payload. */
     static byte[] join(List<ByteBuffer> pieces) {
         var bytes = new byte[pieces.stream().mapToInt(ByteBuffer::remaining).sum()];
         int at = 0;
@@ -132,13 +147,13 @@ final class Records {
         return bytes;
     }
 
-    /** Writes an entry without its header, for which there is room left. */
+    /** Writes an entry's body, leaving space for the header. */
     static void putEntry(ByteBuffer out, Entry.Kind kind, long sequence, byte[] key, byte[] payload) {
         putKey(out, KINDS.indexOf(kind), sequence, key);
         out.put(payload);
     }
 
-    /** Writes the next bytes of an entry's payload, without the header. If that is all that remains, the entry ends with them. */
+    /** Writes the next {@code length} bytes of a payload as a piece, leaving space for the header. */
     static void putPiece(
             ByteBuffer out, Entry.Kind kind, long sequence, byte[] key, int piece, ByteBuffer payload, int length) {
         putKey(out, KINDS.indexOf(kind) + (length == payload.remaining() ? LAST_PIECE : PIECE), sequence, key);
@@ -155,34 +170,34 @@ final class Records {
         out.put(key);
     }
 
-    /** Writes what a record has in another place, without its header. */
+    /** Writes a copy of a record's body, leaving space for the header. */
     static void putCopy(ByteBuffer out, ByteBuffer body) {
         out.position(out.position() + HEADER_BYTES);
         out.put(body);
     }
 
-    /** Writes what is no entry, without its header. */
+    /** Writes a control record's body, leaving space for the header. */
     static void putMark(ByteBuffer out, byte kind) {
         out.position(out.position() + HEADER_BYTES);
         out.put(kind);
     }
 
-    /** Writes that segments are dropped, without its header. */
+    /** Writes a drop record's body, leaving space for the header. */
     static void putDrop(ByteBuffer out, long segment) {
         putMark(out, DROP);
         out.putLong(segment);
     }
 
-    /** The number in such a record. */
+    /** Returns the segment number in a drop record. */
     static long dropped(ByteBuffer body) {
         return body.getLong(body.position() + 1);
     }
 
     /**
-     * Completes the record that was written last with its header.
+     * Fills in the header of the record that was just written.
      *
-     * @param start where it begins in the buffer
-     * @return its CRC
+     * @param start the record's position in the buffer
+     * @return the record's CRC
      */
     static int seal(ByteBuffer out, int start, long segment, int offset, int before, int batch) {
         int length = out.position() - start - HEADER_BYTES;
@@ -196,7 +211,7 @@ final class Records {
         return crc;
     }
 
-    /** The body of the record at this place of a segment; null if there is none that is valid. */
+    /** Returns the body of the record at this offset of a segment, or null if there is no valid record. */
     static @Nullable ByteBuffer validAt(int at, long segment, ByteBuffer bytes) {
         if (!fitsAt(at, bytes) || !isPossibleAt(at, bytes)) {
             return null;
@@ -206,20 +221,20 @@ final class Records {
         return crc(segment, at, record) == bytes.getInt(at + 4) ? bytes.slice(at + HEADER_BYTES, length) : null;
     }
 
-    /** For who looks for a record at every byte: a CRC over megabytes at each that could be a length would take hours. */
+    /** A cheap filter for searching byte by byte, where computing a CRC for every plausible length would take hours. */
     private static boolean isPossibleAt(int at, ByteBuffer bytes) {
         int batch = bytes.getInt(at + 12);
         return batch >= Segment.HEADER_BYTES && batch <= at && bytes.get(at + HEADER_BYTES) != 0;
     }
 
-    /** Whether there is a header at this place, and room behind it for as many bytes as it says. */
+    /** Returns whether a header at this offset has a length that fits into the segment. */
     static boolean fitsAt(int at, ByteBuffer bytes) {
         return at + MARK_BYTES <= bytes.limit()
                 && bytes.getInt(at) > 0
                 && bytes.getInt(at) <= bytes.limit() - at - HEADER_BYTES;
     }
 
-    /** The CRC that this record has at this place; the one in it does not count. */
+    /** Computes the CRC that a record must have at this location, ignoring the CRC stored in it. */
     static int crc(long segment, int offset, ByteBuffer record) {
         return crc(
                 segment,
@@ -230,7 +245,6 @@ final class Records {
                 record.slice(HEADER_BYTES, record.limit() - HEADER_BYTES));
     }
 
-    /** Of what remains of the body. */
     private static int crc(long segment, int offset, int length, int before, int batch, ByteBuffer body) {
         var crc = new CRC32C();
         var place = ByteBuffer.allocate(PLACE_BYTES + 3 * Integer.BYTES);

@@ -13,28 +13,28 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Reads a journal when it is opened: every segment once, from its beginning to its end. Changes nothing before all of it was
- * found to be whole; then the torn end of the last segment is overwritten, and all that was read is synced.
+ * Rebuilds the index when a file journal is opened, by reading every segment once. Nothing is modified until the whole
+ * journal has been validated. Then a torn tail is zeroed, and the recovered data is synced.
  */
 final class Recovery implements Closeable {
     private final Storage storage;
     private final SyncedMark.Place mark;
     final KeyIndex index;
     final Deque<Segment> segments = new ArrayDeque<>();
-    /** Of the last segment: where the next record goes, and the CRC before it. */
+    /** The offset for the next record in the last segment. */
     int offset;
 
     int lastCrc;
-    /** Where its last batch begins: all before that was synced. */
+    /** The offset of the last batch. Everything before it is known to be synced. */
     private int batch;
-    /** For one segment after the other: most of the time would go to new memory. */
+    /** Reused for each segment, because allocation would dominate the recovery time. */
     private ByteBuffer buffer = ByteBuffer.allocate(0);
 
-    /** The keys of which an entry has several records. */
+    /** The keys that have an entry with several pieces. */
     private final Set<String> inPieces = new HashSet<>();
 
     private long dropped;
-    /** Whether the last segment takes no more records. */
+    /** Whether the last segment is sealed or there is none, so that the next record needs a new segment. */
     boolean sealed = true;
 
     Recovery(Storage storage, SyncedMark.Place mark) {
@@ -70,8 +70,9 @@ final class Recovery implements Closeable {
     }
 
     /**
-     * A process that was killed, or whose sync has failed, has written what may not be on disk: it was read here, so from now on it must not disappear. It is
-     * written once more, for a sync that follows a failed one may say yes without having done anything.
+     * Makes the last batch durable. After a kill or a failed sync it may exist only in the page cache, but it has now
+     * been read and must not disappear. It is rewritten first, because a sync that follows a failed one may report
+     * success without writing anything.
      */
     private void makeSafe() throws IOException {
         if (!segments.isEmpty()) {
@@ -89,7 +90,7 @@ final class Recovery implements Closeable {
                 .toList();
     }
 
-    /** Segments disappear from the beginning only. */
+    /** Checks that no segment is missing in the middle or at the end. */
     private void checkComplete(List<Long> numbers) {
         for (int i = 1; i < numbers.size(); i++) {
             if (numbers.get(i) != numbers.get(i - 1) + 1) {
@@ -105,10 +106,13 @@ final class Recovery implements Closeable {
 
     private JournalException missing(long number) {
         return new JournalException(storage.describe(Segment.name(number))
-                + " is damaged at offset 0: the file is missing, and it was there. Restore it from a copy");
+                + " is damaged at offset 0: the file is missing. Restore it from a backup");
     }
 
-    /** The last entry counts; copies of older ones may lie behind it. Of a long one, the first piece says it, which may lie behind the last. */
+    /**
+     * Takes the wake time from a key's latest entry, which may be followed by copies of older ones. A large entry is
+     * handled later: its wake time is in its first piece, which compaction may have moved after the last.
+     */
     private void noteWakeTime(String key, KnownKey of, Position position, ByteBuffer body) {
         if (!position.isWholeEntry()) {
             inPieces.add(key);
@@ -122,27 +126,20 @@ final class Recovery implements Closeable {
             var of = index.of(key);
             var first = of.lastEntry();
             if (first != null && !first.isWholeEntry()) {
-                index.wake(of, WakeTime.of(Records.payload(read(first))));
+                index.wake(of, WakeTime.of(Records.payload(Segment.readBody(segments, first))));
             }
         }
         inPieces.clear();
     }
 
-    private ByteBuffer read(Position position) {
-        for (var segment : segments) {
-            if (segment.number() == position.segment()) {
-                return segment.readBody(position.offset(), position.length());
-            }
-        }
-        throw new AssertionError(position);
-    }
-
-    /** Whether its end is torn. */
+    /** Indexes a segment, and returns whether it has a torn tail. */
     private boolean scan(Segment segment, boolean last) {
         buffer = segment.readAll(buffer);
         var scan = new SegmentScan(segment.describe(), segment.number(), buffer);
-        for (var body = scan.next(); body != null; body = scan.next()) {
-            var position = Position.of(segment.number(), scan.start(), body);
+        var cursor = scan.cursor();
+        while (scan.nextEntry()) {
+            var body = cursor.body();
+            var position = Position.of(segment.number(), cursor.start(), body);
             if (!position.isWholeEntry()
                     || !index.putAtRest(Records.keyBytes(body), position, WakeTime.of(Records.payload(body)))) {
                 put(position, body);
@@ -151,13 +148,13 @@ final class Recovery implements Closeable {
         dropped = Math.max(dropped, scan.dropped());
         if (!last) {
             if (!scan.isSealed()) {
-                throw scan.damaged(scan.offset(), "the segment goes on there, for there is a next one");
+                throw scan.damaged(cursor.end(), "the records end without a seal, although a later segment exists");
             }
             return false;
         }
-        offset = scan.offset();
-        lastCrc = scan.lastCrc();
-        batch = scan.batch();
+        offset = cursor.end();
+        lastCrc = cursor.lastCrc();
+        batch = cursor.batchOffset();
         sealed = scan.isSealed();
         int safe = mark.segment() == segment.number() ? mark.offset() : 0;
         return scan.isTorn(safe);
@@ -171,14 +168,14 @@ final class Recovery implements Closeable {
         index.rest();
     }
 
-    /** Segments disappear from the beginning, and only when it was written that they may. */
+    /** Checks that every segment before the first was dropped by a drop record. */
     private void checkBeginning() {
         if (!segments.isEmpty() && segments.getFirst().number() > dropped + 1) {
             throw missing(segments.getFirst().number() - 1);
         }
     }
 
-    /** Not before the record is safe that says so: without it they would be missing. */
+    /** Must run after the drop record is durable, or the next recovery could report these segments as missing. */
     private void deleteDropped() throws IOException {
         while (!segments.isEmpty() && segments.getFirst().number() <= dropped) {
             segments.removeFirst().delete();
@@ -187,13 +184,13 @@ final class Recovery implements Closeable {
 
     private void checkGaps() {
         index.gaps().entrySet().stream().findFirst().ifPresent(gap -> {
-            throw new JournalException(segments.getFirst().describe() + " is damaged at offset 0: entry "
-                    + gap.getValue() + " of " + gap.getKey()
-                    + " is in no segment, and it was written. Restore the directory from a copy");
+            throw new JournalException(
+                    segments.getFirst().describe() + " is damaged at offset 0: entry " + gap.getValue() + " of "
+                            + gap.getKey() + " was written, but is in no segment. Restore the directory from a backup");
         });
     }
 
-    /** Closes the segments, which nobody is going to take over. */
+    /** Closes the segments. Call this only if they are not handed over to a writer. */
     @Override
     public void close() throws IOException {
         for (var segment : segments) {

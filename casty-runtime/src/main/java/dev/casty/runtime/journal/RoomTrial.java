@@ -5,15 +5,15 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Finds out whether a disk has room, with a file of its own: what was refused in the last segment may have its room there, and nothing
- * else.
+ * Tests whether the disk has free space by writing a temporary file. The journal's own files are unsuitable, because
+ * rewriting a rejected batch may reuse blocks that are already allocated.
  */
 final class RoomTrial {
     private static final String FILE = "room.trial";
 
     private RoomTrial() {}
 
-    /** Whether so much can be written now. */
+    /** Returns whether this many bytes can be written now. */
     static boolean succeeds(Storage storage, int bytes) {
         try (var file = storage.open(FILE)) {
             file.write(ByteBuffer.allocate(bytes), 0);
@@ -30,7 +30,7 @@ final class RoomTrial {
         try {
             storage.delete(FILE);
         } catch (IOException e) {
-            // The next one is written over it.
+            // The next probe overwrites the file.
         }
     }
 }

@@ -9,18 +9,18 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
-/** A file of the journal. Of a fixed size: that no write changes the size makes each of them cheaper to sync. */
+/** One file of a file journal. Its size is fixed, because a sync is cheaper if the write doesn't change the size. */
 final class Segment implements Closeable {
     static final int HEADER_BYTES = 24;
-    private static final long SIGN = 0x4341_5354_594a_0000L; // "CASTYJ", and two bytes for the version
-    /** What journals have in which no entry has a {@link dev.casty.journal.WakeTime}. */
+    private static final long SIGN = 0x4341_5354_594a_0000L; // "CASTYJ", followed by two bytes for the version
+    /** The format of segments in which no entry has a {@link dev.casty.journal.WakeTime}. */
     static final int FIRST_FORMAT = 1;
-    /** The same records, and entries that versions must not read which know no such times. */
+    /** The same layout under a new number, so that versions of Casty that predate wake times reject the segment. */
     static final int WAKING_FORMAT = 2;
 
     private static final int VERSIONS = 0xffff;
     private static final String SUFFIX = ".segment";
-    /** So that names are in the order of numbers. */
+    /** Numbers are padded so that file names sort in numeric order. */
     private static final int DIGITS = 19;
 
     private static final int MAX_BYTES = FileJournal.MAX_SEGMENT_BYTES;
@@ -39,7 +39,7 @@ final class Segment implements Closeable {
         this.format = format;
     }
 
-    /** Whether a file has the name of a segment: exactly that, for it is opened under the name that its number gives. */
+    /** Returns whether this is a canonical segment name. It must be, because segments are opened by number. */
     static boolean isSegment(String name) {
         long number = number(name);
         return number > 0 && name.equals(name(number));
@@ -50,7 +50,7 @@ final class Segment implements Closeable {
         return "0".repeat(DIGITS - digits.length()) + digits + SUFFIX;
     }
 
-    /** The number in a name; -1 if there is none. */
+    /** Returns the number in a file name, or -1 if there is none. */
     static long number(String name) {
         if (!name.endsWith(SUFFIX)) {
             return -1;
@@ -63,23 +63,23 @@ final class Segment implements Closeable {
         }
     }
 
-    /** A segment that is there. */
+    /** Opens an existing segment. */
     static Segment open(Storage storage, long number) throws IOException {
         var file = storage.open(name(number));
         try {
             long size = file.size();
             if (size < HEADER_BYTES || size > MAX_BYTES) {
-                throw new JournalException(storage.describe(name(number)) + " is damaged at offset 0: it has " + size
-                        + " bytes, which no segment has. Restore it from a copy");
+                throw new JournalException(storage.describe(name(number)) + " is damaged at offset 0: " + size
+                        + " bytes is not a valid segment size. Restore it from a backup");
             }
-            return new Segment(storage, number, file, (int) size, FIRST_FORMAT); // until it is read
+            return new Segment(storage, number, file, (int) size, FIRST_FORMAT); // readAll sets the format
         } catch (IOException | RuntimeException e) {
             file.close();
             throw e;
         }
     }
 
-    /** With what a segment begins. */
+    /** Returns the header of a segment. */
     static ByteBuffer header(long number, int format) {
         var header = ByteBuffer.allocate(HEADER_BYTES);
         header.putLong(SIGN | format).putLong(number).putInt(headerCrc(format, number));
@@ -99,15 +99,16 @@ final class Segment implements Closeable {
         int at = differsAt(number, bytes);
         if (isOfAnotherVersion(number, bytes)) {
             throw new JournalException(name + " was written by another version of Casty, in format " + version(bytes)
-                    + ", and this one reads the formats " + FIRST_FORMAT + " and " + WAKING_FORMAT
-                    + ". Nothing was changed. Go on with the version that has written it");
+                    + "; this version reads formats " + FIRST_FORMAT + " and " + WAKING_FORMAT
+                    + ". Nothing was changed. Use the version that wrote it");
         } else if (at >= 0) {
-            throw new JournalException(name + " is damaged at offset " + at + ": it does not begin as segment " + number
-                    + " of a Casty journal does. Restore it from a copy");
+            throw new JournalException(
+                    name + " is damaged at offset " + at + ": it does not start with the header of segment " + number
+                            + " of a Casty journal. Restore it from a backup");
         }
     }
 
-    /** The first offset at which these bytes do not begin as a segment does; -1 if they do. */
+    /** Returns the first offset at which the bytes differ from a valid header, or -1 if they don't. */
     static int differsAt(long number, ByteBuffer bytes) {
         var expected = header(number, isKnown(version(bytes)) ? version(bytes) : FIRST_FORMAT);
         for (int at = 0; at < HEADER_BYTES; at++) {
@@ -118,7 +119,7 @@ final class Segment implements Closeable {
         return -1;
     }
 
-    /** Whether it begins as a segment does, but for the version: no byte of it is damaged. */
+    /** Returns whether the header is intact but has an unknown format version. */
     static boolean isOfAnotherVersion(long number, ByteBuffer bytes) {
         int version = version(bytes);
         return !isKnown(version)
@@ -135,7 +136,7 @@ final class Segment implements Closeable {
         return (int) bytes.getLong(0) & VERSIONS;
     }
 
-    /** With what the chain of a segment's records begins, in all formats. */
+    /** Returns the CRC that starts a segment's chain of records. It is the same in all formats. */
     static int firstCrc(long number) {
         return headerCrc(FIRST_FORMAT, number);
     }
@@ -148,7 +149,6 @@ final class Segment implements Closeable {
         return size;
     }
 
-    /** The number of its format. */
     int format() {
         return format;
     }
@@ -157,7 +157,7 @@ final class Segment implements Closeable {
         return storage.describe(name(number));
     }
 
-    /** All of its bytes: in this buffer, or in a new one if that is too small. */
+    /** Reads the whole segment into {@code reused}, or into a new buffer if that is too small. */
     ByteBuffer readAll(ByteBuffer reused) {
         var bytes = reused.capacity() < size
                 ? ByteBuffer.allocateDirect(size)
@@ -165,31 +165,41 @@ final class Segment implements Closeable {
         read(bytes, 0);
         if (bytes.hasRemaining()) {
             throw new JournalException(describe() + " is damaged at offset " + bytes.position()
-                    + ": it ends there. Restore it from a copy");
+                    + ": the file ends there. Restore it from a backup");
         }
         format = version(bytes.flip());
         return bytes;
     }
 
-    /** A record that was valid when the journal was opened, or was written since. */
+    /** Reads and verifies a record that was found by recovery or written since, and returns its body. */
     ByteBuffer readBody(int offset, int length) {
         var record = ByteBuffer.allocate(length);
         read(record, offset);
         return body(record.flip(), offset, length);
     }
 
-    /** The same, of the bytes that were read there. */
+    /** Reads and verifies a record of one of these segments, and returns its body. */
+    static ByteBuffer readBody(Iterable<Segment> segments, Position position) {
+        for (var segment : segments) {
+            if (segment.number == position.segment()) {
+                return segment.readBody(position.offset(), position.length());
+            }
+        }
+        throw new AssertionError(position);
+    }
+
+    /** Verifies a record that has already been read, and returns its body. */
     ByteBuffer body(ByteBuffer record, int offset, int length) {
         if (record.remaining() < length
                 || record.getInt(0) != length - Records.HEADER_BYTES
                 || Records.crc(number, offset, record) != record.getInt(4)) {
             throw new JournalException(describe() + " is damaged at offset " + offset
-                    + ": the record there was valid before, and is not any more. Restore the file from a copy");
+                    + ": the record there is no longer valid. Restore the file from a backup");
         }
         return record.slice(Records.HEADER_BYTES, length - Records.HEADER_BYTES);
     }
 
-    /** Fills a buffer, as far as the file goes. */
+    /** Reads until the buffer is full or the file ends. */
     void read(ByteBuffer bytes, int offset) {
         int start = bytes.position();
         try {
@@ -198,7 +208,7 @@ final class Segment implements Closeable {
             int failed = offset + bytes.position() - start;
             throw new JournalException(
                     describe() + " can't be read at offset " + failed + ": " + e.getMessage()
-                            + ". Repair the disk, or restore the journal from a copy on another one",
+                            + ". Repair the disk, or restore the journal from a backup onto another disk",
                     e);
         }
     }
@@ -211,7 +221,7 @@ final class Segment implements Closeable {
         file.force();
     }
 
-    /** Overwrites a torn end, so that nothing of it is ever taken for a record. */
+    /** Zeroes a torn tail, so that no part of it can later be mistaken for a record. */
     void blank(int from) throws IOException {
         file.write(ByteBuffer.allocateDirect(size - from), from);
         file.force();

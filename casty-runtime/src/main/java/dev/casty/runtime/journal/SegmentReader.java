@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
-/** Goes through the entries of a segment that is sealed, by their keys. Reads a part at a time, so that nobody waits for all of it. */
+/**
+ * Iterates over the keys and record positions of a sealed segment, for compaction. It reads incrementally, so that
+ * appends never wait for a whole segment to be read.
+ */
 final class SegmentReader implements Iterator<Map.Entry<String, Position>> {
     private final Segment segment;
     private final SegmentWindow window;
@@ -18,7 +21,9 @@ final class SegmentReader implements Iterator<Map.Entry<String, Position>> {
         segment = window.segment();
     }
 
-    /** @throws DamagedRecordException if there is something that is no record */
+    /**
+     * @throws DamagedRecordException if the next record is invalid
+     */
     @Override
     public boolean hasNext() {
         while (next == null && offset + Records.MARK_BYTES <= segment.size()) {
@@ -56,7 +61,7 @@ final class SegmentReader implements Iterator<Map.Entry<String, Position>> {
         return record.slice(Records.HEADER_BYTES, length);
     }
 
-    /** So many bytes from where the next record begins. */
+    /** Returns {@code length} bytes from the start of the next record. */
     private ByteBuffer record(int length) {
         var bytes = window.bytes(offset, length);
         if (bytes.remaining() < length) {

@@ -2,129 +2,100 @@ package dev.casty.runtime.journal;
 
 import dev.casty.journal.JournalException;
 import java.nio.ByteBuffer;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Goes through the records of a segment, and tells a torn end from damage.
+ * Reads the entries of a segment during recovery, and distinguishes a torn tail from damage.
  *
- * <p>A batch of records is written only when the one before is safe. So a valid record proves that all before its batch was
- * safe once: if something there is not valid now, the disk has lost it, and nothing may be cut. What is not valid at the
- * end of the last segment, with no such proof behind it, was being written when the process or the machine stopped, and was
- * acknowledged to nobody. Two more witnesses say what was safe: the mark, which is written without being made safe itself
- * (it outlives the process, not always the machine), and the record with which a journal is closed.
+ * <p>A batch is written only after the previous one is durable, so a valid record proves that everything before its
+ * batch was once durable. If anything there is invalid now, the disk has lost data and the journal must not be
+ * truncated. Invalid bytes at the end of the last segment, with no such proof after them, are a write that a crash
+ * interrupted and that was never acknowledged. There are two more proofs of durability: the close record, and the sync
+ * mark, which is not synced itself and so survives a process crash but not always a power failure.
  */
 final class SegmentScan {
     private final String name;
     private final long number;
     private final ByteBuffer bytes;
-    private int offset;
-    private int lastCrc;
+    private final RecordCursor cursor;
     private boolean sealed;
-    private int start;
     private long dropped;
 
-    /** Of a whole segment. */
     SegmentScan(String name, long number, ByteBuffer bytes) {
         this.name = name;
         this.number = number;
         this.bytes = bytes;
-        lastCrc = Segment.firstCrc(number);
-        offset = Segment.HEADER_BYTES;
+        cursor = new RecordCursor(number, bytes);
         Segment.checkHeader(name, number, bytes);
     }
 
-    /** The body of the next valid record that is an entry; null at the end of what is valid. {@link #start} says where. */
-    @Nullable
-    ByteBuffer next() {
-        while (!sealed) {
-            var body = validAt(offset);
-            if (body == null || bytes.getInt(offset + 8) != lastCrc) {
-                return null;
-            }
-            lastCrc = bytes.getInt(offset + 4);
-            start = offset;
-            offset += Records.HEADER_BYTES + body.remaining();
-            byte kind = body.get(body.position());
+    /** Advances to the next entry record, applying control records on the way. Returns false at the chain's end. */
+    boolean nextEntry() {
+        while (!sealed && cursor.next()) {
+            byte kind = cursor.kind();
             if (kind == Records.SEAL) {
                 sealed = true;
-            } else if (kind == Records.DROP && body.remaining() == 1 + Long.BYTES) {
-                drop(Records.dropped(body));
-            } else if (Records.isEntry(body)) {
-                return body;
+            } else if (cursor.isDrop()) {
+                drop(Records.dropped(cursor.body()));
+            } else if (Records.isEntry(cursor.body())) {
+                return true;
             } else if (kind != Records.CLOSE) {
-                throw damaged(start, "a record of an unknown kind, " + kind + ", perhaps of a newer version");
+                throw damaged(
+                        cursor.start(), "the record has the unknown kind " + kind + ", perhaps from a newer version");
             }
         }
-        return null;
+        return false;
     }
 
-    /** Segments are dropped by later ones; who believed anything else would delete what it reads. */
+    /** Accepts a drop record only for an earlier segment, or recovery would delete the data that it is reading. */
     private void drop(long segment) {
         if (segment < 1 || segment >= number) {
-            throw damaged(start, "it says there that segment " + segment + " is dropped, which only a later one may");
+            throw damaged(
+                    cursor.start(), "the record drops segment " + segment + ", which only a later segment may do");
         }
         dropped = Math.max(dropped, segment);
     }
 
-    /** The last segment that was dropped, as far as this one says; 0 if it says nothing. */
+    /** Returns the highest segment number that this segment drops, or 0 if it drops none. */
     long dropped() {
         return dropped;
     }
 
-    /** Where the record begins that was read last. */
-    int start() {
-        return start;
-    }
-
-    /** Where the next record begins, or would. */
-    int offset() {
-        return offset;
-    }
-
-    /** Where the records begin that were made safe together with the last valid one. */
-    int batch() {
-        return offset == Segment.HEADER_BYTES ? offset : bytes.getInt(start + 12);
-    }
-
-    /** The CRC of the last valid record. */
-    int lastCrc() {
-        return lastCrc;
+    /** Returns the cursor, which is at the last valid record read so far. */
+    RecordCursor cursor() {
+        return cursor;
     }
 
     boolean isSealed() {
         return sealed;
     }
 
-    private @Nullable ByteBuffer validAt(int at) {
-        return Records.validAt(at, number, bytes);
-    }
-
     /**
-     * After the last valid record: whether what follows is a torn end, to be overwritten. False if nothing follows.
+     * Returns whether the last valid record is followed by a torn tail, rather than by zeros.
      *
-     * @param safe how much of this segment the mark says was safe; 0 if it says nothing
-     * @throws JournalException if it is damage
+     * @param safe the offset up to which the sync mark says this segment is durable, or 0
+     * @throws JournalException if the bytes that follow are damaged
      */
     boolean isTorn(int safe) {
+        int offset = cursor.end();
         if (safe > offset) {
-            throw damaged(offset, "up to offset " + safe + " it was on disk when it was written last");
+            throw damaged(offset, "the segment had been synced up to offset " + safe);
         }
         if (isRestBlank()) {
             return false;
         }
         for (int at = offset + 1; at + Records.MARK_BYTES <= bytes.limit(); at++) {
-            // The cheap question first: what is no record may look like a long one at every other byte.
+            // Do the cheap check first: garbage may look like the start of a long record at every other byte.
             int batch = bytes.getInt(at + 12);
-            if (batch > offset && batch <= at && validAt(at) != null) {
+            if (batch > offset && batch <= at && Records.validAt(at, number, bytes) != null) {
                 throw damaged(
-                        offset, "the record at offset " + at + " is valid, and was written when this one was on disk");
+                        offset, "the valid record at offset " + at + " was written after this one had been synced");
             }
         }
         return true;
     }
 
     private boolean isRestBlank() {
-        int at = offset;
+        int at = cursor.end();
         for (; at + Long.BYTES <= bytes.limit(); at += Long.BYTES) {
             if (bytes.getLong(at) != 0) {
                 return false;
@@ -138,10 +109,9 @@ final class SegmentScan {
         return true;
     }
 
-    /** What to throw where the bytes are not what was written. */
     JournalException damaged(int at, String proof) {
         return new JournalException(name + " is damaged at offset " + at + ": " + proof
-                + ". Nothing was changed. Restore the file from a copy; without one, what the journal holds from here"
-                + " on is lost, and only you can decide that");
+                + ". Nothing was changed. Restore the file from a backup. Without one, the rest of the journal is"
+                + " lost, and Casty does not discard it automatically");
     }
 }

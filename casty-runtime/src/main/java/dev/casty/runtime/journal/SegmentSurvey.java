@@ -15,26 +15,26 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Describes one segment: its unbroken row of records, and if something is wrong behind it, what and why. */
+/** Analyzes one segment for a {@link JournalReport}: its unbroken chain of records, and any damage after it. */
 final class SegmentSurvey {
     private static final int NEIGHBOURS = 3;
 
     private final long number;
     private final ByteBuffer bytes;
     private final boolean last;
-    /** What the mark says of this segment; 0 if it says nothing. */
+    /** The offset up to which the sync mark says this segment is durable, or 0. */
     private final int safe;
 
     private int records;
     private long recordBytes;
     private long dropped;
     private byte lastKind;
-    // Of the unbroken row:
+    // The unbroken chain:
     private int offset = Segment.HEADER_BYTES;
     private int rowCrc;
     private boolean broken;
     private int unknownAt = -1;
-    // Of what comes behind it:
+    // The records after a break in the chain:
     private int provenBy = -1;
     private int recordsAfter;
     private final List<Hole> holes = new ArrayList<>();
@@ -50,55 +50,59 @@ final class SegmentSurvey {
     }
 
     /**
-     * Goes through all of it.
+     * Reads the segment and adds its entries to the index.
      *
-     * @param damaged whether what comes behind the unbroken row counts, too: in a journal that opens it is cut
+     * @param damaged whether to read past a break in the chain; in a journal that recovers, that is a torn tail
      */
     SegmentSurvey run(boolean damaged, KeyIndex entries) {
-        var walk = new SegmentWalk(number, bytes);
-        while (walk.next()) {
-            broken |= !walk.isFollowing();
-            if (!broken) {
-                follow(walk);
-            } else if (!damaged) {
-                return this;
+        var cursor = new RecordCursor(number, bytes);
+        while (cursor.next() || damaged && skipHole(cursor)) {
+            if (broken) {
+                resume(cursor);
             } else {
-                resume(walk);
+                follow(cursor);
             }
             records++;
-            recordBytes += walk.end() - walk.start();
-            if (Records.isEntry(walk.body())) {
-                var entry = entry(walk.body(), walk.start(), walk.end() - walk.start());
+            recordBytes += cursor.end() - cursor.start();
+            if (Records.isEntry(cursor.body())) {
+                var entry = entry(cursor.body(), cursor.start(), cursor.end() - cursor.start());
                 note(entry);
-                entries.put(entries.of(entry.key()), Position.of(number, walk.start(), walk.body()));
+                entries.put(entries.of(entry.key()), Position.of(number, cursor.start(), cursor.body()));
             }
         }
-        int end = writtenUpTo(walk.end());
-        if (damaged && end > walk.end()) {
-            holes.add(new Hole(walk.end(), end));
+        int end = writtenUpTo(cursor.end());
+        if (damaged && end > cursor.end()) {
+            holes.add(new Hole(cursor.end(), end));
         }
         return this;
     }
 
-    private void follow(SegmentWalk walk) {
-        offset = walk.end();
-        rowCrc = walk.lastCrc();
-        lastKind = walk.kind();
-        var body = walk.body();
-        if (lastKind == Records.DROP && body.remaining() == 1 + Long.BYTES) {
+    private boolean skipHole(RecordCursor cursor) {
+        int from = cursor.end();
+        if (!cursor.resync()) {
+            return false;
+        }
+        broken = true;
+        holes.add(new Hole(from, cursor.start()));
+        return true;
+    }
+
+    private void follow(RecordCursor cursor) {
+        offset = cursor.end();
+        rowCrc = cursor.lastCrc();
+        lastKind = cursor.kind();
+        var body = cursor.body();
+        if (cursor.isDrop()) {
             dropped = Math.max(dropped, Records.dropped(body));
         } else if (lastKind != Records.SEAL && lastKind != Records.CLOSE && !Records.isEntry(body) && unknownAt < 0) {
-            unknownAt = walk.start();
+            unknownAt = cursor.start();
         }
     }
 
-    private void resume(SegmentWalk walk) {
+    private void resume(RecordCursor cursor) {
         recordsAfter++;
-        if (!walk.isFollowing()) {
-            holes.add(new Hole(walk.before(), walk.start()));
-        }
-        if (walk.batch() > offset && provenBy < 0) {
-            provenBy = walk.start();
+        if (cursor.batchOffset() > offset && provenBy < 0) {
+            provenBy = cursor.start();
         }
     }
 
@@ -118,7 +122,7 @@ final class SegmentSurvey {
         }
     }
 
-    /** Where what is not zero ends; {@code from}, if all behind that is zero. */
+    /** Returns the offset after the last non-zero byte, but at least {@code from}. */
     private int writtenUpTo(int from) {
         int to = bytes.limit();
         while (to > from && bytes.get(to - 1) == 0) {
@@ -127,7 +131,7 @@ final class SegmentSurvey {
         return to;
     }
 
-    /** The last segment of which a record says that it is not needed. */
+    /** Returns the highest segment number that this segment drops, or 0 if it drops none. */
     long dropped() {
         return dropped;
     }

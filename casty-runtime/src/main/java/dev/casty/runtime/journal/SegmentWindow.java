@@ -4,8 +4,8 @@ import dev.casty.journal.JournalException;
 import java.nio.ByteBuffer;
 
 /**
- * The part of a sealed segment that was read last, for one who goes through the segment from its beginning to its end: most records are small, and lie
- * in it. What it returns is valid until the next call.
+ * A read-ahead buffer for scanning a sealed segment sequentially, which avoids one read per small record. A returned
+ * buffer is valid only until the next call.
  */
 final class SegmentWindow {
     private static final int BYTES = 256 << 10;
@@ -22,7 +22,7 @@ final class SegmentWindow {
         return segment;
     }
 
-    /** So many bytes from this offset; fewer if the file ends before. */
+    /** Returns {@code length} bytes at this offset, or fewer if the file ends first. */
     ByteBuffer bytes(int offset, int length) {
         if (offset < start || offset + length > start + part.limit()) {
             moveTo(offset, Math.min(Math.max(BYTES, length), segment.size() - offset));
@@ -42,12 +42,12 @@ final class SegmentWindow {
         }
     }
 
-    /** As {@link Segment#readBody}. */
+    /** Like {@link Segment#readBody(int, int)}, but buffered. */
     ByteBuffer body(Position position) {
         try {
             return segment.body(bytes(position.offset(), position.length()), position.offset(), position.length());
         } catch (JournalException e) {
-            // What can't be read may lie behind the record, where nobody needs it.
+            // The read error may be beyond this record, in bytes that aren't needed.
             return segment.readBody(position.offset(), position.length());
         }
     }

@@ -12,12 +12,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The segment after the last one, made ahead of time and by steps, between batches: to fill 16 MiB with zeros and to make
- * that safe takes some 30 ms, for which nobody should have to wait. When the disk is full it is what compaction has left to
- * copy into.
+ * Preallocates the next segment in small steps between batches, because zeroing and syncing 16 MiB at once would stall
+ * appends for about 30 ms. When the disk is full, the spare is also the space that compaction copies into.
  *
- * <p>Until it is needed its file has a name that no segment has. So whatever a crash leaves under that name holds no record;
- * it is filled anew, in its place.
+ * <p>The file gets a segment name only when it is used. A spare left by a crash therefore holds no records, and is
+ * simply filled again.
  */
 final class SpareSegment implements Closeable {
     static final String NAME = "next.spare";
@@ -30,7 +29,7 @@ final class SpareSegment implements Closeable {
     private @Nullable StorageFile file;
     private int filled;
     private boolean complete;
-    /** Whether there was no room for it when that was tried last. */
+    /** Whether the last attempt to fill it failed. */
     private boolean full;
 
     private long fullSince;
@@ -42,27 +41,27 @@ final class SpareSegment implements Closeable {
         zeros = ByteBuffer.allocateDirect(Math.min(size, STEP_BYTES));
     }
 
-    /** Whether all of its bytes are safe on disk, so that no write to it finds the disk full. */
+    /** Returns whether the whole file is allocated and synced. */
     boolean isComplete() {
         return complete;
     }
 
-    /** How many bytes it has, or will have. */
+    /** Returns the size of the complete file. */
     int size() {
         return size;
     }
 
-    /** How many bytes are filled. */
+    /** Returns the number of bytes allocated so far. */
     int filled() {
         return filled;
     }
 
     /**
-     * Makes some more of it; with the last of its bytes, the header.
+     * Allocates the next part of the file. The last step also writes the header.
      *
-     * @param number which segment it will be
-     * @throws JournalFullException if there is no room; then it may be tried again
-     * @throws IOException if the bytes can't be written, or made safe, for another reason; then it must not
+     * @param number the number that the segment will have
+     * @throws JournalFullException if the disk is full or the file can't be opened; this may be retried
+     * @throws IOException if writing or syncing fails for another reason; this must not be retried
      */
     void fill(long number) throws IOException {
         try {
@@ -78,7 +77,7 @@ final class SpareSegment implements Closeable {
         }
     }
 
-    /** Makes all that is missing of it. */
+    /** Allocates the rest of the file. */
     void complete(long number) throws IOException {
         while (!complete) {
             fill(number);
@@ -94,22 +93,22 @@ final class SpareSegment implements Closeable {
         }
     }
 
-    /** Whether the disk is full, as far as is known. */
+    /** Returns whether the disk is believed to be full. */
     boolean isFull() {
         return full;
     }
 
-    /** Which segment it was to be when the disk was found to be full last; 0 if it never was. */
+    /** Returns the spare's segment number when the disk last became full, or 0 if it never did. */
     long fullSince() {
         return fullSince;
     }
 
-    /** Something was deleted: it is worth a try again. */
+    /** Allows another attempt, after a segment has been deleted. */
     void hasRoom() {
         full = false;
     }
 
-    /** May be tried again: nothing was said to be safe. A failed sync is another matter. */
+    /** Writes the next part without syncing it. Unlike a failed sync, a write to a full disk is safe to retry. */
     private StorageFile write(long number) throws IOException {
         var open = openOrRefuse(number);
         try {
@@ -127,19 +126,19 @@ final class SpareSegment implements Closeable {
 
     private JournalFullException noRoom(long number, DiskFullException cause) {
         return new JournalFullException(
-                "there is no room for another segment, " + storage.describe(Segment.name(number)) + " of " + size
-                        + " bytes: " + cause.getMessage() + ". Make room, and try again",
+                "there is no space for another segment, " + storage.describe(Segment.name(number)) + " of " + size
+                        + " bytes: " + cause.getMessage() + ". Free some disk space and retry",
                 cause);
     }
 
-    /** As when a process has too many files open: another time it may work, and nothing was written. */
+    /** Opens the file. A failure, such as too many open files, is retryable because nothing was written. */
     private StorageFile openOrRefuse(long number) {
         try {
             return open();
         } catch (IOException e) {
             throw new JournalFullException(
-                    "another segment, " + storage.describe(Segment.name(number)) + ", can't be made: " + e.getMessage()
-                            + ". Mend that, and try again",
+                    "the next segment, " + storage.describe(Segment.name(number)) + ", can't be created: "
+                            + e.getMessage() + ". Fix the cause and retry",
                     e);
         }
     }
@@ -159,7 +158,7 @@ final class SpareSegment implements Closeable {
         return open;
     }
 
-    /** Turns it into this segment, for which it was completed. After that there is none until it is filled again. */
+    /** Renames the completed spare into a segment. The next spare then starts empty. */
     Segment use(long number, int format) throws IOException {
         if (format != Segment.FIRST_FORMAT) {
             writeHeader(number, format);
@@ -192,7 +191,7 @@ final class SpareSegment implements Closeable {
         }
     }
 
-    /** Made when there is something to log. */
+    /** Defers initializing the logger until it is needed. */
     private static final class Log {
         private static final Logger LOG = LoggerFactory.getLogger(SpareSegment.class);
     }

@@ -6,40 +6,41 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The form in which a module keeps states of actors in a journal, where that is another one than the actors write: a cluster puts around each how the actor is
- * made, and which copy is the newest. So those who look into a journal need not know the module; {@link java.util.ServiceLoader} finds its form.
+ * A service interface for reading and editing actor states that another module stores in its own format. The cluster,
+ * for example, wraps each state with the actor's spec and replica version. Tools find implementations with
+ * {@link java.util.ServiceLoader}, so they don't depend on that module.
  */
 public interface StateForm {
-    /** Whether what is under this key is the module's. */
+    /** Returns whether this key belongs to the module. */
     boolean covers(String key);
 
-    /** The path of the actor whose state is under this key; null if it is something else that the module has to remember. */
+    /** Returns the path of the actor stored under this key, or null if the key holds the module's own metadata. */
     @Nullable
     String path(String key);
 
     /**
-     * What the actor itself has written, the oldest first; nothing if it has no state.
+     * Unwraps the entries that the actor itself wrote, oldest first. The list is empty if it has no state.
      *
-     * @param journaled entries of the journal, the oldest first
-     * @throws dev.casty.codec.CodecException if they are not what the module writes
+     * @param journaled the journal's entries, oldest first
+     * @throws dev.casty.codec.CodecException if they are not in the module's format
      */
     List<Entry> read(String key, List<Entry> journaled);
 
     /**
-     * The entry of the journal that brings the actor's next one, and that counts for more than any copy elsewhere.
+     * Wraps the actor's next entry in a journal entry that takes precedence over all other replicas.
      *
-     * @param journaled entries of the journal, the oldest first; the actor has a state in them
-     * @throws dev.casty.codec.CodecException if that is not what the module writes
+     * @param journaled the journal's entries, oldest first, which must hold a state
+     * @throws dev.casty.codec.CodecException if they are not in the module's format
      */
     Entry next(String key, List<Entry> journaled, Entry entry);
 
     /**
-     * Lets nodes go on whose majority is gone for good, with what these journals have.
+     * Re-forms a cluster from these journals after a majority of its nodes was lost permanently.
      *
-     * @param journals the one that is to decide first
-     * @param changes false to learn only what would be missing
-     * @return what there is to say; nothing if the module has no nodes
-     * @throws IllegalStateException if there is no need, with the reason
+     * @param journals the surviving journals, starting with the one that becomes the authority
+     * @param changes false for a dry run, which only reports what would be lost
+     * @return the lines to print; empty if the module has no clusters
+     * @throws IllegalStateException if no rescue is needed; the message says why
      */
     default List<String> rescue(List<OpenJournal> journals, boolean changes) {
         return List.of();
@@ -55,11 +56,11 @@ public interface StateForm {
         return false;
     }
 
-    /** Takes states out of these journals for another one; null if the module has none. */
+    /** Returns a converter for copying states out of these journals, or null if the module has none. */
     default @Nullable StateMoves moves(List<StoredStates> journals, Home home) {
         return null;
     }
 
-    /** What else has to be done by whoever has changed the state under this key by hand. */
+    /** Returns instructions for an operator who has edited the state under this key, or an empty string. */
     String advice(String key);
 }

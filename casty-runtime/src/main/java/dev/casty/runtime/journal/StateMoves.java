@@ -5,30 +5,33 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Gives states the form of another journal, one after the other. Several journals are those of one cluster's nodes, and each actor comes once. */
+/**
+ * Converts states one at a time to the format of the journal that they are being copied into. If there are several
+ * source journals, they belong to the nodes of one cluster, and each actor is copied once.
+ */
 public interface StateMoves {
     /**
-     * What becomes of a state.
+     * Converts a state.
      *
-     * @param journal the place of its journal among those that were given
-     * @return null if it is no actor's, or that of another journal counts
-     * @throws dev.casty.codec.CodecException if it is not what the module writes
+     * @param journal the index of its source journal
+     * @return null if the key is not an actor's, or if another journal's replica is used instead
+     * @throws dev.casty.codec.CodecException if the state is not in the module's format
      */
     @Nullable
     MovedState move(int journal, String key, Stored stored);
 
-    /** Tells what the other journal needs besides, when all states were moved. */
+    /** Emits the metadata that the target journal also needs. Called after all states have been converted. */
     void finish(Consumer<MovedState> more);
 
-    /** What somebody should know before he relies on the other journal; nothing if each state is certainly the last one. */
+    /** Returns the reasons why copied states may be stale; empty if every state is known to be the latest. */
     List<Doubt> doubts();
 
     /**
-     * Something that concerns several actors.
+     * A warning about several actors.
      *
-     * @param what as it follows the number of actors
-     * @param count how many
-     * @param first the paths of some
+     * @param what the text that follows the number of actors
+     * @param count the number of actors
+     * @param first the paths of some of them
      */
     record Doubt(String what, long count, List<String> first) {}
 }

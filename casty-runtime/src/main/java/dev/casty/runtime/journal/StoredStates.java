@@ -5,18 +5,21 @@ import java.io.Closeable;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
-/** The states of a journal as they are at one moment. All methods throw a {@link dev.casty.journal.JournalException} if it can't be read. For one thread. */
+/**
+ * A read-only snapshot of all states in a journal. Every method throws {@link dev.casty.journal.JournalException} if
+ * the journal can't be read. Not thread-safe.
+ */
 public interface StoredStates extends Closeable {
-    /** Tells each key that has a state, with that, in any order. Nobody asks for a state of this journal meanwhile. */
+    /** Passes each key and its state to the consumer, in any order. The consumer must not read from this journal. */
     void forEach(BiConsumer<String, Stored> state);
 
-    /** Whether any key that has a state is such. */
+    /** Returns whether any key that has a state matches the predicate. */
     boolean has(Predicate<String> key);
 
-    /** What there is of a key. */
+    /** Reads the state of a key. */
     Stored read(String key);
 
-    /** What people know the journal by. */
+    /** Returns the journal's location, for messages. */
     String describe();
 
     @Override

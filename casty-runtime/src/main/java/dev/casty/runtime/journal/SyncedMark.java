@@ -8,9 +8,9 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * A small file that says up to where the journal was safe. It is written after each sync and not synced itself: a killed
- * process leaves it to the operating system, which writes it; a machine that stops may leave an older one, which is true
- * as well, or none that is valid.
+ * A small file that records the position up to which the journal is durable. It is written after every sync but is not
+ * synced itself. It survives a killed process; a power failure may leave an older mark, which is still correct, or an
+ * invalid one.
  */
 final class SyncedMark implements Closeable {
     static final String NAME = "safe.mark";
@@ -19,7 +19,7 @@ final class SyncedMark implements Closeable {
     private final StorageFile file;
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(BYTES);
 
-    /** Takes its few bytes now: later the disk may be full. */
+    /** Opens the file and allocates its bytes right away, because the disk may be full later. */
     SyncedMark(Storage storage) throws IOException {
         file = storage.open(NAME);
         try {
@@ -33,7 +33,7 @@ final class SyncedMark implements Closeable {
         }
     }
 
-    /** A place in the journal. */
+    /** A position in the journal. */
     record Place(long segment, int offset) {
         static final Place NONE = new Place(0, 0);
     }

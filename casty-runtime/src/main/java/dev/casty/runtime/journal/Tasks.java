@@ -8,19 +8,20 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
 /**
- * What waits to be done by the journal, and who does it: its own thread, or a guest, which is a thread that waits for a receipt and has nothing else to do. One
- * at a time; what one has done is seen by the next. While a guest is there, the thread need not be woken: with one ask in flight that is a third of the time.
+ * The file journal's request queue, which also decides which thread drains it: the journal thread, or a caller that
+ * would otherwise just wait for its receipt. Only one drains at a time, and its effects are visible to the next. A
+ * draining caller avoids waking the journal thread, which is a third of the latency with one ask in flight.
  */
 final class Tasks {
-    /** Who appends waits while more than this waits to be written. */
+    /** Appends block while more than this is queued. */
     private static final long MAX_WAITING_BYTES = 16 << 20;
-    /** About what an entry takes in memory beside its bytes, with its receipt and what is known of its key: more than most entries have. */
+    /** The approximate memory overhead of an entry, including its receipt and key. It exceeds most payloads. */
     private static final int ENTRY_BYTES = 500;
-    /** How long one looks for more to write before one sleeps, where something came the last times. To be woken takes half of that. */
+    /** How long to spin before parking while recent spins have found work. Unparking takes half as long. */
     private static final long PATIENT_NANOS = 100_000;
 
     private static final long IMPATIENT_NANOS = 5_000;
-    /** After so many times in vain he is impatient. */
+    /** The number of misses after which only the short spin is used. */
     private static final int FEW = 4;
 
     private final ReentrantLock lock = new ReentrantLock();
@@ -32,18 +33,21 @@ final class Tasks {
     private List<FileLog.Task> waiting = new ArrayList<>();
     private long waitingBytes;
     private boolean closing;
-    /** Whether the journal's thread is at work. */
+    /** Whether the journal thread is processing tasks. */
     private boolean working;
-    /** Whether there is a guest. */
+
     private boolean visited;
-    /** Whether there is something to do that is not for guests. */
+    /** Whether there is work that a draining caller must not do. */
     private boolean due;
-    /** Whether several tasks were taken last: a guest among many keeps them all waiting for what he would do meanwhile. */
+    /** Whether the last batch had several tasks. Under contention, a draining caller would stall the others. */
     private volatile boolean crowded;
-    /** How many tasks wait; read without the lock by who looks whether it is worth to take it. */
+    /** The number of queued tasks, readable without the lock while spinning. */
     private volatile int count;
 
-    /** False if the journal is closed. What brings no bytes is not for guests, and doesn't wait for room. */
+    /**
+     * Queues a task, or returns false if the journal is closed. A task with no bytes never blocks, and runs only on the
+     * journal thread.
+     */
     boolean submit(FileLog.Task task, long bytes) {
         lock.lock();
         try {
@@ -66,7 +70,7 @@ final class Tasks {
         }
     }
 
-    /** Nothing more comes. */
+    /** Rejects further tasks. */
     void close() {
         lock.lock();
         try {
@@ -88,13 +92,13 @@ final class Tasks {
         return taken;
     }
 
-    // ---- the journal's thread
+    // ---- The journal thread
 
     /**
-     * All that waits, as soon as there is something; nothing, if the journal is closed and nothing more comes.
+     * Waits for tasks and takes all of them. Returns an empty list once the queue is closed and drained.
      *
-     * @param hasMore whether there is anything to do meanwhile
-     * @param more a step of it
+     * @param hasMore returns whether there is other work to do while the queue is empty
+     * @param more runs one step of that work
      */
     List<FileLog.Task> await(BooleanSupplier hasMore, Runnable more) {
         rest();
@@ -126,7 +130,7 @@ final class Tasks {
         }
     }
 
-    /** What comes next may be for a guest. */
+    /** Lets a caller drain the queue from now on. */
     private void rest() {
         lock.lock();
         try {
@@ -136,33 +140,33 @@ final class Tasks {
         }
     }
 
-    /** Waits for a moment until something comes, or somebody has what he waits for; without sleeping. */
+    /** Spins for as long as the policy allows, until a task arrives or {@code done} is true. */
     private void look(Patience patience, BooleanSupplier done) {
         patience.note(look(patience.isWorthIt() ? PATIENT_NANOS : IMPATIENT_NANOS, done));
     }
 
-    /** Whether something comes so soon, or somebody has what he waits for; without sleeping. */
-    @SuppressWarnings("ThreadPriorityCheck") // right without it, and later
+    /** Spins until a task arrives or {@code done} is true. Returns false on timeout. */
+    @SuppressWarnings("ThreadPriorityCheck") // yielding affects only latency
     private boolean look(long nanos, BooleanSupplier done) {
         long end = System.nanoTime() + nanos;
         while (count == 0 && !done.getAsBoolean()) {
             if (System.nanoTime() - end >= 0) {
                 return false;
             }
-            // Who was just woken to bring it may have to run on this core.
+            // The producer may have just been woken, and may need this core.
             Thread.yield();
         }
         return true;
     }
 
-    // ---- a guest
+    // ---- A draining caller
 
-    /** Whether there is no use in {@link #enter}, as a rule. Costs next to nothing. */
+    /** Returns whether {@link #enter} would probably fail. This takes no lock. */
     boolean isCrowded() {
         return crowded;
     }
 
-    /** Whether the current thread may do the journal's work, until it {@linkplain #leave leaves}. */
+    /** Tries to make the current thread the draining caller, until it calls {@link #leave}. */
     boolean enter() {
         lock.lock();
         try {
@@ -176,7 +180,9 @@ final class Tasks {
         }
     }
 
-    /** All that waits for a guest, or comes soon; nothing when he has what he waits for, or it takes longer. */
+    /**
+     * Spins briefly and takes the queued tasks. Returns none if {@code done} is true or the journal thread is needed.
+     */
     List<FileLog.Task> awaitShortly(BooleanSupplier done) {
         look(guestsPatience, done);
         if (done.getAsBoolean()) {
@@ -190,7 +196,7 @@ final class Tasks {
         }
     }
 
-    /** The thread goes on with what waits, and with {@code more} to do. */
+    /** Hands the queue back to the journal thread, waking it if there are tasks or other work. */
     void leave(boolean more) {
         lock.lock();
         try {

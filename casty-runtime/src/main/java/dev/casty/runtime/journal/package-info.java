@@ -1,6 +1,6 @@
 /**
- * The journal in files: segments of checked records, one thread that writes for all, and the removal of what is superseded.
- * How a crash and damage are told apart is in {@link dev.casty.runtime.journal.SegmentScan}.
+ * The file journal: an append-only log of checksummed records, with group commit and compaction. This package has the
+ * write path and recovery, and the interfaces through which tools read and copy the states of any journal.
  */
 @NullMarked
 package dev.casty.runtime.journal;

@@ -11,9 +11,9 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Makes of what the fields of a durable actor hold the form that databases keep. */
+/** Converts the serialized fields of a durable actor to the JSON that a database stores for SQL queries. */
 public final class JsonState {
-    /** As many bytes of a field are worth to be encoded: JSON is longer as a rule. */
+    /** A field larger than this isn't worth serializing, because its JSON is usually longer still. */
     public static final int MAX_FIELD_BYTES = QueryableState.MAX_CHARS;
 
     private static final String BEHAVIORS = "@behaviors";
@@ -23,19 +23,19 @@ public final class JsonState {
 
     private JsonState(StateType<?> type) {
         this.type = type;
-        fields = Objects.requireNonNull(type.queryable(), "what the class asks for");
+        fields = Objects.requireNonNull(type.queryable(), "the class must be queryable");
     }
 
-    /** Where the values of fields are found. */
+    /** Supplies the serialized values of the fields. */
     public interface Values {
-        /** The value of a field as it was written; nothing if it was not, and null if it is too large. */
+        /** Returns a field's serialized value; empty if it was never written, and null if it is too large. */
         byte @Nullable [] of(int field);
     }
 
     /**
-     * The state of an actor whose class asks for it.
+     * Converts the state of an actor whose class is queryable.
      *
-     * @param behaviors the stack of behaviours as it was written, the lowest first
+     * @param behaviors the serialized behavior stack, from bottom to top
      */
     public static QueryableState of(StateType<?> type, Values values, byte[] behaviors) {
         return new JsonState(type).read(values, behaviors);
@@ -46,7 +46,7 @@ public final class JsonState {
         try {
             behavior = topmost(behaviors);
             return new QueryableState(type.name(), behavior, json(values, behavior == null ? null : behaviors));
-        } catch (RuntimeException e) { // bytes that only a codec of the user's understands
+        } catch (RuntimeException e) { // only a custom codec can read these bytes
             return new QueryableState(type.name(), behavior, null);
         }
     }
@@ -69,7 +69,7 @@ public final class JsonState {
         if (type.numberOf(StateType.CUSTOM) >= 0) {
             return write(values.of(0), Signatures.form(type.signature(0)), out) ? out.toString() : null;
         }
-        out.bracket('{');
+        out.literal("{");
         for (int field = 0; field < type.size(); field++) {
             var name = type.key(field).name();
             var value = fields.has(name) ? values.of(field) : new byte[0];
@@ -81,7 +81,7 @@ public final class JsonState {
             out.next(BEHAVIORS);
             write(behaviors, new Form.Elements(Signatures.form(type.behaviorSignature()), false), out);
         }
-        out.bracket('}');
+        out.literal("}");
         return out.isFull() ? null : out.toString();
     }
 
@@ -90,11 +90,11 @@ public final class JsonState {
         return write(value, Signatures.form(signature), out);
     }
 
-    /** Whether there was room for it. */
+    /** Writes a value, and returns whether it fit within the size limit. */
     private boolean write(byte @Nullable [] value, Form form, JsonText out) {
         if (value != null) {
             Set<String> hidden = fields.hidden();
-            new JsonWriter(new Unpacker(Unpooled.wrappedBuffer(value)), hidden, out).write(form);
+            new JsonWriter(new Unpacker(Unpooled.wrappedBuffer(value)), hidden, out).read(form);
         }
         return value != null && !out.isFull();
     }

@@ -3,8 +3,8 @@ package dev.casty.runtime.json;
 import java.util.HexFormat;
 
 /**
- * A JSON text that grows, up to a number of characters. What databases refuse in strings, the character U+0000 and halves of surrogate pairs, becomes the
- * replacement character U+FFFD.
+ * Builds a JSON string of limited length. U+0000 and unpaired surrogates, which databases reject, are replaced with
+ * U+FFFD.
  */
 final class JsonText {
     private static final char REPLACEMENT = '\uFFFD';
@@ -17,27 +17,22 @@ final class JsonText {
         this.max = max;
     }
 
-    /** Whether there was no room for something. Then the text is none. */
+    /** Returns whether the limit was exceeded, in which case the text is invalid. */
     boolean isFull() {
         return full;
     }
 
-    /** An empty one that may grow as much. */
+    /** Returns an empty builder with the same limit. */
     JsonText another() {
         return new JsonText(max);
     }
 
-    /** Without that text this one is none either. */
+    /** Marks this text as too long if {@code part} is. */
     void require(JsonText part) {
         full |= part.full;
     }
 
-    /** Begins an object or an array, or ends it. */
-    void bracket(char bracket) {
-        literal(String.valueOf(bracket));
-    }
-
-    /** Begins the next value of an array. */
+    /** Starts the next element of an array. */
     void next() {
         char last = text.charAt(text.length() - 1);
         if (last != '{' && last != '[') {
@@ -45,30 +40,21 @@ final class JsonText {
         }
     }
 
-    /** Begins the next value of an object. */
+    /** Starts the next member of an object. */
     void next(String key) {
         next();
         string(key);
         text.append(':');
     }
 
-    /** A number, {@code true}, {@code false} or {@code null}. */
+    /** Appends a bracket, a number, {@code true}, {@code false} or {@code null}. */
     void literal(String value) {
         if (hasRoom(value.length())) {
             text.append(value);
         }
     }
 
-    /** A number, or a string if JSON has no such number. */
-    void number(double value, String digits) {
-        if (Double.isFinite(value)) {
-            literal(digits);
-        } else {
-            string(digits);
-        }
-    }
-
-    /** Bytes as PostgreSQL reads and writes them. */
+    /** Appends bytes in PostgreSQL's hex format. */
     void binary(byte[] value) {
         if (hasRoom(2L * value.length)) {
             text.append("\"\\\\x");

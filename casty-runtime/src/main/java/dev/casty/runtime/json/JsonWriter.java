@@ -3,59 +3,77 @@ package dev.casty.runtime.json;
 import dev.casty.codec.Unpacker;
 import dev.casty.codec.ValueType;
 import dev.casty.runtime.signature.Form;
-import dev.casty.runtime.signature.Form.Elements;
-import dev.casty.runtime.signature.Form.Parts;
 import dev.casty.runtime.signature.JdkValues;
+import dev.casty.runtime.signature.ValueWalker;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes as JSON what a codec has written. A record and a map are objects, a value of a sealed type is an object with its name as the only key, an empty optional is
- * null, and what JSON does not know is the text that {@code toString()} gives. For one value.
+ * Converts one serialized value to JSON. Records and maps become objects, a value of a sealed type becomes an object
+ * with the type's name as its only key, and an empty optional becomes null. JDK values that JSON lacks become the
+ * result of their {@code toString()}.
  */
-final class JsonWriter {
-    /** Decimal places that a number in PostgreSQL's JSONB may have. */
+final class JsonWriter extends ValueWalker<@Nullable Void> {
+    /** The most decimal places that PostgreSQL's JSONB accepts. */
     private static final int MAX_SCALE = 16_383;
 
-    private final Unpacker in;
     private final Set<String> hidden;
     private final JsonText out;
 
-    /**
-     * Writes one value.
-     *
-     * @param hidden the names whose values are left out
-     */
+    /** Creates a writer that omits the members named in {@code hidden}. */
     JsonWriter(Unpacker in, Set<String> hidden, JsonText out) {
-        this.in = in;
+        super(in, Integer.MAX_VALUE);
         this.hidden = hidden;
         this.out = out;
     }
 
-    /** Writes the next value, of which a signature says this. */
-    void write(Form form) {
-        switch (form) {
-            case Form.Value value when value.letter() == 'R' -> ref();
-            case Form.Value value when JdkValues.isOne(value.letter()) -> jdkValue(value.letter());
-            case Elements elements when in.nextType() == ValueType.ARRAY -> elements(elements);
-            case Form.Entries entries when in.nextType() == ValueType.MAP -> entries(entries);
-            case Parts parts when in.nextType() == ValueType.MAP -> parts(parts);
-            default -> any();
-        }
+    @Override
+    protected @Nullable Void literal(String text) {
+        out.literal(text);
+        return null;
     }
 
-    private void ref() {
+    @Override
+    protected @Nullable Void string(String value) {
+        out.string(value);
+        return null;
+    }
+
+    @Override
+    protected @Nullable Void binary(byte[] value) {
+        out.binary(value);
+        return null;
+    }
+
+    @Override
+    protected @Nullable Void extension(int bytes) {
+        return literal("null");
+    }
+
+    /** JSON has no NaN or infinity, so those become strings. */
+    @Override
+    protected @Nullable Void floatingPoint(Number value) {
+        return Double.isFinite(value.doubleValue()) ? literal(value.toString()) : string(value.toString());
+    }
+
+    @Override
+    protected @Nullable Void jdkValue(Object value) {
+        boolean isNumber =
+                value instanceof BigInteger || value instanceof BigDecimal decimal && decimal.scale() <= MAX_SCALE;
+        return isNumber ? literal(value.toString()) : string(value.toString());
+    }
+
+    @Override
+    protected @Nullable Void ref() {
         var path = path();
-        if (path == null) {
-            out.literal("null");
-        } else {
-            out.string(path);
-        }
+        return path == null ? literal("null") : string(path);
     }
 
-    /** That of an actor, which is the last text in its address; null of one who has asked, or of nobody. */
+    /** Reads an address and returns its last string, the actor's path. An asker and a null ref have none. */
     private @Nullable String path() {
         if (in.nextType() == ValueType.STRING) {
             return in.unpackString();
@@ -75,96 +93,47 @@ final class JsonWriter {
         return path;
     }
 
-    private void jdkValue(char letter) {
-        if (in.tryNil()) {
-            out.literal("null");
-            return;
-        }
-        var value = JdkValues.read(letter, in);
-        if (value instanceof BigInteger || value instanceof BigDecimal decimal && decimal.scale() <= MAX_SCALE) {
-            out.literal(value.toString());
-        } else {
-            out.string(value.toString());
-        }
-    }
-
-    private void any() {
-        switch (in.nextType()) {
-            case BOOLEAN -> out.literal(String.valueOf(in.unpackBoolean()));
-            case INTEGER -> out.literal(String.valueOf(in.unpackLong()));
-            case FLOAT -> {
-                float value = in.unpackFloat();
-                out.number(value, String.valueOf(value));
-            }
-            case DOUBLE -> {
-                double value = in.unpackDouble();
-                out.number(value, String.valueOf(value));
-            }
-            case STRING -> out.string(in.unpackString());
-            case BINARY -> out.binary(in.unpackBinary());
-            case ARRAY -> elements(new Elements(Form.UNKNOWN, false));
-            case MAP -> entries(new Form.Entries(Form.UNKNOWN, Form.UNKNOWN));
-            case NIL, EXTENSION -> {
-                in.skip();
-                out.literal("null");
-            }
-        }
-    }
-
-    private void elements(Elements form) {
-        int left = in.unpackArrayHeader();
-        in.enter();
+    @Override
+    protected @Nullable Void array(Form.Elements form, Cursor cursor) {
         if (form.isOptional()) {
-            if (left == 0) {
-                out.literal("null");
+            while (cursor.next()) {
+                read(form.element());
             }
-            for (; left > 0; left--) {
-                write(form.element());
+            return cursor.size() == 0 ? literal("null") : null;
+        }
+        literal("[");
+        while (!out.isFull() && cursor.next()) {
+            out.next();
+            read(form.element());
+        }
+        return literal("]");
+    }
+
+    @Override
+    protected @Nullable Void map(Form.Entries form, Cursor cursor) {
+        return object(cursor, () -> key(form.key()), key -> form.value());
+    }
+
+    @Override
+    protected @Nullable Void parts(Form.Parts form, Cursor cursor) {
+        return object(cursor, in::unpackKey, name -> form.byName().getOrDefault(name, Form.UNKNOWN));
+    }
+
+    private @Nullable Void object(Cursor cursor, Supplier<String> keys, Function<String, Form> valueForms) {
+        literal("{");
+        while (!out.isFull() && cursor.next()) {
+            var key = keys.get();
+            if (hidden.contains(key)) {
+                in.skip();
+            } else {
+                out.next(key);
+                read(valueForms.apply(key));
             }
-        } else {
-            out.bracket('[');
-            for (; left > 0 && !out.isFull(); left--) {
-                out.next();
-                write(form.element());
-            }
-            out.bracket(']');
         }
-        in.leave();
+        return literal("}");
     }
 
-    private void entries(Form.Entries form) {
-        int left = in.unpackMapHeader();
-        in.enter();
-        out.bracket('{');
-        for (; left > 0 && !out.isFull(); left--) {
-            entry(key(form.key()), form.value());
-        }
-        out.bracket('}');
-        in.leave();
-    }
-
-    private void parts(Parts parts) {
-        int left = in.unpackMapHeader();
-        in.enter();
-        out.bracket('{');
-        for (; left > 0 && !out.isFull(); left--) {
-            var name = in.unpackKey();
-            entry(name, parts.byName().getOrDefault(name, Form.UNKNOWN));
-        }
-        out.bracket('}');
-        in.leave();
-    }
-
-    private void entry(String key, Form value) {
-        if (hidden.contains(key)) {
-            in.skip();
-        } else {
-            out.next(key);
-            write(value);
-        }
-    }
-
-    /** Keys are texts in JSON: others have the text that they would be as a value. */
+    /** Reads a map key. JSON keys must be strings, so any other key becomes the text that it has as a value. */
     private String key(Form form) {
         if (in.tryNil()) {
             return "null";
@@ -176,7 +145,7 @@ final class JsonWriter {
             return String.valueOf(path());
         }
         var text = out.another();
-        new JsonWriter(in, hidden, text).write(form);
+        new JsonWriter(in, hidden, text).read(form);
         out.require(text);
         return text.toString();
     }

@@ -1,4 +1,7 @@
-/** Writes states as JSON, for databases: out of the bytes of codecs, and without the classes that have written them. */
+/**
+ * Converts serialized actor states to JSON, so that they can be queried with SQL. It works from the bytes and their
+ * signatures, without the actors' classes.
+ */
 @NullMarked
 package dev.casty.runtime.json;
 

@@ -39,7 +39,7 @@ class CellChainsTest {
     }
 
     @Test
-    void eachChainHasWhatWasWrittenLast() {
+    void eachChainHoldsTheBytesLastWritten() {
         Seeds.once(seed -> {
             for (int i = 0; i < CHAINS; i++) {
                 chains.add();
@@ -57,7 +57,7 @@ class CellChainsTest {
     }
 
     @Test
-    void whatOneChainNoLongerNeedsAnotherOneTakes() {
+    void blocksFreedByOneChainAreReusedByAnother() {
         chains.add();
         chains.add();
         long empty = chains.bytes();

@@ -6,12 +6,12 @@ import dev.casty.journal.Entry.Kind;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** When segments are emptied, and when that would gain nothing. */
+/** Tests when compaction runs, and that it stops when it would reclaim nothing. */
 class CompactionTest {
     private static final int SEGMENT = 4096;
 
     @Test
-    void itEndsAlsoWhereEachSegmentHasRoomForOneEntryAndAlmostForTwo() throws IOException {
+    void compactionStopsWhenEachSegmentAlmostFitsTwoEntries() throws IOException {
         for (int bytes = 1900; bytes < 2050; bytes += 5) {
             var storage = new CrashingStorage().stopAt(20_000);
             try (var log = new StepwiseLog(storage, SEGMENT)) {
@@ -28,7 +28,7 @@ class CompactionTest {
     }
 
     @Test
-    void aSegmentOfWhichNothingIsNeededIsDeletedUnread() throws IOException {
+    void aSegmentWithoutLiveRecordsIsDeletedUnread() throws IOException {
         var disk = new CrashingStorage();
         try (var log = new StepwiseLog(disk, SEGMENT)) {
             int reads = disk.reads();

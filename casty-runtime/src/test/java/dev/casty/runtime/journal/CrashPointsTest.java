@@ -17,18 +17,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * A small workload, stopped at each of its operations on files, with all that may then be on the disk. Batches, segments that
- * begin, are emptied and deleted, a spare segment, a journal that is closed and opened again: all are in it.
+ * Crashes a small workload at each of its file operations, and checks every disk state that could result. The workload
+ * covers batches, segment rolls, compaction, the spare segment, and closing and reopening.
  */
 class CrashPointsTest {
     private static final int SEGMENT = 512;
 
     @ParameterizedTest
     @CsvSource({
-        "60, 72", // several entries in a record
-        "400, 24", // several records, and segments, in an entry
+        "60, 72", // small entries
+        "400, 24", // entries that span several records and segments
     })
-    void whateverACrashLeavesIsAPrefixWithAllThatWasAcknowledged(int longest, int entries) {
+    void everyCrashLeavesAPrefixThatIncludesAllAcknowledgedEntries(int longest, int entries) {
         long found = 0;
         int step = 1;
         boolean stopped = true;
@@ -42,7 +42,7 @@ class CrashPointsTest {
         System.out.println("crashes at " + step + " points, which left " + found + " different disks");
     }
 
-    /** Whether the machine stops before the end. */
+    /** Returns whether the machine crashed before the workload ended. */
     private static boolean isStopped(Workload workload, CrashingStorage storage, int entries) {
         try {
             run(workload, storage, entries * 5 / 6);
@@ -68,7 +68,7 @@ class CrashPointsTest {
         }
     }
 
-    /** How many different disks there may be. */
+    /** Checks each possible disk state, and returns how many distinct ones there are. */
     private static int check(Workload workload, CrashingStorage storage, int step) {
         var seen = new HashSet<Map<String, ByteBuffer>>();
         storage.afterAnyCrash().forEach(found -> {
@@ -81,10 +81,10 @@ class CrashPointsTest {
         return seen.size();
     }
 
-    /** It can be read, and written, and read again. */
+    /** Checks that the journal can be read, written and read again. */
     private static void check(Workload workload, CrashingStorage found, String what, int number) {
         var key = "/" + number % 3;
-        // Where an entry was begun, one that is longer or shorter takes its place.
+        // An incomplete entry is replaced by a longer or a shorter one.
         var next = new byte[number % 2 == 0 ? 10 : 300];
         Arrays.fill(next, (byte) 7);
         try {
@@ -105,7 +105,7 @@ class CrashPointsTest {
         }
     }
 
-    /** Without the last entry, which is not of the workload. */
+    /** Removes the last entry, which is not part of the workload. */
     private static Stored before(Stored stored, boolean isNext) {
         int entries = stored.entries().size();
         return isNext ? new Stored(stored.sequence() - 1, stored.entries().subList(0, entries - 1)) : stored;

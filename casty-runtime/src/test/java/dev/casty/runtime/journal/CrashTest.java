@@ -19,11 +19,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 
-/** Machines that stop by chance, disks that fail, and what is left open then. */
+/** Tests recovery after random crashes and disk failures, and that failures leave no file open. */
 class CrashTest {
     private static final int SEGMENT = 4096;
 
-    /** Enough entries for several segments and their removal; some actors write once. */
+    /** Writes enough for several segments and their compaction. Some actors write only once. */
     private static void run(Workload workload, OpenJournal journal) {
         for (int i = 0; i < 120; i++) {
             workload.append(journal, i % 3 == 0 ? "/once-" + i : "/" + i % 3);
@@ -42,7 +42,7 @@ class CrashTest {
     }
 
     @Test
-    void whereverTheMachineStopsAllThatWasAcknowledgedIsThere() {
+    void acknowledgedEntriesSurviveACrashAtAnyStep() {
         int last = stepsOf(Integer.MAX_VALUE);
         int seeds = Depth.of(1, 2, 80);
         assertThat(last).isGreaterThan(100);
@@ -67,7 +67,7 @@ class CrashTest {
         try (var journal = FileLog.open(storage, SEGMENT)) {
             run(workload, journal);
         } catch (JournalException stopped) {
-            // while it was opened
+            // crashed during recovery
         }
         var random = new SplittableRandom(seed * 1_000_003L + step);
         check(workload, storage.afterCrash(random), "step " + step + ", seed " + seed);
@@ -75,7 +75,7 @@ class CrashTest {
     }
 
     @Test
-    void whatANewProcessHasReadAfterAKillSurvivesThatTheMachineStops() {
+    void entriesRecoveredAfterAKillSurviveAPowerFailure() {
         int last = stepsOf(Integer.MAX_VALUE);
         Seeds.forEach(4, seed -> {
             for (int step = 2; step <= last; step += Depth.stride()) {
@@ -91,11 +91,11 @@ class CrashTest {
         try (var journal = FileLog.open(storage, SEGMENT)) {
             run(workload, journal);
         } catch (JournalException stopped) {
-            // while it was opened
+            // crashed during recovery
         }
         var killed = storage.afterKill();
         try (var journal = FileLog.open(killed, SEGMENT)) {
-            // An actor that has read its state answers from it at once.
+            // An actor may reply from its recovered state immediately.
             workload.acknowledge(journal::read);
             var random = new SplittableRandom(seed * 1_000_003L + step);
             check(workload, killed.afterCrash(random), what + ", and the machine stops when the next one has read");
@@ -106,7 +106,7 @@ class CrashTest {
     }
 
     @Test
-    void aSecondCrashWhileItRecoversLosesNothingEither() {
+    void aSecondCrashDuringRecoveryLosesNothing() {
         int last = stepsOf(Integer.MAX_VALUE);
         Seeds.forEach(Depth.scaled(200), seed -> {
             var random = new SplittableRandom(seed);
@@ -125,7 +125,7 @@ class CrashTest {
     }
 
     @Test
-    void aMachineThatStopsWhileWhatAKilledProcessLeftIsOpenedLosesNothing() {
+    void aPowerFailureDuringRecoveryFromAKillLosesNothing() {
         int last = stepsOf(Integer.MAX_VALUE);
         for (int step = 2; step <= last; step += Depth.stride()) {
             var workload = new Workload();
@@ -133,7 +133,7 @@ class CrashTest {
             try (var journal = FileLog.open(storage, SEGMENT)) {
                 run(workload, journal);
             } catch (JournalException stopped) {
-                // while it was opened
+                // crashed during recovery
             }
             stopWhileOpened(workload, storage, "killed at step " + step);
         }
@@ -149,7 +149,7 @@ class CrashTest {
             } catch (JournalException e) {
                 assertThat(e).hasMessageContaining("the machine has stopped");
             }
-            // The worst chance: nothing is there that was not synced.
+            // The worst case: all unsynced writes are lost.
             check(workload, killed.afterCrash(() -> 0), what + ", stopped at step " + step);
         }
     }
@@ -163,7 +163,7 @@ class CrashTest {
     }
 
     @Test
-    void aTornEndIsOverwritten() {
+    void aTornTailIsZeroed() {
         var storage = new CrashingStorage();
         var journal = FileLog.open(storage, SEGMENT);
         append(journal, 1).join();
@@ -204,8 +204,8 @@ class CrashTest {
     }
 
     @Test
-    void howeverOftenItIsClosedThereIsRoomToEndTheSegment() {
-        // The last record of some of them ends just before the segment does.
+    void repeatedClosingLeavesSpaceForTheSeal() {
+        // In some iterations, the last record ends just before the end of the segment.
         for (int left = 0; left < SEGMENT / 3; left += Depth.stride()) {
             var storage = new CrashingStorage();
             long sequence = 0;
@@ -222,12 +222,12 @@ class CrashTest {
     }
 
     @Test
-    void aFailedSyncIsNotTriedAgain() throws IOException {
+    void aFailedSyncIsNotRetried() throws IOException {
         var storage = new CrashingStorage();
         try (var log = new StepwiseLog(storage, SEGMENT)) {
             var first = appendTo(log::append, 1, 1000);
             log.flush();
-            log.idle(); // so that the next sync is that of the next entry
+            log.idle(); // so that the next sync belongs to the next entry
             storage.failOnce("force");
             var second = appendTo(log::append, 2, 1000);
             log.flush();
@@ -237,17 +237,17 @@ class CrashTest {
                     .hasCauseInstanceOf(JournalException.class)
                     .hasMessageContaining("simulated failure of force");
             assertThatThrownBy(() -> appendTo(log::append, 2, 1000).join())
-                    .hasMessageContaining("acknowledges nothing more");
+                    .hasMessageContaining("rejects all further writes");
         }
     }
 
     @Test
-    void whatAFailedSyncHasForgottenIsWrittenAgainWhenTheJournalIsOpened() throws IOException {
+    void writesDroppedByAFailedSyncAreRewrittenDuringRecovery() throws IOException {
         var storage = new CrashingStorage();
         try (var log = new StepwiseLog(storage, SEGMENT)) {
             appendTo(log::append, 1, 1000);
             log.flush();
-            log.idle(); // so that the next sync is that of the next entry
+            log.idle(); // so that the next sync belongs to the next entry
             storage.failOnce("force");
             appendTo(log::append, 2, 100);
             log.flush();
@@ -265,7 +265,7 @@ class CrashTest {
     }
 
     @Test
-    void aSegmentThatCantBeMadeIsTriedAgain() {
+    void aFailureToCreateASegmentIsRetried() {
         var storage = new CrashingStorage();
         try (var journal = FileLog.open(storage, SEGMENT)) {
             append(journal, 1).join();
@@ -275,8 +275,8 @@ class CrashTest {
             assertThatThrownBy(() -> append(journal, 4).join())
                     .isInstanceOf(CompletionException.class)
                     .hasCauseInstanceOf(JournalFullException.class)
-                    .hasMessageContaining("can't be made: simulated failure of open");
-            assertThatThrownBy(() -> append(journal, 5).join()).hasMessageContaining("comes where 4 is expected");
+                    .hasMessageContaining("can't be created: simulated failure of open");
+            assertThatThrownBy(() -> append(journal, 5).join()).hasMessageContaining("is out of sequence, expected 4");
             assertThat(journal.read("/a").sequence()).isEqualTo(3);
             storage.fail(null);
             append(journal, 4).join();
@@ -287,20 +287,20 @@ class CrashTest {
     }
 
     @Test
-    void aNewSegmentThatCantBeMadeSafeIsNotTriedAgain() {
+    void aFailureToSyncANewSegmentIsNotRetried() {
         for (var operation : List.of("force", "rename")) {
             var storage = new CrashingStorage();
             try (var journal = FileLog.open(storage, SEGMENT)) {
                 storage.failOnce(operation);
                 assertThatThrownBy(() -> append(journal, 1).join())
                         .hasMessageContaining("simulated failure of " + operation);
-                assertThatThrownBy(() -> append(journal, 1).join()).hasMessageContaining("acknowledges nothing more");
+                assertThatThrownBy(() -> append(journal, 1).join()).hasMessageContaining("rejects all further writes");
             }
         }
     }
 
     @Test
-    void aJournalThatCantBeOpenedLeavesNothingOpen() {
+    void aDamagedJournalLeavesNoFileOpen() {
         var damaged = CrashingStorage.of(closed(new Workload()).contents());
         var name =
                 damaged.list().stream().filter(Segment::isSegment).findFirst().orElseThrow();
@@ -316,7 +316,7 @@ class CrashTest {
     }
 
     @Test
-    void whateverFailsWhileItIsOpenedNothingStaysOpen() {
+    void aFailureAtAnyStepOfRecoveryLeavesNoFileOpen() {
         var contents = closed(new Workload()).contents();
         int step = 1;
         for (boolean failed = true; failed; step++) {

@@ -19,19 +19,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Files in memory, on a machine that stops at any moment: what was not synced may be there, in part, in any order, or not.
- * Every operation counts as a step; {@link #afterCrash} makes the disk that the next machine finds. Any thread: a journal may
- * be at work on its next segment while a test looks.
+ * In-memory storage that simulates a crash at any step, after which unsynced writes may be complete, partial, reordered
+ * or lost. Every operation is one step, and {@link #afterCrash} creates the disk that a restart finds. Thread-safe,
+ * because the journal may be preallocating a segment while a test inspects the storage.
  */
 final class CrashingStorage implements Storage {
-    /** Bytes, and the writes since the last sync that may or may not have reached them. */
+    /** A file's bytes, and the unsynced writes that may or may not have reached the disk. */
     private static final class Disk {
         private byte[] safe = new byte[0];
         private byte[] seen = new byte[0];
         private final List<Write> pending = new ArrayList<>();
-        /** Those of them that had ended before the machine stopped. */
+        /** The pending writes that completed before the crash. */
         private final List<Write> ended = new ArrayList<>();
-        /** Whether a sync has failed: then what is seen is not what the next one makes safe. */
+        /** Whether a sync has failed, so that the next one no longer persists everything visible. */
         private boolean forgotten;
 
         void force() {
@@ -44,7 +44,7 @@ final class CrashingStorage implements Storage {
             ended.clear();
         }
 
-        /** What was not synced is still seen, and no later sync writes it. */
+        /** Keeps the unsynced writes visible, but excludes them from all later syncs. */
         void forget() {
             forgotten = true;
             pending.clear();
@@ -61,7 +61,7 @@ final class CrashingStorage implements Storage {
             return copy;
         }
 
-        /** With all writes, also the one at which the machine stopped. */
+        /** Applies all writes, including the one during which the machine crashed. */
         byte[] seenAfterCrash() {
             var bytes = safe;
             for (var write : pending) {
@@ -74,9 +74,9 @@ final class CrashingStorage implements Storage {
     private record Write(long position, byte[] bytes) {}
 
     private final Map<String, Disk> names = new TreeMap<>();
-    /** Which names there were when they were synced last, and after each change since. */
+    /** The directory at the last sync, and after each change since. */
     private final List<Map<String, Disk>> namesSinceSync = new ArrayList<>(List.of(Map.of()));
-    /** How many of the last of them were about to be when the machine stopped. */
+    /** The number of trailing directory changes that were in progress at the crash. */
     private int uncertainNames;
 
     private int steps;
@@ -90,30 +90,33 @@ final class CrashingStorage implements Storage {
     private int reads;
     private long unreadable = -1;
 
-    /** The machine stops at this step: it and all that follow fail. */
+    /** Crashes the machine at this step, so that it and all later steps fail. */
     synchronized CrashingStorage stopAt(int step) {
         stopAt = step;
         return this;
     }
 
-    /** From now on this operation fails: {@code read}, {@code write}, {@code force}, {@code rename}, or {@code open} of a new file; null for none. */
+    /**
+     * Makes an operation fail from now on: {@code read}, {@code write}, {@code force}, {@code rename}, or {@code open}
+     * of a new file. Null ends the failure.
+     */
     synchronized void fail(@Nullable String operation) {
         failing = operation;
         failsOnce = false;
     }
 
-    /** The next time this operation fails, and never again: as a sync does that reports an error once, and forgets what it has not written. */
+    /** Makes an operation fail once, like a sync that reports an error and then drops the unwritten data. */
     synchronized void failOnce(String operation) {
         failing = operation;
         failsOnce = true;
     }
 
-    /** From now on the byte at this offset of each file can't be read. */
+    /** Makes the byte at this offset of every file unreadable. */
     synchronized void unreadableAt(long offset) {
         unreadable = offset;
     }
 
-    /** How often a file was read. */
+    /** Returns the number of reads so far. */
     synchronized int reads() {
         return reads;
     }
@@ -126,19 +129,19 @@ final class CrashingStorage implements Storage {
         return steps >= stopAt;
     }
 
-    /** The disk has room for so many bytes; what is written beyond is refused. */
+    /** Limits the disk to this many bytes. */
     synchronized CrashingStorage capacity(long bytes) {
         capacity = bytes;
         return this;
     }
 
-    /** To write over what is safe needs room, too, while {@link #capacity} is zero; of what finds none, half is written. */
+    /** Makes overwrites fail too while {@link #capacity} is zero, after writing half of their bytes. */
     synchronized CrashingStorage copyOnWrite() {
         copyOnWrite = true;
         return this;
     }
 
-    /** How many files are open; the lock is one. */
+    /** Returns the number of open files, counting the lock. */
     synchronized int openFiles() {
         return openFiles + (locked ? 1 : 0);
     }
@@ -153,7 +156,7 @@ final class CrashingStorage implements Storage {
         }
     }
 
-    /** The disk that is found after a crash: chance decides what of the unsynced is there. */
+    /** Returns the disk after a crash, with a random selection of the unsynced writes. */
     synchronized CrashingStorage afterCrash(RandomGenerator random) {
         var found = new CrashingStorage();
         var kept = namesSinceSync.get(random.nextInt(namesSinceSync.size()));
@@ -162,8 +165,8 @@ final class CrashingStorage implements Storage {
     }
 
     /**
-     * All disks that may be found after a crash, but for these bounds: one file at a time is torn, while of each other one all
-     * or nothing is there of what was not synced; and of older writes all up to one are there.
+     * Returns all possible disks after a crash, within two bounds: only one file is torn while the others have all or
+     * none of their unsynced writes, and earlier writes survive only as a prefix.
      */
     Stream<CrashingStorage> afterAnyCrash() {
         return namesSinceSync.stream()
@@ -177,7 +180,7 @@ final class CrashingStorage implements Storage {
                                 }))));
     }
 
-    /** The last write of a file torn at any byte, at its end or at its beginning, with the writes before it or without them. */
+    /** Tears a file's last write at every byte, keeping its head or its tail, with and without the earlier writes. */
     private static Stream<byte[]> outcomes(Disk disk) {
         if (disk.pending.isEmpty()) {
             return Stream.of(disk.safe);
@@ -201,7 +204,7 @@ final class CrashingStorage implements Storage {
                 : Stream.of(0, 1, 2, count / 2, count - 2, count - 1).map(states::get);
     }
 
-    /** The disk as a killed process leaves it: everything that was written is there, and what was not synced may still be lost. */
+    /** Returns the disk after the process is killed. All writes are visible, but unsynced ones may still be lost. */
     synchronized CrashingStorage afterKill() {
         var found = new CrashingStorage();
         var copies = new IdentityHashMap<Disk, Disk>();
@@ -255,14 +258,14 @@ final class CrashingStorage implements Storage {
         namesSinceSync.add(new TreeMap<>(names));
     }
 
-    /** The bytes of each file, to be changed. */
+    /** Returns the mutable bytes of each file. */
     synchronized Map<String, byte[]> contents() {
         var contents = new HashMap<String, byte[]>();
         names.forEach((name, disk) -> contents.put(name, disk.seen));
         return contents;
     }
 
-    /** A disk with these files. */
+    /** Creates a disk with these files. */
     static CrashingStorage of(Map<String, byte[]> contents) {
         var storage = new CrashingStorage();
         contents.forEach((name, bytes) -> storage.put(name, bytes.clone()));
@@ -298,7 +301,7 @@ final class CrashingStorage implements Storage {
         changeNames("delete", before);
     }
 
-    /** If the machine stops at this very step the change may have been made; if the operation fails it was not. */
+    /** A crash at this step may or may not apply the change, whereas a simulated failure never does. */
     private void changeNames(String operation, Map<String, Disk> before) throws IOException {
         noteNames();
         try {

@@ -15,10 +15,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * Disks that lose or change what was written. A journal reads what it had, or refuses to open, naming file and offset: never
- * another state, never another exception.
- */
+/** Corrupts a journal's files. It must either recover its exact state or refuse to open, naming the file and offset. */
 class DamageTest {
     private static final int SEGMENT = 1024;
     private static final String REFUSAL = "disk/\\d{19}\\.segment is damaged at offset \\d+: .*";
@@ -39,7 +36,7 @@ class DamageTest {
             }
         }
         log.idle();
-        // Whatever compaction did: the last batches are entries, each the only witness of the one before.
+        // Regardless of compaction, end with batches of entries, each the only proof that the previous one was synced.
         for (int i = 0; i < 4; i++) {
             workload.append(log::append, "/last");
             log.flush();
@@ -54,7 +51,7 @@ class DamageTest {
         return closed.keySet().stream().filter(Segment::isSegment).sorted().toList();
     }
 
-    /** Opens it: all is there, or it is refused, and then nothing on the disk is changed. Says whether it was refused. */
+    /** Checks that the journal either recovers fully or is refused with the disk unchanged. Returns which. */
     private boolean isRefused(Map<String, byte[]> contents, String what) {
         var storage = CrashingStorage.of(contents);
         try (var log = new StepwiseLog(storage, SEGMENT)) {
@@ -78,7 +75,7 @@ class DamageTest {
         return isRefused(changed, name + " " + what);
     }
 
-    /** In a quick build those of some bytes. */
+    /** A quick build covers only some of the bytes. */
     private void flipEveryBit(Map<String, byte[]> contents) {
         contents.forEach((name, original) -> {
             for (int at = 0; at < original.length; at += Depth.stride()) {
@@ -98,8 +95,7 @@ class DamageTest {
     @Test
     void everyFlippedBitOfAClosedJournalIsHarmlessOrRefused() {
         flipEveryBit(closed);
-        // All that holds something is noticed; what is harmless is the mark, the spare segment, and bytes behind the
-        // end.
+        // Only flips in the sync mark, the spare segment and the unused tail are harmless.
         int segmentBits = flippedInSegments();
         assertThat(refused).isBetween(segmentBits / 2, segmentBits);
     }
@@ -111,7 +107,7 @@ class DamageTest {
     }
 
     @Test
-    void withoutTheMarkTooWhereTheJournalWasClosed() {
+    void aClosedJournalDetectsFlippedBitsWithoutTheSyncMark() {
         closed.remove(SyncedMark.NAME);
         flipEveryBit(closed);
         assertThat(refused).isGreaterThan(flippedInSegments() / 2);
@@ -158,7 +154,7 @@ class DamageTest {
     }
 
     @Test
-    void afterAKillOnlyWhatIsBehindTheMarkIsCut() {
+    void afterAKillOnlyBytesAfterTheSyncMarkAreDiscarded() {
         var last = segments().getLast();
         int safe = new java.math.BigInteger(Arrays.copyOfRange(killed.get(SyncedMark.NAME), 8, 12)).intValue();
         for (int at = 0; at < SEGMENT; at++) {
@@ -177,14 +173,14 @@ class DamageTest {
     }
 
     @Test
-    void aMissingSegmentIsNoticed() {
+    void aMissingSegmentIsDetected() {
         for (var name : segments()) {
             refuses(contents -> contents.remove(name));
         }
     }
 
     @Test
-    void aSegmentUnderAnotherNameIsNoticed() {
+    void aRenamedSegmentIsDetected() {
         var names = segments();
         for (var name : names) {
             refuses(contents -> contents.put("old-" + name, contents.remove(name)));
@@ -195,7 +191,7 @@ class DamageTest {
     }
 
     @Test
-    void segmentsInEachOthersPlaceAreNoticed() {
+    void swappedSegmentsAreDetected() {
         var names = segments();
         for (int i = 0; i < names.size(); i++) {
             for (int j = 0; j < names.size(); j++) {
@@ -210,10 +206,10 @@ class DamageTest {
     }
 
     @Test
-    void anOlderSegmentInPlaceOfTheLastIsNoticed() throws IOException {
+    void anOlderCopyOfTheLastSegmentIsDetected() throws IOException {
         var last = segments().getLast();
         var older = closed.get(last).clone();
-        // Without its last record: as a copy of the file that was made a little earlier.
+        // Remove the last record, as in a slightly older copy of the file.
         int end = SEGMENT;
         while (older[end - 1] == 0) {
             end--;
@@ -224,7 +220,7 @@ class DamageTest {
     }
 
     @Test
-    void aSegmentThatSaysItIsDroppedItselfIsRefusedAndStays() {
+    void aSegmentThatDropsItselfIsRefusedAndKept() {
         for (long dropped : new long[] {0, 1, 2, Long.MAX_VALUE, -1}) {
             var bytes = ByteBuffer.allocate(SEGMENT).put(Segment.header(1, Segment.FIRST_FORMAT));
             Records.putDrop(bytes, dropped);
@@ -236,7 +232,7 @@ class DamageTest {
     }
 
     @Test
-    void whatCantBeReadIsNamedWithFileAndOffset() throws IOException {
+    void aReadErrorNamesTheFileAndOffset() throws IOException {
         var storage = CrashingStorage.of(closed);
         try (var log = FileLog.open(storage, SEGMENT)) {
             storage.fail("read");
@@ -251,7 +247,7 @@ class DamageTest {
     }
 
     @Test
-    void filesThatAreNotTheJournalsAreLeftAlone() throws IOException {
+    void unrelatedFilesAreLeftAlone() throws IOException {
         for (var name : List.of("5.segment", "x.segment", "-1.segment", "readme.txt", "0000000000000000000.segment")) {
             closed.put(name, new byte[] {1, 2, 3});
         }
@@ -264,7 +260,7 @@ class DamageTest {
     }
 
     @Test
-    void whateverIsInTheSpareSegmentDoesNotMatter() throws IOException {
+    void theSpareSegmentsContentsAreIgnored() throws IOException {
         for (var bytes :
                 List.of(new byte[0], new byte[] {1}, closed.get(segments().getLast()), new byte[3 * SEGMENT])) {
             closed.put(SpareSegment.NAME, bytes);
@@ -284,7 +280,7 @@ class DamageTest {
     }
 
     @Test
-    void aJournalOfAnEmptyDirectoryWithAMarkIsNoticed() {
+    void aSyncMarkWithoutSegmentsIsDetected() {
         var mark = Map.of(SyncedMark.NAME, closed.get(SyncedMark.NAME));
         assertThatThrownBy(() -> new StepwiseLog(CrashingStorage.of(mark), SEGMENT))
                 .isInstanceOf(JournalException.class)

@@ -18,22 +18,22 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Keys that come and go: nothing of what is gone comes back, and nothing of it is kept. */
+/** Tests that deleted keys are never resurrected, and are eventually forgotten. */
 class DeletedKeysTest {
     private static final int SEGMENT = 4096;
     private static final int KEYS = 6;
     private static final int ENTRIES = 200;
     private static final byte[] NOTHING = {};
 
-    /** What was done to a key, and how much of it was acknowledged. */
+    /** The operations on a key, and how many of them were acknowledged. */
     private static final class History {
-        /** A payload each; null for a deletion. */
+        /** One payload per entry; null for a deletion. */
         private final List<String> done = new ArrayList<>();
 
         private int safe;
         private long sequence;
 
-        /** What is there after so much of it. */
+        /** Returns the state after the first {@code count} operations. */
         private List<String> after(int count) {
             int from = done.subList(0, count).lastIndexOf(null) + 1;
             return done.subList(from, count);
@@ -44,7 +44,7 @@ class DeletedKeysTest {
                     .anyMatch(count -> after(count).equals(found));
         }
 
-        /** What was found is what counts from now on. */
+        /** Continues from the recovered state. */
         private void goOnFrom(List<String> found, long last) {
             done.clear();
             done.addAll(found);
@@ -78,7 +78,7 @@ class DeletedKeysTest {
                 journal.keys(); // ends the batch
             }
             if (delete && random.nextBoolean()) {
-                // The next actor of this name reads first; others go on counting.
+                // A new actor with this name reads first; the same actor would keep counting.
                 history.sequence = journal.read(key).sequence();
             }
         }
@@ -100,7 +100,7 @@ class DeletedKeysTest {
     }
 
     @Test
-    void whatWasDeletedStaysSoWhereverTheMachineStops() {
+    void aDeletionSurvivesACrashAtAnyStep() {
         Seeds.forEach(Depth.scaled(400), seed -> {
             var test = new DeletedKeysTest();
             var random = new SplittableRandom(seed);
@@ -123,7 +123,7 @@ class DeletedKeysTest {
     }
 
     @Test
-    void ofWhatWasDeletedOnlyTheLastIsKept() {
+    void onlyTheMostRecentDeletionsAreRemembered() {
         var index = new KeyIndex(10);
         for (int i = 0; i < 10_000; i++) {
             var key = "/" + i;

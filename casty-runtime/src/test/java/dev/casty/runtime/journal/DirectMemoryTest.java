@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Memory outside of the heap, which is free again only when the garbage collector happens to run. */
+/** Tests the use of direct memory, which is freed only when the garbage collector happens to run. */
 class DirectMemoryTest {
     private static final int MIB = 1 << 20;
 
@@ -35,14 +35,14 @@ class DirectMemoryTest {
     }
 
     @Test
-    void aStateThatGrowsDoesNotTakeABufferForEachSize() {
+    void aGrowingStateDoesNotAllocateABufferPerSize() {
         long before = used();
         write(50, 16 * MIB, MIB, 20_000);
         assertThat(used() - before).isLessThan(10 * MIB);
     }
 
     @Test
-    void aJournalIsLookedAtInOneBufferHoweverManySegmentsItHas() throws IOException {
+    void inspectionUsesOneBufferForAllSegments() throws IOException {
         write(20, MIB, MIB - 1000, 0);
         long before = used();
         try (var inspection = Inspection.of(directory)) {

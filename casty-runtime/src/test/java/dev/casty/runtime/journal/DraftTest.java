@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Changes that grow while they wait to be written to files. */
+/** Tests changes that grow while they wait to be written. */
 class DraftTest {
     @TempDir
     Path directory;
@@ -57,7 +57,7 @@ class DraftTest {
         }
     }
 
-    /** Keeps the journal's thread from its work until it is told to go on. */
+    /** Blocks the journal thread until it is released. */
     private static final class Brake implements Receipt {
         private final CompletableFuture<Void> holds = new CompletableFuture<>();
         private final CompletableFuture<Void> goOn = new CompletableFuture<>();
@@ -75,7 +75,7 @@ class DraftTest {
     }
 
     @Test
-    void whatJoinsAChangeWhileTheJournalIsBusyIsWrittenWithIt() {
+    void aDraftIsWrittenWithTheChangesAddedWhileItWaited() {
         var brake = new Brake();
         log.append("/before", 1, Kind.CHANGE, new byte[1], brake);
         brake.holds.join();
@@ -92,7 +92,7 @@ class DraftTest {
     }
 
     @Test
-    void aClosedJournalRefusesIt() {
+    void aClosedJournalRejectsADraft() {
         log.close();
         var change = new Growing();
 

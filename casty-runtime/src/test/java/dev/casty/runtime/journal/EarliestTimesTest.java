@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class EarliestTimesTest {
     @Test
-    void theFirstPlaceIsOneWithTheEarliestTime() {
+    void theFirstSlotHasTheEarliestTime() {
         Seeds.forEach(Depth.scaled(1_000), seed -> {
             var random = new SplittableRandom(seed);
             var times = new EarliestTimes();
@@ -33,7 +33,7 @@ class EarliestTimesTest {
     }
 
     @Test
-    void whereNothingIsDueNothingIsKept() {
+    void aTreeWithoutTimesUsesNoMemory() {
         var times = new EarliestTimes();
         times.set(1_000_000, WakeTime.NEVER);
         assertThat(times.bytes()).isZero();

@@ -22,18 +22,18 @@ import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Disks without room: what is refused, what goes on, and what is there afterwards. */
+/** Tests which writes a full disk rejects, which succeed, and what is recovered afterwards. */
 class FullDiskTest {
     private static final int SEGMENT = 4096;
-    /** The mark, which has to be somewhere. */
+    /** Space for the sync mark. */
     private static final int SOME = 16;
 
-    /** What each key has, as far as that was acknowledged. */
+    /** The last acknowledged sequence number of each key. */
     private final Map<String, Long> safe = new HashMap<>();
 
     private final CrashingStorage storage = new CrashingStorage();
 
-    /** Writes a snapshot, or a change, and says whether that was acknowledged. */
+    /** Writes an entry, and returns whether it was acknowledged. */
     private boolean write(StepwiseLog log, String key, Kind kind, int bytes) {
         var outcome = new Outcome();
         long sequence = safe.getOrDefault(key, 0L) + 1;
@@ -42,7 +42,9 @@ class FullDiskTest {
         if (outcome.safe) {
             safe.put(key, sequence);
         } else {
-            assertThat(outcome.failure).isInstanceOf(JournalFullException.class).hasMessageContaining("Make room");
+            assertThat(outcome.failure)
+                    .isInstanceOf(JournalFullException.class)
+                    .hasMessageContaining("Free some disk space");
         }
         return outcome.safe;
     }
@@ -55,7 +57,7 @@ class FullDiskTest {
     }
 
     @Test
-    void writesAreRefusedUntilThereIsRoomAndNothingIsLost() throws IOException {
+    void writesAreRejectedUntilSpaceIsFreedAndNothingIsLost() throws IOException {
         storage.capacity(4 * SEGMENT + SOME);
         try (var log = new StepwiseLog(storage, SEGMENT)) {
             int count = 0;
@@ -72,15 +74,15 @@ class FullDiskTest {
         checkNothingIsLost(storage.afterKill());
     }
 
-    /** As btrfs and ZFS do. */
+    /** Btrfs and ZFS are such file systems. */
     @Test
-    void whereNothingIsWrittenInPlaceAFullDiskEndsNoJournalEither() throws IOException {
+    void aFullCopyOnWriteDiskDoesNotFailTheJournal() throws IOException {
         storage.copyOnWrite();
         try (var log = new StepwiseLog(storage, SEGMENT)) {
             assertThat(write(log, "/a", Kind.CHANGE, 300)).isTrue();
             for (int round = 0; round < 20; round++) {
                 storage.capacity(0);
-                // The same bytes as the next that is written, and some behind them.
+                // The rejected batch starts with the same bytes as the next one, but is longer.
                 var refused = List.of(new Outcome(), new Outcome());
                 long sequence = safe.get("/a") + 1;
                 log.append("/a", sequence, Kind.CHANGE, new byte[300], refused.getFirst());
@@ -99,7 +101,7 @@ class FullDiskTest {
     }
 
     @Test
-    void anotherErrorThanAFullDiskWhileASegmentIsMadeIsNotCalledThat() throws IOException {
+    void otherErrorsWhileAllocatingASegmentAreNotReportedAsAFullDisk() throws IOException {
         try (var log = new StepwiseLog(storage, SEGMENT)) {
             assertThat(write(log, "/a", Kind.CHANGE, 300)).isTrue();
             storage.fail("write");
@@ -113,7 +115,7 @@ class FullDiskTest {
     }
 
     @Test
-    void twoSegmentsAreEnoughForeverWhereLittleIsNeeded() throws IOException {
+    void twoSegmentsSufficeForASmallLiveSet() throws IOException {
         storage.capacity(2 * SEGMENT + SOME);
         try (var log = new StepwiseLog(storage, SEGMENT)) {
             for (int i = 0; i < 1000; i++) {
@@ -126,8 +128,8 @@ class FullDiskTest {
     }
 
     @Test
-    void aFullDiskDoesNotKeepCompactionFromMakingRoom() throws IOException {
-        // All is needed, until there is no room for a spare segment any more; then what was written is superseded.
+    void compactionMakesProgressOnAFullDisk() throws IOException {
+        // Fill the disk with live entries until no spare fits, and then supersede them.
         storage.capacity(6 * SEGMENT + SOME);
         try (var log = new StepwiseLog(storage, SEGMENT)) {
             for (int i = 0; i < 5 * 7 - 2; i++) {
@@ -152,7 +154,7 @@ class FullDiskTest {
     }
 
     @Test
-    void onAFullDiskWritingGoesOnWhileAThirdCouldBeFreed() throws IOException {
+    void writesSucceedOnAFullDiskWhileAThirdIsReclaimable() throws IOException {
         Seeds.forEach(Depth.scaled(200), seed -> {
             var test = new FullDiskTest();
             test.fillAtRandom(new SplittableRandom(seed), "seed " + seed);
@@ -160,8 +162,8 @@ class FullDiskTest {
     }
 
     @Test
-    void roomIsKeptForTheOldestSegmentAlsoWhenAllOfItIsNeeded() throws IOException {
-        // All of the first segment is needed, and half of the others: too little to compact while the disk has room.
+    void spaceIsReservedForAnOldestSegmentThatIsEntirelyLive() throws IOException {
+        // The first segment is all live and the others half, which triggers compaction only on a full disk.
         storage.capacity(11 * SEGMENT + SOME);
         try (var log = new StepwiseLog(storage, SEGMENT)) {
             for (int i = 0; i < 7 + 30; i++) {
@@ -178,7 +180,7 @@ class FullDiskTest {
     }
 
     @Test
-    void whatIsInLargerSegmentsOfBeforeHasRoomInTheNewOnes() throws IOException {
+    void recordsFromLargerOldSegmentsFitIntoNewSegments() throws IOException {
         try (var log = new StepwiseLog(storage, 3 * SEGMENT)) {
             assertThat(write(log, "/large", Kind.SNAPSHOT, 2 * SEGMENT)).isTrue();
         }
@@ -194,7 +196,7 @@ class FullDiskTest {
     }
 
     @Test
-    void whatIsLeftOfALongEntryThatFoundNoRoomIsNeededByNobody() throws IOException {
+    void thePiecesOfARejectedLargeEntryAreNotLive() throws IOException {
         boolean stopped = true;
         for (int step = 1; stopped; step++) {
             var disk = new CrashingStorage().stopAt(step);
@@ -219,7 +221,7 @@ class FullDiskTest {
         }
     }
 
-    /** One that is refused when some of it is written; then its segments are deleted, one after the other. */
+    /** Has a large entry rejected after some pieces are written, and then lets compaction delete their segments. */
     private static boolean isStoppedAfterALongEntry(CrashingStorage disk, Outcome kept) throws IOException {
         try (var log = new StepwiseLog(disk, SEGMENT)) {
             log.append("/long", 1, Kind.CHANGE, new byte[10], kept);
@@ -236,13 +238,13 @@ class FullDiskTest {
         }
     }
 
-    /** Once there was time to make room. */
+    /** Writes after compaction has had time to run. */
     private boolean writeLater(StepwiseLog log, String key, int bytes) {
         log.idle();
         return write(log, key, Kind.SNAPSHOT, bytes);
     }
 
-    /** Entries of several sizes, on a disk that has its limit, and sometimes a higher one. */
+    /** Writes entries of various sizes to a disk whose capacity occasionally grows. */
     private void fillAtRandom(SplittableRandom random, String what) throws IOException {
         long capacity = random.nextLong(2, 12) * SEGMENT + random.nextInt(SEGMENT) + SOME;
         storage.capacity(capacity);
@@ -277,7 +279,7 @@ class FullDiskTest {
     }
 
     @Test
-    void aFileSystemWithoutRoomIsOneToo(@TempDir Path directory) throws Exception {
+    void aRealFullFileSystemIsRecognized(@TempDir Path directory) throws Exception {
         boolean mounted = run("mount", "-t", "tmpfs", "-o", "size=1m", "casty-test", directory.toString()) == 0;
         assumeTrue(mounted, "only root can mount a small disk");
         try {

@@ -16,8 +16,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * The files of a journal as an earlier build has left them, a line each: the name, the size, and the bytes without the zeros at the end. Every later build
- * opens them, and writes the same. {@code -Dcasty.rewrite=true} makes the file where there is none, and never changes it.
+ * Checks compatibility with journal files from an earlier build. Each line of a golden file has a file's name, size and
+ * bytes without trailing zeros. {@code -Dcasty.rewrite=true} creates a missing golden file, but never changes one.
  */
 class GoldenJournalTest {
     private static final Path FILE = Path.of("src/test/resources/golden/journal.txt");
@@ -30,7 +30,7 @@ class GoldenJournalTest {
         log.append(key, sequence, kind, text.getBytes(StandardCharsets.UTF_8), new Outcome());
     }
 
-    /** With records of each kind: segments that are full, one that was dropped, a deleted key, the end. */
+    /** Writes every kind of record: full segments, a dropped segment, a deleted key and a close record. */
     private static List<String> written() throws IOException {
         var storage = new CrashingStorage();
         try (var log = new StepwiseLog(storage, SEGMENT)) {
@@ -49,7 +49,7 @@ class GoldenJournalTest {
         return lines(storage);
     }
 
-    /** With entries that have several records, in two segments. */
+    /** Writes entries that span several records and two segments. */
     private static List<String> writtenLong() throws IOException {
         var storage = new CrashingStorage();
         try (var log = new StepwiseLog(storage, SEGMENT)) {
@@ -101,7 +101,7 @@ class GoldenJournalTest {
     }
 
     @Test
-    void theJournalOfAnEarlierBuildIsOpenedAndGoesOn() throws IOException {
+    void aJournalFromAnEarlierBuildCanBeReadAndAppendedTo() throws IOException {
         try (var log = new StepwiseLog(CrashingStorage.of(files(golden(FILE, written()))), SEGMENT)) {
             assertThat(log.keys()).hasSize(18).contains("/busy", "/calm", "/once-32");
             assertThat(texts(log.read("/calm"))).containsExactly("CHANGE /calm 1 gr\u00fcn");
@@ -116,7 +116,7 @@ class GoldenJournalTest {
     }
 
     @Test
-    void longEntriesOfAnEarlierBuildAreRead() throws IOException {
+    void largeEntriesFromAnEarlierBuildAreRead() throws IOException {
         var key = "/long".repeat(20);
         try (var log = new StepwiseLog(CrashingStorage.of(files(golden(LONG_FILE, writtenLong()))), SEGMENT)) {
             assertThat(texts(log.read(key)))
@@ -125,7 +125,7 @@ class GoldenJournalTest {
     }
 
     @Test
-    void itIsWrittenAsBefore() throws IOException {
+    void theWrittenBytesAreUnchanged() throws IOException {
         var what = "a journal is written in another form than before; a version that is rolled back may not open it";
         assertThat(written()).as(what).isEqualTo(golden(FILE, written()));
         assertThat(writtenLong()).as(what).isEqualTo(golden(LONG_FILE, writtenLong()));

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Threads that wait for a receipt, and write meanwhile. */
+/** Tests callers that drain the write queue while they wait for a receipt. */
 class HelpTest {
     @TempDir
     Path directory;
@@ -37,7 +37,7 @@ class HelpTest {
         log.close();
     }
 
-    /** The thread that brought the receipt. */
+    /** Returns the thread that completes the receipt. */
     private CompletableFuture<Thread> append(String key, long sequence) {
         var safe = new CompletableFuture<Thread>();
         append(key, sequence, safe);
@@ -58,7 +58,7 @@ class HelpTest {
         });
     }
 
-    /** Appends as an actor does, on another thread, while this one has nothing else to do. */
+    /** Appends on another thread, as an actor does, while this thread waits. */
     private Thread appendAndHelp(String key, long sequence) {
         var safe = new CompletableFuture<Thread>();
         Thread.startVirtualThread(() -> append(key, sequence, safe));
@@ -67,7 +67,7 @@ class HelpTest {
     }
 
     @Test
-    void whoWaitsWritesWhatHeWaitsFor() {
+    void aWaitingCallerWritesItsOwnEntry() {
         int own = 0;
         for (int i = 1; i <= 1_000; i++) {
             if (appendAndHelp("/a", i) == Thread.currentThread()) {
@@ -75,13 +75,13 @@ class HelpTest {
             }
         }
 
-        // The others are the journal's thread's: it makes space, and is there when this one came too late.
+        // The journal thread writes the rest, when it is compacting or this thread arrives too late.
         assertThat(own).isPositive();
         assertThat(log.read("/a").sequence()).isEqualTo(1_000);
     }
 
     @Test
-    void whoIsOneOfManyLeavesItToTheJournal() {
+    void underContentionOnlyTheJournalThreadWrites() {
         for (int i = 1; i <= 1_000; i++) {
             appendTwoAtOnce(i);
 
@@ -89,7 +89,7 @@ class HelpTest {
         }
     }
 
-    /** With the receipt of another one, on the journal's thread, which then takes both. */
+    /** Appends from within a receipt, so that the journal thread takes both entries in one batch. */
     private void appendTwoAtOnce(long number) {
         var both = new CompletableFuture<Void>();
         append("/b", 2 * number - 1, new CompletableFuture<>() {
@@ -104,14 +104,14 @@ class HelpTest {
     }
 
     @Test
-    void nobodyWaitsForASlowDiskWhoHasATimeOut() {
+    void aCallerDoesNotWriteToASlowDisk() {
         log.close();
         log = FileLog.open(new SlowStorage(new DiskStorage(directory)), FileJournal.MIN_SEGMENT_BYTES);
         append("/a", 1).join();
 
         for (int i = 2; i <= 50; i++) {
             assertThat(appendAndHelp("/a", i)).isNotEqualTo(Thread.currentThread());
-            // To read takes no time, and says nothing about the disk.
+            // A fast read must not make the disk look fast.
             assertThat(log.read("/a").sequence()).isEqualTo(i);
         }
     }
@@ -129,7 +129,7 @@ class HelpTest {
 
     @Test
     @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void whoIsAtTheEndOfItsStackDoesNotWrite() throws InterruptedException {
+    void aCallerWithAlmostNoStackLeftDoesNotWrite() throws InterruptedException {
         var wanted = new AtomicLong();
         var safe = new AtomicLong();
         var deep = new Thread(null, () -> helpDeeper(1, wanted, safe), "deep", 192 << 10);
@@ -146,7 +146,7 @@ class HelpTest {
         assertThat(append("/a", safe.get() + 1)).succeedsWithin(Duration.ofMinutes(1));
     }
 
-    /** Wants an entry at each depth, and helps until it is safe; until the stack is full. */
+    /** Requests an entry and drains the queue at every stack depth, until the stack overflows. */
     private void helpDeeper(long depth, AtomicLong wanted, AtomicLong safe) {
         try {
             wanted.set(depth);
@@ -158,12 +158,12 @@ class HelpTest {
                 helpDeeper(depth + 1, wanted, safe);
             }
         } catch (StackOverflowError e) {
-            // The end.
+            // Expected: this ends the recursion.
         }
     }
 
     @Test
-    void manyAppendAndHelpAndReadAtOnce() throws Exception {
+    void manyThreadsAppendDrainAndReadConcurrently() throws Exception {
         int threads = 8;
         int entries = 500;
         try (var pool = Executors.newThreadPerTaskExecutor(Thread.ofPlatform().factory())) {

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class InspectionTest {
     private static final int SEGMENT_BYTES = FileJournal.MIN_SEGMENT_BYTES;
-    /** Of bytes that are flipped; {@link CrashTest} flips all. */
+    /** The distance between flipped bytes. {@link DamageTest} flips all of them. */
     private static final int STEP = Math.max(3, Depth.stride());
 
     @TempDir
@@ -84,7 +84,7 @@ class InspectionTest {
     }
 
     @Test
-    void aWholeJournalIsDescribedAsItIs() throws IOException {
+    void anIntactJournalIsReportedAccurately() throws IOException {
         fill();
         try (var inspection = Inspection.of(directory);
                 var journal = open()) {
@@ -110,9 +110,9 @@ class InspectionTest {
         }
     }
 
-    /** The journal refuses exactly where something is found; what is read past it is at most what was written. */
+    /** Recovery fails exactly when the report finds damage, and the report never invents entries. */
     @Test
-    void aFlippedByteThatIsRefusedIsFound() throws IOException {
+    void everyFlippedByteThatFailsRecoveryIsReported() throws IOException {
         fill();
         int refused = 0;
         for (var file : List.of(segment(1), segment(2), directory.resolve(SyncedMark.NAME))) {
@@ -132,7 +132,7 @@ class InspectionTest {
     }
 
     @Test
-    void whatIsRefusedIsWhatOpeningSays() throws IOException {
+    void theReportHasTheSameErrorAsRecovery() throws IOException {
         fill();
         byte[] bytes = Files.readAllBytes(segment(1));
         bytes[100] ^= 1;
@@ -155,11 +155,11 @@ class InspectionTest {
         var damage = report().segments().getLast().damage();
         assertThat(damage.rule()).isEqualTo(Rule.KIND);
         assertThat(damage.offset()).isEqualTo(end);
-        assertThatThrownBy(this::open).hasMessageContaining("unknown kind, 99");
+        assertThatThrownBy(this::open).hasMessageContaining("unknown kind 99");
     }
 
     @Test
-    void aSegmentOfAnotherVersionIsNotCalledDamaged() throws IOException {
+    void aSegmentOfAnotherVersionIsNotReportedAsDamaged() throws IOException {
         fill();
         byte[] bytes = Files.readAllBytes(segment(1));
         bytes[7] = 3;
@@ -170,13 +170,13 @@ class InspectionTest {
 
         assertThat(report().segments().getFirst().damage().rule()).isEqualTo(Rule.VERSION);
         assertThatThrownBy(this::open)
-                .hasMessage(segment(1) + " was written by another version of Casty, in format 3, and this one reads"
-                        + " the formats 1 and 2. Nothing was changed. Go on with the version that has written it");
+                .hasMessage(segment(1) + " was written by another version of Casty, in format 3; this version reads"
+                        + " formats 1 and 2. Nothing was changed. Use the version that wrote it");
     }
 
-    /** The first of two records of the last batch is missing: whoever opens the journal cuts both. */
+    /** The first of the last batch's two records is missing, so recovery discards both. */
     @Test
-    void whatIsValidBehindATornRecordIsNoState() throws IOException {
+    void aValidRecordAfterATornOneIsIgnored() throws IOException {
         fill();
         byte[] bytes = Files.readAllBytes(segment(2));
         int end = report().segments().getLast().offset();
@@ -202,11 +202,13 @@ class InspectionTest {
         }
 
         assertThat(report().segments().getLast().damage().rule()).isEqualTo(Rule.SIZE);
-        assertThatThrownBy(this::open).isInstanceOf(JournalException.class).hasMessageContaining("no segment has");
+        assertThatThrownBy(this::open)
+                .isInstanceOf(JournalException.class)
+                .hasMessageContaining("not a valid segment size");
     }
 
     @Test
-    void whoWritesMeanwhileIsNotTakenForDamaged() throws Exception {
+    void aConcurrentWriterIsNotReportedAsDamage() throws Exception {
         var done = new AtomicBoolean();
         try (var journal = open()) {
             append(journal, "/a", 1, Kind.SNAPSHOT, new byte[500]);
@@ -234,8 +236,8 @@ class InspectionTest {
 
     @Test
     @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void aTornEntryFullOfNumbersIsReadAsFastAsAnother() throws IOException {
-        // Each number may be the length of a record, and the beginning of its batch.
+    void aTornEntryOfPlausibleLengthsIsScannedQuickly() throws IOException {
+        // Each number is plausible both as a record length and as a batch offset.
         var bytes = ByteBuffer.allocate(8 << 20).put(Segment.header(1, Segment.FIRST_FORMAT));
         while (bytes.hasRemaining()) {
             bytes.putInt(2_000_000);

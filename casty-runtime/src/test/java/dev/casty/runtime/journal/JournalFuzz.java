@@ -9,8 +9,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A target for Jazzer (profile {@code fuzz}). The first byte of an input says what the rest is: a file, or what is in records
- * that are whole, for no fuzzer guesses a CRC. Then the journal is opened, read, written, and opened again.
+ * A Jazzer target (profile {@code fuzz}) that opens, reads, writes and reopens a journal. The first input byte selects
+ * whether the rest is a raw file or the bodies of valid records, because no fuzzer can guess a CRC.
  */
 public final class JournalFuzz {
     private static final int SEGMENT = 4096;
@@ -46,7 +46,7 @@ public final class JournalFuzz {
         open(files);
     }
 
-    /** Behind a header that is right. */
+    /** Returns a segment with a valid header. */
     private static byte[] segment(long number, byte[] rest, boolean asRecords) {
         var bytes = ByteBuffer.allocate(SEGMENT);
         bytes.put(Segment.header(number, Segment.FIRST_FORMAT));
@@ -58,7 +58,7 @@ public final class JournalFuzz {
         return bytes.array();
     }
 
-    /** Length, body, length, body, ...; a body that begins with an odd length is a batch of its own. */
+    /** The input alternates lengths and bodies. A body with an odd length starts a new batch. */
     private static void putRecords(ByteBuffer bytes, long number, byte[] rest) {
         int before = Segment.firstCrc(number);
         int batch = bytes.position();
@@ -94,7 +94,7 @@ public final class JournalFuzz {
             log.flush();
             log.idle();
         } catch (JournalException refused) {
-            return; // by name, which is all that is promised
+            return; // a JournalException is the promised way to fail
         }
         try (var log = new StepwiseLog(storage.afterKill(), SEGMENT)) {
             if (outcome.safe && log.read(key).entries().size() != 1) {

@@ -16,7 +16,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What compaction has to copy: an entry that it does not find there is lost. */
+/** Tests that the index reports every live record, because compaction loses any that it omits. */
 class KeyIndexTest {
     private static final int SEEDS = Depth.scaled(2_000);
     private static final int SEGMENTS = 6;
@@ -34,7 +34,7 @@ class KeyIndexTest {
         return index.entries(key).stream().flatMap(List::stream);
     }
 
-    /** Some in pieces, and of these some that are not ended. */
+    /** Some entries have several pieces, and some of those are left incomplete. */
     private void putNext(SplittableRandom random, long segment, String key) {
         long sequence = index.sequence(key) + 1;
         var kind = Kind.values()[random.nextInt(Kind.values().length)];
@@ -48,7 +48,7 @@ class KeyIndexTest {
         index.rest();
     }
 
-    /** New entries, and copies of old ones, which come in any order. */
+    /** Adds new entries and copies of old ones, in any order. */
     private void fill(SplittableRandom random, long segment) {
         for (int left = random.nextInt(20); left > 0; left--) {
             var key = "/" + random.nextInt(KEYS);
@@ -79,7 +79,7 @@ class KeyIndexTest {
     }
 
     @Test
-    void whatIsNeededOfASegmentIsFound() {
+    void allLiveRecordsOfASegmentAreFound() {
         Seeds.forEach(SEEDS, seed -> {
             var test = new KeyIndexTest();
             test.index = new KeyIndex(KeyIndex.KEPT_DELETIONS, Math.floorMod(seed, KEYS + 1));
@@ -91,7 +91,7 @@ class KeyIndexTest {
         });
     }
 
-    /** What can be asked when a journal was read. */
+    /** Describes everything that can be observed after recovery. */
     private String describe() {
         var text = new StringBuilder();
         index.dropUnfinished();
@@ -111,7 +111,7 @@ class KeyIndexTest {
         return text.toString();
     }
 
-    /** As recovery does it, with or without the short way. */
+    /** Indexes a record as recovery does, with or without the fast path. */
     private void read(String key, Position position, long wakeMillis, boolean atRest) {
         if (!atRest
                 || !position.isWholeEntry()
@@ -126,7 +126,7 @@ class KeyIndexTest {
     }
 
     @Test
-    void aJournalIsReadTheSameWhetherItsKeysRestOrNot() {
+    void recoveryGivesTheSameIndexForHotAndColdKeys() {
         Seeds.forEach(SEEDS, seed -> {
             var random = new SplittableRandom(seed);
             var ready = new KeyIndexTest();
@@ -135,10 +135,10 @@ class KeyIndexTest {
             for (int i = 0; i < 40; i++) {
                 int number = random.nextInt(KEYS);
                 long sequence = random.nextInt(1, 8);
-                // The copy of an entry says the same.
+                // A copy of an entry has the same contents.
                 var kind = Kind.values()[(int) (number + sequence) % Kind.values().length];
                 boolean isWhole = (number + sequence) % 5 > 0;
-                // No two are due at once: their order is open.
+                // Wake times are distinct, because the order of equal ones is unspecified.
                 long wakeMillis = kind == Kind.DELETION ? WakeTime.NEVER : number * 10 + sequence;
                 var position = new Position(
                         1 + i * SEGMENTS / 40, i, 10 + i, kind, sequence, isWhole ? 0 : random.nextInt(2), isWhole);
@@ -149,9 +149,9 @@ class KeyIndexTest {
         });
     }
 
-    /** Whoever deletes a thousand carts a second must not find them in memory a day later. */
+    /** A system that deletes a thousand carts a second must not still have them in memory a day later. */
     @Test
-    void nothingIsKeptOfKeysThatCameAndWent() {
+    void deletedKeysAreGarbageCollected() {
         index = new KeyIndex(10);
         var all = new ArrayList<WeakReference<KnownKey>>();
         for (int i = 0; i < 20_000; i++) {

@@ -13,16 +13,16 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Somebody appends small entries of many keys without a pause, and faster than the disk writes them. */
+/** Appends small entries for many keys faster than the disk can write them. */
 class ManyEntriesTest {
     private static final int ENTRIES = 100_000;
-    /** Some 20 MB of memory, whatever the entries have in them. */
+    /** About 20 MB of memory, even for empty entries. */
     private static final int MOST_WAITING = 40_000;
 
     @TempDir
     Path directory;
 
-    /** Holds the journal's thread until that is let go. */
+    /** Blocks the journal thread until the latch is released. */
     private record Holding(CountDownLatch until) implements Receipt {
         @Override
         public void safe() {
@@ -40,7 +40,7 @@ class ManyEntriesTest {
     }
 
     @Test
-    void hasToWaitBeforeTheyFillTheMemory() throws InterruptedException {
+    void appendsBlockBeforeTheyExhaustTheHeap() throws InterruptedException {
         var writes = new CountDownLatch(1);
         var appended = new AtomicInteger();
         try (var log = FileLog.open(new DiskStorage(directory), FileJournal.MAX_SEGMENT_BYTES)) {

@@ -14,14 +14,14 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A system that starts again has thousands of actors read at once. */
+/** Tests the thousands of concurrent reads that a restart causes. */
 class ManyReadsTest {
     private static final int READS = 10_000;
 
     @TempDir
     Path directory;
 
-    /** Does something when an entry is safe. */
+    /** Runs an action when an entry is durable. */
     private record Then(Runnable action) implements Receipt {
         @Override
         public void safe() {
@@ -35,12 +35,12 @@ class ManyReadsTest {
     }
 
     @Test
-    void whatIsAppendedMeanwhileGoesAheadOfThem() {
+    void appendsOvertakeQueuedReads() {
         var answered = new AtomicInteger();
         var before = new CompletableFuture<Integer>();
         var asked = new CompletableFuture<Void>();
         try (var log = FileLog.open(new DiskStorage(directory), FileJournal.MIN_SEGMENT_BYTES)) {
-            // The journal's thread stays here until all reads are asked for, and so takes them together.
+            // Block the journal thread until all reads are queued, so that it takes them together.
             log.append("/a", 1, Kind.SNAPSHOT, new byte[100], new Then(asked::join));
             var appended = log.readAsync("/a")
                     .thenRun(() -> log.append(
@@ -57,7 +57,7 @@ class ManyReadsTest {
     }
 
     @Test
-    void allAreAnsweredBeforeItIsClosed() {
+    void allReadsCompleteBeforeTheJournalCloses() {
         var log = FileLog.open(new DiskStorage(directory), FileJournal.MIN_SEGMENT_BYTES);
         log.append("/0", 1, Kind.SNAPSHOT, new byte[100], new Outcome());
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A journal says what keeps it from taking entries, and notices by itself when that is over. */
+/** Tests that a journal reports what blocks its writes, and detects automatically when the problem ends. */
 class ObstacleTest {
     private static final int SEGMENT = 4096;
     private static final Duration PATIENT = Duration.ofMinutes(1);
@@ -21,7 +21,7 @@ class ObstacleTest {
     private static Outcome write(OpenJournal journal, long sequence) {
         var outcome = new Outcome();
         journal.append("/a", sequence, Kind.SNAPSHOT, new byte[300], outcome);
-        journal.read("/a"); // then the entry before was told
+        journal.read("/a"); // the append's receipt completes before this read
         return outcome;
     }
 
@@ -34,7 +34,7 @@ class ObstacleTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aFullDiskIsOneUntilThereIsRoomThoughNobodyWritesMeanwhile(boolean copyOnWrite) {
+    void aFullDiskIsReportedUntilSpaceIsFreedEvenWithoutWrites(boolean copyOnWrite) {
         if (copyOnWrite) {
             storage.copyOnWrite();
         }
@@ -45,7 +45,7 @@ class ObstacleTest {
             storage.capacity(0);
             for (int sequence = 2; write(journal, sequence).safe; sequence++) {}
             var obstacle = awaitObstacle(journal);
-            assertThat(obstacle.text()).contains("no room", "Make room");
+            assertThat(obstacle.text()).contains("no space", "Free some disk space");
             assertThat(obstacle.lasting()).isFalse();
             assertThat(awaitObstacle(journal).since()).as("asked again").isEqualTo(obstacle.since());
 
@@ -55,7 +55,7 @@ class ObstacleTest {
     }
 
     @Test
-    void aFailedWriteIsOneUntilTheJournalIsOpenedAgain() {
+    void aFailedWriteIsReportedUntilTheJournalIsReopened() {
         try (var journal = FileLog.open(storage, SEGMENT)) {
             storage.fail("force");
             assertThat(write(journal, 1).failure).isNotNull();

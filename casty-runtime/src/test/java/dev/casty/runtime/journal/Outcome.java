@@ -4,7 +4,7 @@ import dev.casty.journal.JournalException;
 import dev.casty.journal.Receipt;
 import org.jspecify.annotations.Nullable;
 
-/** What became of an entry. */
+/** A receipt that records its outcome. */
 final class Outcome implements Receipt {
     boolean safe;
 

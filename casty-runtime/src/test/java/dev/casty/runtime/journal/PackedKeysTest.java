@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class PackedKeysTest {
     private static final int KEYS = Math.max(2_000, Depth.scaled(50_000));
-    /** Some day in some year. */
+    /** A realistic timestamp. */
     private static final long TIME = 1_800_000_000_000L;
 
     private final PackedKeys keys = new PackedKeys();
@@ -28,7 +28,7 @@ class PackedKeysTest {
         return key.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** To be compared. */
+    /** Returns a comparable representation. */
     private static String text(@Nullable Packed what) {
         return what == null ? "nothing" : what.wakeMillis() + " " + Arrays.toString(what.value());
     }
@@ -47,7 +47,7 @@ class PackedKeysTest {
     }
 
     @Test
-    void whatWasPutIsTakenOnce() {
+    void eachKeyIsRemovedWithTheValueThatWasPut() {
         var random = new SplittableRandom(1);
         for (int step = 0; step < 4 * KEYS; step++) {
             takeAndPut(random);
@@ -59,7 +59,7 @@ class PackedKeysTest {
     }
 
     @Test
-    void theKeyThatIsDueFirstIsFoundFirst() {
+    void keysAreFoundInOrderOfWakeTime() {
         var random = new SplittableRandom(2);
         for (int step = 0; step < 2 * KEYS; step++) {
             takeAndPut(random);
@@ -76,7 +76,7 @@ class PackedKeysTest {
     }
 
     @Test
-    void numbersAreReadAsTheyWereWritten() {
+    void varintsRoundTrip() {
         for (long number : new long[] {0, 1, 127, 128, 16_383, 16_384, Integer.MAX_VALUE, Long.MAX_VALUE, -1}) {
             var bytes = ByteBuffer.allocate(10);
             PackedCursor.putNumber(bytes, number);
@@ -85,7 +85,7 @@ class PackedKeysTest {
         }
     }
 
-    /** What a key takes, its name included. */
+    /** Returns the bytes per key, including its name. */
     private static long bytesOfEach(long wakeMillis) {
         var index = new KeyIndex(0, 0);
         for (int i = 0; i < KEYS; i++) {
@@ -98,9 +98,9 @@ class PackedKeysTest {
         return index.packedBytes() / KEYS;
     }
 
-    /** The rest of the memory that an idle actor takes. */
+    /** This is all the memory that a passivated actor needs. */
     @Test
-    void aKeyThatRestsTakesAFewBytesBesideItsName() {
+    void aColdKeyTakesAFewBytesMoreThanItsName() {
         assertThat(bytesOfEach(WakeTime.NEVER)).isLessThanOrEqualTo("/cart-1234".length() + 18);
     }
 

@@ -8,13 +8,13 @@ import dev.casty.journal.Receipt;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** Who is told what became of an entry. */
+/** Tests how receipts are completed. */
 class ReceiptTest {
     private static final int SEGMENT = 4096;
 
     private final CrashingStorage storage = new CrashingStorage();
 
-    /** Can't do what it should, as when there is no memory left. */
+    /** Throws an error, as if memory were exhausted. */
     private static final class Exhausted implements Receipt {
         @Override
         public void safe() {
@@ -28,7 +28,7 @@ class ReceiptTest {
     }
 
     @Test
-    void whatAReceiptThrowsHoldsUpNoOther() throws IOException {
+    void aReceiptThatThrowsDoesNotAffectOthers() throws IOException {
         try (var log = new StepwiseLog(storage, SEGMENT)) {
             var safe = new Outcome();
             log.append("/a", 1, Kind.CHANGE, new byte[10], new Exhausted());
@@ -41,7 +41,7 @@ class ReceiptTest {
             log.append("/a", 2, Kind.CHANGE, new byte[10], new Exhausted());
             log.append("/b", 2, Kind.CHANGE, new byte[10], failed);
             log.flush();
-            assertThat(failed.failure).hasMessageContaining("acknowledges nothing more");
+            assertThat(failed.failure).hasMessageContaining("rejects all further writes");
         }
     }
 }

@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Records are read many at a time, and as if each was read by itself. */
+/** Tests that buffered reads behave like individual ones. */
 class SegmentWindowTest {
     private static final int SEGMENT = 1 << 20;
     private static final int RECORDS = 600;
@@ -36,7 +36,7 @@ class SegmentWindowTest {
     }
 
     @Test
-    void recordsThatLieTogetherTakeFewReads() {
+    void adjacentRecordsNeedFewReads() {
         int before = storage.reads();
         var window = new SegmentWindow(segment);
         var keys = positions.stream().map(each -> Records.key(window.body(each)));
@@ -56,7 +56,7 @@ class SegmentWindowTest {
     }
 
     @Test
-    void aSectorThatCannotBeReadConcernsItsOwnRecordAlone() {
+    void anUnreadableSectorAffectsOnlyItsOwnRecord() {
         int unreadable = positions.get(1).offset();
         storage.unreadableAt(unreadable);
         var window = new SegmentWindow(segment);

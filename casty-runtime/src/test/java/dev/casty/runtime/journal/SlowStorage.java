@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** A disk that takes its time to make safe what was written. */
+/** A disk with slow syncs. */
 record SlowStorage(Storage disk) implements Storage {
     private static final long SYNC_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
@@ -67,7 +67,7 @@ record SlowStorage(Storage disk) implements Storage {
         @Override
         public void force() throws IOException {
             long end = System.nanoTime() + SYNC_NANOS;
-            // It returns at once where the thread was unparked before.
+            // parkNanos returns immediately if the thread was unparked earlier.
             for (long left = SYNC_NANOS; left > 0; left = end - System.nanoTime()) {
                 LockSupport.parkNanos(left);
             }

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 
-/** A {@link FileLog} without its thread: a test says what is done when, so that a run is the same every time. */
+/** A {@link FileLog} without its thread. The test triggers each step, so runs are deterministic. */
 final class StepwiseLog implements AutoCloseable {
     private final LogWriter writer;
 
@@ -24,13 +24,13 @@ final class StepwiseLog implements AutoCloseable {
         writer.append(new LogWriter.Append(key, bytes, sequence, kind, payload, receipt));
     }
 
-    /** What is done after each batch. */
+    /** Writes the batch and runs the maintenance that follows it. */
     void flush() {
         writer.flush();
         writer.keepUp();
     }
 
-    /** What is done when nothing comes. */
+    /** Runs the maintenance of an idle journal. */
     void idle() {
         while (writer.hasWork()) {
             writer.work();

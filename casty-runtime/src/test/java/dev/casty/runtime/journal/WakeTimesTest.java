@@ -19,14 +19,14 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 
-/** The last entry of a key says when its actor wants to be woken. */
+/** Tests that a key's wake time is the one in its last entry. */
 class WakeTimesTest {
     private static final int SEGMENT = 4096;
     private static final int KEYS = 8;
     private static final int TIMES = 100;
     private static final byte[] NOTHING = {};
 
-    /** Whether all entries are safe. */
+    /** Returns whether all entries were acknowledged. */
     private static boolean run(OpenJournal journal, SplittableRandom random, int entries) {
         var sequences = new HashMap<String, Long>();
         var outcomes = new ArrayList<Outcome>();
@@ -54,7 +54,7 @@ class WakeTimesTest {
         return outcomes.stream().allMatch(each -> each.safe);
     }
 
-    /** When each key is due, as its last entry says. */
+    /** Returns each key's wake time according to its last entry. */
     private static Map<String, Long> written(OpenJournal journal) {
         var times = new HashMap<String, Long>();
         for (var key : journal.keys()) {
@@ -91,14 +91,14 @@ class WakeTimesTest {
         assertThat(inOrder).as(what).isSorted();
         expected.values().removeIf(time -> time > now);
         assertThat(told).as(what).containsExactlyInAnyOrderElementsOf(expected.keySet());
-        // Nobody has written since, so each is told once more.
+        // Nothing was written since, so each key becomes due again.
         assertThat(new TreeSet<>(due(journal, TIMES, 2 * TIMES, KEYS).keys()))
                 .as(what)
                 .isEqualTo(new TreeSet<>(written(journal).keySet()));
     }
 
     @Test
-    void aJournalTellsWhoIsDueWhereverTheMachineStops() {
+    void dueKeysAreReportedAfterACrashAtAnyStep() {
         Seeds.forEach(Depth.scaled(400), seed -> {
             var random = new SplittableRandom(seed);
             var storage = new CrashingStorage();
@@ -107,8 +107,7 @@ class WakeTimesTest {
                 var index = new KeyIndex(random.nextInt(KEYS), random.nextInt(KEYS));
                 try (var journal = FileLog.open(storage, SEGMENT, index)) {
                     check(journal, random, "seed " + seed + ", life " + life);
-                    // Whose entry was refused is due again when the journal has said before, not when his last entry
-                    // says.
+                    // After a rejected entry, a key is due at its rescheduled time rather than at its last entry's.
                     if (run(journal, random, 100)) {
                         check(journal, random, "seed " + seed + ", end of life " + life);
                     }
@@ -121,7 +120,7 @@ class WakeTimesTest {
     }
 
     @Test
-    void soDoesAJournalInMemory() {
+    void aMemoryJournalReportsDueKeys() {
         Seeds.forEach(Depth.scaled(400), seed -> {
             var random = new SplittableRandom(seed);
             var memory = new MemoryJournal();
@@ -149,7 +148,7 @@ class WakeTimesTest {
     }
 
     @Test
-    void onlyAJournalWithTimesIsOfAnotherFormat() {
+    void onlyAJournalWithWakeTimesUsesTheSecondFormat() {
         var storage = new CrashingStorage();
         try (var journal = FileLog.open(storage, SEGMENT)) {
             append(journal, 1, 30, new byte[500]);
@@ -163,7 +162,7 @@ class WakeTimesTest {
     }
 
     @Test
-    void aJournalIsOfTheFirstFormatAgainWhenNothingIsLeftOfItsTimes() {
+    void aJournalReturnsToTheFirstFormatOnceItsWakeTimesAreCompacted() {
         var storage = new CrashingStorage();
         try (var journal = FileLog.open(storage, SEGMENT)) {
             append(journal, 1, 1, WakeTime.put(5, new byte[500]));

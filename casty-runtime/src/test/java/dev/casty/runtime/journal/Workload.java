@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** What actors would write, what of it was acknowledged, and whether what a journal has is a prefix that contains that. */
+/** Generates actors' entries, and checks that a journal holds a prefix of them that includes all acknowledged ones. */
 final class Workload {
     private final Map<String, Long> appended = new TreeMap<>();
     private final Map<String, Long> safe = new TreeMap<>();
@@ -22,12 +22,12 @@ final class Workload {
         this(211);
     }
 
-    /** With payloads of less than so many bytes, and a few. */
+    /** Creates a workload whose payloads have up to about {@code longest} bytes. */
     Workload(int longest) {
         this.longest = longest;
     }
 
-    /** What an entry is appended by. */
+    /** The append method of a journal. */
     interface Appender {
         void append(String key, long sequence, Kind kind, byte[] payload, Receipt receipt);
     }
@@ -36,7 +36,7 @@ final class Workload {
         append(journal::append, key);
     }
 
-    /** Appends the next entry of a key: every fifth is a snapshot of all before. */
+    /** Appends a key's next entry. Every fifth entry is a snapshot. */
     void append(Appender journal, String key) {
         long sequence = appended.merge(key, 1L, Long::sum);
         var kind = sequence % 5 == 0 ? Kind.SNAPSHOT : Kind.CHANGE;
@@ -52,7 +52,7 @@ final class Workload {
         });
     }
 
-    /** What the journal has was seen: it must not be lost any more, and what it has not will never be there. */
+    /** Treats the journal's current contents as acknowledged, and all other entries as lost for good. */
     void acknowledge(Function<String, Stored> journal) {
         appended.keySet().forEach(key -> {
             long there = journal.apply(key).sequence();
@@ -69,7 +69,7 @@ final class Workload {
         return complaints(journal::read);
     }
 
-    /** What is wrong with what the journal has; nothing, if it is as promised. */
+    /** Returns the ways in which the journal violates its guarantees, if any. */
     List<String> complaints(Function<String, Stored> journal) {
         var complaints = new ArrayList<String>();
         appended.forEach((key, last) -> {
