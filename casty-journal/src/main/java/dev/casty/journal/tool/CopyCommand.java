@@ -67,13 +67,13 @@ record CopyCommand(List<Place> from, Place to, Set<String> options) implements C
     private int copy(List<StoredStates> sources, PrintStream out) throws IOException {
         var moves = moves(sources);
         if (options.contains(DRY_RUN)) {
-            var tally = new Copying(to.forms(), out).run(sources, moves, state -> {});
+            var tally = new Copying(to, out).run(sources, moves, state -> {});
             say("would copy", tally, out);
             moves.doubts().forEach(each -> out.println(text(each)));
             return ExitStatus.OK;
         }
         try (var target = to.target()) {
-            var copying = new Copying(to.forms(), out);
+            var copying = new Copying(to, out);
             var tally = copying.run(sources, moves, target::put);
             requireConfirmed(moves);
             copying.compare(target);
@@ -108,7 +108,7 @@ record CopyCommand(List<Place> from, Place to, Set<String> options) implements C
         }
     }
 
-    private void say(String what, CopyTally tally, PrintStream out) {
+    private void say(String what, String tally, PrintStream out) {
         out.println(what + " " + tally);
         out.println("from " + from.stream().map(Place::toString).collect(Collectors.joining(", ")) + " to " + to);
     }

@@ -1,11 +1,10 @@
 package dev.casty.journal.tool;
 
 import dev.casty.codec.CodecException;
-import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.Stored;
+import dev.casty.journal.WakeTime;
 import dev.casty.runtime.journal.MovedState;
-import dev.casty.runtime.journal.StateForm;
 import dev.casty.runtime.journal.StateMoves;
 import dev.casty.runtime.journal.StoredStates;
 import java.io.PrintStream;
@@ -20,17 +19,22 @@ import org.jspecify.annotations.Nullable;
 final class Copying {
     private static final long SHOWN = 1_000_000;
 
-    private final List<StateForm> forms;
+    private final Place location;
     private final PrintStream out;
     private final Fingerprint read = new Fingerprint();
-    private final CopyTally tally = new CopyTally();
+    private long actors;
+    private long entries;
+    private long bytes;
+    private long reminders;
+    private long deliveries;
 
-    Copying(List<StateForm> forms, PrintStream out) {
-        this.forms = forms;
+    Copying(Place location, PrintStream out) {
+        this.location = location;
         this.out = out;
     }
 
-    CopyTally run(List<StoredStates> sources, StateMoves moves, Consumer<MovedState> target) {
+    /** Converts every state and passes it to {@code target}. Returns a summary of the totals. */
+    String run(List<StoredStates> sources, StateMoves moves, Consumer<MovedState> target) {
         for (int place = 0; place < sources.size(); place++) {
             int journal = place;
             sources.get(place).forEach((key, stored) -> {
@@ -42,7 +46,9 @@ final class Copying {
             });
         }
         moves.finish(target);
-        return tally;
+        return Text.count(actors, "actor", "actors") + " with " + Text.count(reminders, "reminder", "reminders")
+                + " and " + Text.count(deliveries, "delivery", "deliveries") + " to come, "
+                + Text.count(entries, "entry", "entries") + ", " + Text.bytes(bytes);
     }
 
     private static @Nullable MovedState move(StateMoves moves, int journal, String key, Stored stored) {
@@ -55,18 +61,20 @@ final class Copying {
 
     private void note(MovedState moved) {
         read.add(moved.key(), moved.entries());
-        tally.add(moved.entries(), () -> own(moved.key(), moved.entries()));
-        if (tally.actors() % SHOWN == 0) {
-            out.println(Text.number(tally.actors()) + " actors so far");
+        entries += moved.entries().size();
+        bytes += moved.entries().stream()
+                .mapToLong(each -> each.payload().length)
+                .sum();
+        // Only an actor with a wake time has pending work, so the others need not be parsed.
+        if (WakeTime.isIn(moved.entries().getLast().payload())) {
+            var state = new ActorState();
+            location.formOf(moved.key()).read(moved.key(), moved.entries()).forEach(each -> state.add(each.payload()));
+            reminders += state.reminders();
+            deliveries += state.deliveries().waiting().size();
         }
-    }
-
-    private StateForm form(String key) {
-        return forms.stream().filter(each -> each.covers(key)).findFirst().orElse(PlainForm.INSTANCE);
-    }
-
-    private List<Entry> own(String key, List<Entry> entries) {
-        return form(key).read(key, entries);
+        if (++actors % SHOWN == 0) {
+            out.println(Text.number(actors) + " actors so far");
+        }
     }
 
     /** Reads back the whole target and compares it with what was copied. */
@@ -74,7 +82,7 @@ final class Copying {
         var written = new Fingerprint();
         try (var states = target.written()) {
             states.forEach((key, stored) -> {
-                if (form(key).path(key) != null) {
+                if (location.isActorKey(key)) {
                     written.add(key, stored.entries());
                 }
             });

@@ -1,6 +1,7 @@
 package dev.casty.journal.tool;
 
 import dev.casty.journal.Entry;
+import dev.casty.journal.tool.JournalChange.Edit;
 import dev.casty.runtime.insight.StoredDeliveries;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -25,27 +26,15 @@ record DeadLetterCommand(Place place, String path, String id, Action action, boo
 
     @Override
     public int run(PrintStream out) throws IOException {
-        StoredActor actor;
-        JournalChange change;
-        byte[] payload;
-        try (var contents = place.inspect()) {
-            if (contents.status(out) != ExitStatus.OK) {
-                out.println(action.otherwise + ".");
-                return ExitStatus.DAMAGED;
-            }
-            actor = new StoredActors(contents, place).get(path);
-            payload = payload(contents, actor);
-            change = new JournalChange(place.journal(contents));
-        }
-        var entry = new Entry(Entry.Kind.CHANGE, payload);
-        var key = actor.key().key();
-        change.write(key, stored -> actor.form().next(key, stored.entries(), entry), action.otherwise);
-        out.println(
-                action == Action.DROP
-                        ? "dropped " + id + " of " + Text.printable(path)
-                        : Text.printable(path) + " sends " + id + " once more when its system runs again");
-        Report.advice(actor, out);
-        return ExitStatus.OK;
+        return new JournalChange(place, action.otherwise, action.otherwise + ".").run(place.inspect(), this::plan, out);
+    }
+
+    private Edit plan(Contents contents) throws IOException {
+        var actor = new StoredActors(contents, place).get(path);
+        var message = action == Action.DROP
+                ? "dropped " + id + " of " + Text.printable(path)
+                : Text.printable(path) + " sends " + id + " once more when its system runs again";
+        return new Edit(actor, new Entry(Entry.Kind.CHANGE, payload(contents, actor)), message);
     }
 
     private byte[] payload(Contents contents, StoredActor actor) throws IOException {

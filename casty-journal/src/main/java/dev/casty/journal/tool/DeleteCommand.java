@@ -1,6 +1,7 @@
 package dev.casty.journal.tool;
 
 import dev.casty.journal.Entry;
+import dev.casty.journal.tool.JournalChange.Edit;
 import java.io.IOException;
 import java.io.PrintStream;
 
@@ -10,26 +11,12 @@ record DeleteCommand(Place place, String path, boolean confirmed) implements Com
 
     @Override
     public int run(PrintStream out) throws IOException {
-        StoredActor actor;
-        JournalChange change;
-        try (var contents = place.inspect()) {
-            if (contents.status(out) != ExitStatus.OK) {
-                out.println("Nothing was deleted.");
-                return ExitStatus.DAMAGED;
-            }
-            actor = new StoredActors(contents, place).get(path);
-            check(contents, actor);
-            change = new JournalChange(place.journal(contents));
-        }
-        var key = actor.key().key();
-        change.write(key, stored -> actor.form().next(key, stored.entries(), DELETION), "nothing was deleted");
-        out.println("deleted the state of " + Text.printable(path));
-        Report.advice(actor, out);
-        return ExitStatus.OK;
+        return new JournalChange(place, "nothing was deleted", "Nothing was deleted.")
+                .run(place.inspect(), this::plan, out);
     }
 
-    /** Rejects a deletion that is redundant or unconfirmed. */
-    private void check(Contents contents, StoredActor actor) throws IOException {
+    private Edit plan(Contents contents) throws IOException {
+        var actor = new StoredActors(contents, place).get(path);
         var key = actor.key();
         if (key.isDeleted()
                 || StateReading.of(contents, actor, new ActorState()).isDeleted()) {
@@ -40,5 +27,6 @@ record DeleteCommand(Place place, String path, boolean confirmed) implements Com
                     + Text.printable(path) + " (" + Text.count(key.state().size(), "entry", "entries") + ", "
                     + Text.bytes(key.bytes()) + "). Check it with `show`, then add --yes");
         }
+        return new Edit(actor, DELETION, "deleted the state of " + Text.printable(path));
     }
 }

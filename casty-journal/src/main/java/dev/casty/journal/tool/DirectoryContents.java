@@ -2,6 +2,7 @@ package dev.casty.journal.tool;
 
 import dev.casty.runtime.journal.Inspection;
 import dev.casty.runtime.journal.JournalReport;
+import dev.casty.runtime.journal.JournalReport.End;
 import dev.casty.runtime.journal.JournalReport.EntryReport;
 import dev.casty.runtime.journal.JournalReport.KeyReport;
 import java.io.IOException;
@@ -38,6 +39,18 @@ record DirectoryContents(Inspection inspection, Directory directory) implements 
         out.println("This journal is damaged, and no system opens it. What is shown is what can still be read; see"
                 + " `casty-journal explain " + directory + "`.");
         return ExitStatus.DAMAGED;
+    }
+
+    /** Prints a notice if the last segment has a torn tail. */
+    void printTornTail(PrintStream out) {
+        for (var each : report().segments()) {
+            if (each.end() == End.TORN) {
+                out.println("torn end: " + each.file() + ", offset " + Text.number(each.offset()) + ", "
+                        + Text.bytes(each.rest()) + ". They were being written when the process was killed or the"
+                        + " machine stopped, or a system is writing them now. Nothing that was acknowledged is among"
+                        + " them; the next start cuts them.");
+            }
+        }
     }
 
     @Override

@@ -50,7 +50,7 @@ record ExplainCommand(Directory directory) implements Command {
 
     private void explainWhole(DirectoryContents contents, PrintStream out) throws IOException {
         out.println("This journal is whole.");
-        Report.tornEnd(contents.report(), out);
+        contents.printTornTail(out);
         for (var actor : new StoredActors(contents, directory).all()) {
             var read = StateReading.of(contents, actor, new ActorState());
             if (!read.isWhole()) {

@@ -7,6 +7,8 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFilePermissions;
 
 /** Writes the state of one actor to a text file that can be edited and then loaded by {@link ImportCommand}. */
 record ExportCommand(Place place, String path, Path file) implements Command {
@@ -51,7 +53,12 @@ record ExportCommand(Place place, String path, Path file) implements Command {
     /** Restricts the file to its owner, because a state may hold sensitive data. */
     private void write(String text) throws IOException {
         try {
-            PrivateFile.create(file);
+            if (Files.getFileAttributeView(file, PosixFileAttributeView.class) == null) {
+                Files.createFile(file);
+            } else {
+                Files.createFile(
+                        file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            }
         } catch (FileAlreadyExistsException e) {
             throw nothing(Text.printable(file.toString()) + " already exists. Specify a new file");
         } catch (IOException e) {

@@ -1,6 +1,7 @@
 package dev.casty.journal.tool;
 
 import dev.casty.journal.Entry;
+import dev.casty.journal.tool.JournalChange.Edit;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.CharacterCodingException;
@@ -16,29 +17,20 @@ record ImportCommand(Place place, Path file, boolean confirmed) implements Comma
     @Override
     public int run(PrintStream out) throws IOException {
         var exported = read();
-        StoredActor actor;
-        JournalChange change;
-        try (var contents = place.inspectForWriting()) {
-            if (contents.status(out) != ExitStatus.OK) {
-                out.println("Nothing was imported.");
-                return ExitStatus.DAMAGED;
-            }
-            actor = actor(contents, exported);
-            change = new JournalChange(place.journal(contents));
-        }
-        var key = actor.key().key();
-        var entry = new Entry(Entry.Kind.SNAPSHOT, exported.payload());
-        change.write(key, stored -> actor.form().next(key, stored.entries(), entry), "nothing was imported");
-        out.println(Text.printable(actor.path()) + " has the state of " + Text.printable(file.toString()) + " now");
-        Report.advice(actor, out);
-        return ExitStatus.OK;
+        return new JournalChange(place, "nothing was imported", "Nothing was imported.")
+                .run(place.inspectForWriting(), view -> plan(actor(view, exported), exported), out);
+    }
+
+    private Edit plan(StoredActor actor, ExportedState exported) {
+        var message = Text.printable(actor.path()) + " has the state of " + Text.printable(file.toString()) + " now";
+        return new Edit(actor, new Entry(Entry.Kind.SNAPSHOT, exported.payload()), message);
     }
 
     private ExportedState read() throws IOException {
         try {
             return ExportedState.parse(Files.readString(file));
         } catch (NoSuchFileException e) {
-            throw nothing(Text.printable(file.toString()) + " does not exist" + Text.printable(file.toString()));
+            throw nothing(Text.printable(file.toString()) + " does not exist");
         } catch (CharacterCodingException e) {
             throw nothing(Text.printable(file.toString()) + " is not valid UTF-8");
         } catch (UsageException e) {

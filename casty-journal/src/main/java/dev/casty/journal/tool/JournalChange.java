@@ -5,31 +5,54 @@ import dev.casty.journal.Journal;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Receipt;
-import dev.casty.journal.Stored;
+import java.io.IOException;
+import java.io.PrintStream;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.function.Function;
 
-/** Appends a single entry to a journal that no actor system has open. */
-record JournalChange(Journal journal) {
-    /**
-     * Appends an entry and waits until it is durable.
-     *
-     * @param next creates the entry from the key's stored state
-     * @param otherwise the prefix of the error message if the journal is locked or can't be opened
-     */
-    void write(String key, Function<Stored, Entry> next, String otherwise) {
-        try (var open = open(otherwise)) {
-            var stored = open.read(key);
-            append(open, key, stored.sequence() + 1, next.apply(stored));
-        }
+/**
+ * Runs a command that appends one entry to one actor's state, in a journal that no actor system has open.
+ *
+ * @param failurePrefix starts the error message if the journal can't be opened
+ * @param damagedMessage is printed if the journal is damaged
+ */
+record JournalChange(Place location, String failurePrefix, String damagedMessage) {
+    /** An entry to append, and the message to print once it is durable. */
+    record Edit(StoredActor actor, Entry entry, String message) {}
+
+    interface Planner {
+        /** Decides on the edit, or throws {@link UsageException}. */
+        Edit plan(Contents view) throws IOException;
     }
 
-    private OpenJournal open(String otherwise) {
+    /** Plans the edit, closes the view, and appends the entry. Returns the {@link ExitStatus}. */
+    int run(Contents view, Planner planner, PrintStream out) throws IOException {
+        Edit edit;
+        Journal journal;
+        try (view) {
+            if (view.status(out) != ExitStatus.OK) {
+                out.println(damagedMessage);
+                return ExitStatus.DAMAGED;
+            }
+            edit = planner.plan(view);
+            journal = location.journal(view);
+        }
+        var key = edit.actor().key().key();
+        var form = edit.actor().form();
+        try (var open = open(journal)) {
+            var stored = open.read(key);
+            append(open, key, stored.sequence() + 1, form.next(key, stored.entries(), edit.entry()));
+        }
+        out.println(edit.message());
+        form.advice(key).lines().forEach(out::println);
+        return ExitStatus.OK;
+    }
+
+    private OpenJournal open(Journal journal) {
         try {
             return journal.open();
         } catch (JournalException e) {
-            throw new JournalException(otherwise + ": " + e.getMessage(), e);
+            throw new JournalException(failurePrefix + ": " + e.getMessage(), e);
         }
     }
 

@@ -11,6 +11,15 @@ sealed interface Place permits Directory, Tables {
     /** Returns the formats in which other modules store states. */
     List<StateForm> forms();
 
+    default StateForm formOf(String key) {
+        return forms().stream().filter(each -> each.covers(key)).findFirst().orElse(PlainForm.INSTANCE);
+    }
+
+    /** Returns whether a key holds an actor rather than cluster metadata. */
+    default boolean isActorKey(String key) {
+        return formOf(key).path(key) != null;
+    }
+
     /** Opens a read-only view, without taking the journal's lock. */
     Contents inspect() throws IOException;
 

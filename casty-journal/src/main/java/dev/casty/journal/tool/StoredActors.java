@@ -1,7 +1,5 @@
 package dev.casty.journal.tool;
 
-import dev.casty.runtime.journal.JournalReport;
-import dev.casty.runtime.journal.StateForm;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
@@ -17,20 +15,13 @@ final class StoredActors {
     StoredActors(Contents contents, Place place) {
         this.place = place;
         for (var key : contents.keys()) {
-            var form = place.forms().stream()
-                    .filter(each -> each.covers(key.key()))
-                    .findFirst()
-                    .orElse(PlainForm.INSTANCE);
-            add(form, key);
-        }
-    }
-
-    private void add(StateForm form, JournalReport.KeyReport key) {
-        var path = form.path(key.key());
-        if (path == null) {
-            notes.add(key.key());
-        } else {
-            actors.put(path, new StoredActor(path, key, form));
+            var form = place.formOf(key.key());
+            var path = form.path(key.key());
+            if (path == null) {
+                notes.add(key.key());
+            } else {
+                actors.put(path, new StoredActor(path, key, form));
+            }
         }
     }
 

@@ -6,14 +6,9 @@ import dev.casty.runtime.journal.MovedState;
 import dev.casty.runtime.journal.StoredStates;
 
 /** Writes copied states into a journal in PostgreSQL. */
-final class TableTarget implements CopyTarget {
-    private final TableFilling filling;
-    private final Tables tables;
-
-    TableTarget(TableFilling filling, Tables tables) {
-        this.filling = filling;
-        this.tables = tables;
-        var known = filling.written().find(tables::isOfActor);
+record TableTarget(TableFilling filling, Tables tables) implements CopyTarget {
+    TableTarget {
+        var known = filling.written().find(tables::isActorKey);
         if (known != null) {
             filling.close();
             throw new JournalException(tables.notEmptyMessage(known));

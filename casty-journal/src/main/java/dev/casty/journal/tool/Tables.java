@@ -6,7 +6,6 @@ import dev.casty.runtime.journal.StateForm;
 import dev.casty.runtime.journal.StoredStates;
 import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The location of a journal in PostgreSQL.
@@ -40,27 +39,13 @@ record Tables(String url, StateTables tables, List<StateForm> forms) implements 
         return new TableTarget(tables.fill(), this);
     }
 
-    /** Returns false for cluster metadata, which doesn't prevent a copy. */
-    boolean isOfActor(String key) {
-        return path(key) != null;
-    }
-
-    private @Nullable String path(String key) {
-        for (var form : forms) {
-            if (form.covers(key)) {
-                return form.path(key);
-            }
-        }
-        return key;
-    }
-
     @Override
     public String obstacle() {
         if (!tables.exist()) {
             return "";
         }
         try (var reading = tables.read()) {
-            return Objects.requireNonNullElse(reading.find(this::isOfActor), "");
+            return Objects.requireNonNullElse(reading.find(this::isActorKey), "");
         }
     }
 

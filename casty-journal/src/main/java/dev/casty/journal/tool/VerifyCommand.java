@@ -14,7 +14,7 @@ record VerifyCommand(Directory directory) implements Command {
             var report = contents.report();
             printSegments(report, out);
             printSum(report, out);
-            Report.tornEnd(report, out);
+            contents.printTornTail(out);
             if (report.refusal() == null) {
                 out.println("whole");
                 return ExitStatus.OK;

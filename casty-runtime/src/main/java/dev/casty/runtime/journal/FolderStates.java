@@ -56,7 +56,7 @@ public final class FolderStates implements StoredStates {
 
     @Override
     public void forEach(BiConsumer<String, Stored> state) {
-        index.known().forEach(each -> {
+        index.all().forEach(each -> {
             var entries = Records.readEntries(KeyIndex.entries(each), this::body);
             if (!entries.isEmpty()) {
                 state.accept(each.key, new Stored(each.given(each.sequence), entries));
@@ -66,7 +66,7 @@ public final class FolderStates implements StoredStates {
 
     @Override
     public boolean has(Predicate<String> key) {
-        return index.known().anyMatch(each -> !each.isDeleted() && key.test(each.key));
+        return index.all().anyMatch(each -> !each.isDeleted() && key.test(each.key));
     }
 
     @Override

@@ -143,16 +143,11 @@ final class JournalSurvey {
 
     /** Runs recovery on read-only storage and returns its error message, or null if it succeeds. */
     static @Nullable String refusal(Storage storage, SyncedMark.Place mark) throws IOException {
-        var recovery = new Recovery(storage, mark);
-        try {
+        try (var recovery = new Recovery(storage, mark)) {
             recovery.run();
             return null;
         } catch (JournalException e) {
             return e.getMessage();
-        } finally {
-            for (var segment : recovery.segments) {
-                segment.close();
-            }
         }
     }
 }

@@ -146,8 +146,8 @@ final class KeyIndex {
         return true;
     }
 
-    /** Returns all keys. Cold keys are unpacked into temporary objects and stay cold. */
-    private Stream<KnownKey> all() {
+    /** Returns all keys, cold ones as temporary copies. The index must not be accessed while the stream is consumed. */
+    Stream<KnownKey> all() {
         return all(any -> true);
     }
 
@@ -331,11 +331,6 @@ final class KeyIndex {
             }
         }
         return entries;
-    }
-
-    /** Returns all keys. The index must not be accessed while the stream is consumed. */
-    Stream<KnownKey> known() {
-        return all();
     }
 
     /** Returns the first missing sequence number of each key that has a gap. */
