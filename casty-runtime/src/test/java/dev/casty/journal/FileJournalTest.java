@@ -165,7 +165,7 @@ class FileJournalTest {
             append(open, longest, 1, Kind.CHANGE, "").join();
             assertThatThrownBy(() ->
                             append(open, longest + "k", 1, Kind.CHANGE, "x").join())
-                    .hasMessageContaining("has 32768 bytes, and 32767 are the most")
+                    .hasMessageContaining("must have at most 32767 bytes, but has 32768")
                     .hasMessageEndingWith("shorter names");
         }
         try (var open = FileJournal.at(directory).open()) {
