@@ -1,19 +1,20 @@
 package dev.casty.journal.tool;
 
 import dev.casty.journal.Entry;
+import dev.casty.journal.tool.JournalChange.Edit;
 import dev.casty.runtime.insight.StoredDeliveries;
 import java.io.IOException;
 import java.io.PrintStream;
 
 /**
- * Has a dead letter sent once more when the system runs again, or drops it.
+ * Resends or drops a dead letter. A resent message is delivered when its sender's system next runs.
  *
- * @param path of the actor that has sent it
- * @param confirmed whether it may be dropped
+ * @param path the path of the sender
+ * @param confirmed whether the user has confirmed a drop
  */
 record DeadLetterCommand(Place place, String path, String id, Action action, boolean confirmed) implements Command {
     enum Action {
-        RESEND("nothing will be sent again"),
+        RESEND("nothing was resent"),
         DROP("nothing was dropped");
 
         private final String otherwise;
@@ -25,27 +26,15 @@ record DeadLetterCommand(Place place, String path, String id, Action action, boo
 
     @Override
     public int run(PrintStream out) throws IOException {
-        StoredActor actor;
-        JournalChange change;
-        byte[] payload;
-        try (var contents = place.inspect()) {
-            if (contents.status(out) != Main.WHOLE) {
-                out.println(action.otherwise + ".");
-                return Main.DAMAGED;
-            }
-            actor = new StoredActors(contents, place).get(path);
-            payload = payload(contents, actor);
-            change = new JournalChange(place.journal(contents));
-        }
-        var entry = new Entry(Entry.Kind.CHANGE, payload);
-        var key = actor.key().key();
-        change.write(key, stored -> actor.form().next(key, stored.entries(), entry), action.otherwise);
-        out.println(
-                action == Action.DROP
-                        ? "dropped " + id + " of " + Text.printable(path)
-                        : Text.printable(path) + " sends " + id + " once more when its system runs again");
-        Report.advice(actor, out);
-        return Main.WHOLE;
+        return new JournalChange(place, action.otherwise, action.otherwise + ".").run(place.inspect(), this::plan, out);
+    }
+
+    private Edit plan(Contents contents) throws IOException {
+        var actor = new StoredActors(contents, place).get(path);
+        var message = action == Action.DROP
+                ? "dropped " + id + " of " + Text.printable(path)
+                : Text.printable(path) + " sends " + id + " once more when its system runs again";
+        return new Edit(actor, new Entry(Entry.Kind.CHANGE, payload(contents, actor)), message);
     }
 
     private byte[] payload(Contents contents, StoredActor actor) throws IOException {
@@ -60,9 +49,9 @@ record DeadLetterCommand(Place place, String path, String id, Action action, boo
         if (action == Action.RESEND) {
             return deliveries.sendAgain(id);
         } else if (!confirmed) {
-            throw new UsageException(action.otherwise + ": this would drop the " + Text.printable(letter.type())
-                    + " for " + Text.printable(letter.receiver())
-                    + ", and nothing brings it back. Look at it with `show`, and add --yes");
+            throw new UsageException(
+                    action.otherwise + ": this would permanently drop the " + Text.printable(letter.type()) + " for "
+                            + Text.printable(letter.receiver()) + ". Check it with `show`, then add --yes");
         }
         return deliveries.drop(id);
     }

@@ -5,18 +5,13 @@ import dev.casty.postgres.journal.TableFilling;
 import dev.casty.runtime.journal.MovedState;
 import dev.casty.runtime.journal.StoredStates;
 
-/** Copies on their way into a database. */
-final class TableTarget implements CopyTarget {
-    private final TableFilling filling;
-    private final Tables tables;
-
-    TableTarget(TableFilling filling, Tables tables) {
-        this.filling = filling;
-        this.tables = tables;
-        var known = filling.written().find(tables::isOfActor);
+/** Writes copied states into a journal in PostgreSQL. */
+record TableTarget(TableFilling filling, Tables tables) implements CopyTarget {
+    TableTarget {
+        var known = filling.written().find(tables::isActorKey);
         if (known != null) {
             filling.close();
-            throw new JournalException(CopyCommand.occupied(tables, known));
+            throw new JournalException(tables.notEmptyMessage(known));
         }
     }
 
