@@ -158,7 +158,7 @@ public interface ActorContext<R extends ActorRef> {
      */
     default <C extends ActorRef> C deliverTo(C receiver) {
         throw new UnsupportedOperationException(
-                "this context delivers nothing: " + getClass().getName());
+                "deliverTo is not supported by " + getClass().getName());
     }
 
     /** Like {@link #deliverTo}, for a generated union. Each member is a separate receiver. */
@@ -193,7 +193,7 @@ public interface ActorContext<R extends ActorRef> {
      */
     default boolean cancelReminder(String name) {
         throw new UnsupportedOperationException(
-                "this context knows no reminders: " + getClass().getName());
+                "reminders are not supported by " + getClass().getName());
     }
 
     /**
@@ -261,7 +261,7 @@ public interface ActorContext<R extends ActorRef> {
      */
     default void refuse(Throwable cause) {
         throw new UnsupportedOperationException(
-                "this context refuses nothing: " + getClass().getName());
+                "refuse is not supported by " + getClass().getName());
     }
 
     /** Pops the current behavior off the stack and returns to the previous one. Does nothing in the base behavior. */

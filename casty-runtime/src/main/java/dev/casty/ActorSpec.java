@@ -61,7 +61,7 @@ public final class ActorSpec<R extends ActorRef> {
      */
     public static <A, R extends ActorRef> ActorSpec<R> of(ActorType<A, R> type, ActorFactory<A> factory) {
         return of(type, factory, out -> {
-            throw new CodecException("the arguments of " + type.name() + " can't be written");
+            throw new CodecException("the arguments of " + type.name() + " can't be serialized");
         });
     }
 
@@ -84,7 +84,7 @@ public final class ActorSpec<R extends ActorRef> {
      */
     public ActorSpec<R> stashCapacity(int changed) {
         if (changed < 1) {
-            throw new IllegalArgumentException("a stash holds at least 1 message, not " + changed);
+            throw new IllegalArgumentException("stashCapacity must be at least 1, but was " + changed);
         }
         return with(plan.stashCapacity(changed));
     }
@@ -131,7 +131,7 @@ public final class ActorSpec<R extends ActorRef> {
     public ActorSpec<R> passivateAfter(Duration time) {
         if (!Objects.requireNonNull(time, "time").isPositive()) {
             throw new IllegalArgumentException(
-                    "an actor leaves memory after a time that is longer than zero, not " + time);
+                    "passivateAfter must be positive, but was " + time);
         }
         return new ActorSpec<>(plan, factory, arguments, scope, time);
     }

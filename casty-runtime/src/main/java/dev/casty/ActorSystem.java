@@ -92,7 +92,7 @@ public interface ActorSystem extends AutoCloseable {
      * @return a handle that unregisters the listener
      */
     default Cancellable listen(SystemListener listener) {
-        throw new UnsupportedOperationException(this + " tells nobody what happens in it");
+        throw new UnsupportedOperationException(this + " does not support listeners");
     }
 
     /**
@@ -122,7 +122,7 @@ public interface ActorSystem extends AutoCloseable {
      * @throws UnsupportedOperationException if this system is not implemented by Casty
      */
     default Inspector inspector() {
-        throw new UnsupportedOperationException(this + " can't be looked into");
+        throw new UnsupportedOperationException(this + " does not support inspection");
     }
 
     /**
@@ -157,7 +157,7 @@ public interface ActorSystem extends AutoCloseable {
          */
         public Builder name(String name) {
             if (Objects.requireNonNull(name, "name").isBlank()) {
-                throw new IllegalArgumentException("a system's name is not blank");
+                throw new IllegalArgumentException("name must not be blank");
             }
             this.name = name;
             return this;
@@ -170,7 +170,7 @@ public interface ActorSystem extends AutoCloseable {
          */
         public Builder askTimeout(Duration askTimeout) {
             if (!Objects.requireNonNull(askTimeout, "askTimeout").isPositive()) {
-                throw new IllegalArgumentException("an ask's time-out is longer than zero, not " + askTimeout);
+                throw new IllegalArgumentException("askTimeout must be positive, but was " + askTimeout);
             }
             this.askTimeout = askTimeout;
             return this;

@@ -24,7 +24,7 @@ public sealed interface Mailbox {
     record Bounded(int capacity, WhenFull whenFull) implements Mailbox {
         public Bounded {
             if (capacity < 1) {
-                throw new IllegalArgumentException("a mailbox holds at least 1 message, not " + capacity);
+                throw new IllegalArgumentException("capacity must be at least 1, but was " + capacity);
             }
             Objects.requireNonNull(whenFull, "whenFull");
         }

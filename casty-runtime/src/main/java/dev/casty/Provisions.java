@@ -74,7 +74,7 @@ public final class Provisions {
         var boxed = Requirement.boxed(Objects.requireNonNull(type, "type"));
         Objects.requireNonNull(name, "name");
         if (!boxed.isInstance(Objects.requireNonNull(value, "value"))) {
-            throw new IllegalArgumentException("what is provided as " + type.getName() + " is no such thing, but a "
+            throw new IllegalArgumentException("value must be an instance of " + type.getName() + ", but was a "
                     + value.getClass().getName());
         }
         var more = new LinkedHashMap<>(values);
@@ -207,7 +207,7 @@ public final class Provisions {
                 .orElseGet(() -> ", and this system has none: build it with provide(" + type.getSimpleName()
                         + ".class, " + (requirement.name().isEmpty() ? "" : "\"" + requirement.name() + "\", ")
                         + "...)");
-        return requirement + advice + (near.isEmpty() ? "" : "; what it has is provided as " + String.join(", ", near));
+        return requirement + advice + (near.isEmpty() ? "" : "; matching values are provided as " + String.join(", ", near));
     }
 
     @Override

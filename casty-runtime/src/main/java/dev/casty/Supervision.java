@@ -48,23 +48,23 @@ public record Supervision(
         Objects.requireNonNull(strategy, "strategy");
         Objects.requireNonNull(children, "children");
         if (maxRestarts < 0) {
-            throw new IllegalArgumentException("maxRestarts is at least 0, not " + maxRestarts);
+            throw new IllegalArgumentException("maxRestarts must not be negative, but was " + maxRestarts);
         }
         if (!Objects.requireNonNull(within, "within").isPositive()) {
-            throw new IllegalArgumentException("within is longer than zero, not " + within);
+            throw new IllegalArgumentException("within must be positive, but was " + within);
         }
         if (Objects.requireNonNull(initialBackoff, "initial").isNegative()) {
-            throw new IllegalArgumentException("the initial backoff is not negative: " + initialBackoff);
+            throw new IllegalArgumentException("initialBackoff must not be negative, but was " + initialBackoff);
         }
         if (Objects.requireNonNull(maxBackoff, "max").compareTo(initialBackoff) < 0) {
             throw new IllegalArgumentException(
-                    "the longest backoff " + maxBackoff + " is shorter than the initial one " + initialBackoff);
+                    "maxBackoff must be at least initialBackoff, but was " + maxBackoff + ", which is less than " + initialBackoff);
         }
         if (!(multiplier >= 1.0) || Double.isInfinite(multiplier)) {
-            throw new IllegalArgumentException("the backoff's multiplier is at least 1, not " + multiplier);
+            throw new IllegalArgumentException("multiplier must be finite and at least 1, but was " + multiplier);
         }
         if (!(jitter >= 0.0 && jitter <= 1.0)) {
-            throw new IllegalArgumentException("jitter is from 0 to 1, not " + jitter);
+            throw new IllegalArgumentException("jitter must be between 0 and 1, but was " + jitter);
         }
     }
 

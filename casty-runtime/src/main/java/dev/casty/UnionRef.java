@@ -96,8 +96,7 @@ public final class UnionRef {
                 return member;
             }
         }
-        throw new IllegalArgumentException("nobody in " + this + " takes a "
-                + message.getClass().getName() + "; add a ref of an actor that does with .or(ref)");
+        throw new IllegalArgumentException("no member of " + this + " accepts a " + message.getClass().getName() + "; add an actor that does with .or(ref)");
     }
 
     @Override

@@ -3,10 +3,9 @@ package dev.casty.runtime.ask;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A reply on its way to the asker.
+ * A successful reply that is held back until the replying actor's changes are durable.
  *
- * @param ask what it answers
- * @param reply null to acknowledge
+ * @param reply the value, or null for an acknowledgement
  */
 public record Answer(Ask ask, @Nullable Object reply) implements ReplyEffect {
     @Override

@@ -8,12 +8,11 @@ import dev.casty.runtime.host.HostedActor;
 import dev.casty.runtime.host.Participant;
 import org.jspecify.annotations.Nullable;
 
-/** An ask whose asker is on another machine: what lies in the mailbox of the one who was asked. */
+/** The mailbox element for an ask that came from another node. It passes the outcome to a {@link DistantAsker}. */
 public final class ArrivedAsk extends Ask {
     private final AskerSystem system;
     private final DistantAsker asker;
 
-    /** An ask that has arrived. */
     public ArrivedAsk(Object message, Participant asked, AskerSystem system, DistantAsker asker) {
         super(message, asked);
         this.system = system;
@@ -31,8 +30,8 @@ public final class ArrivedAsk extends Ask {
     }
 
     /**
-     * To write a reply runs code of the user's, and to send it may have to wait for room. A journal that tells what is safe must do neither, nor must a thread that
-     * helps it: so what a durable actor answers is left to the asker's side, unless a worker has it.
+     * Serializing a reply runs user code, and sending it may block. A thread that completes journal writes must do
+     * neither, so a durable actor's reply is handed to the asker's executor unless the current thread is a worker.
      */
     @Override
     protected void concluded(@Nullable Listener listener) {

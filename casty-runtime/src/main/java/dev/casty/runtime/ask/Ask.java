@@ -22,10 +22,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message and the one who waits for its reply; what lies in the mailbox of the one who was asked. The first outcome
- * counts, whoever brings it: the handler, somebody with the {@link ReplyTo}, the end of the actor, or the time-out.
+ * A mailbox element that carries a request and holds its outcome. The first outcome wins, whether it comes from the
+ * handler, a holder of the {@link ReplyTo}, the actor's termination or the timeout.
  *
- * <p>As an effect it is the handler's own {@linkplain #toAnswer reply}.
+ * <p>The ask also serves as the effect that releases the handler's own {@linkplain #toAnswer reply}.
  */
 public abstract class Ask extends Envelope implements PendingAsk, Effect {
     private static final VarHandle OUTCOME;
@@ -38,44 +38,42 @@ public abstract class Ask extends Envelope implements PendingAsk, Effect {
         }
     }
 
-    /** Stands for a reply of null, because null stands for no outcome yet. */
+    /** Represents a null reply, because null means that there is no outcome yet. */
     private static final Object NULL = new Object();
 
-    /** Stands for an asker who has left: what comes now comes too late. */
+    /** Marks an outcome with which the caller stopped waiting, such as a timeout. */
     interface Departure extends Failure {}
 
-    /** An asker who has left of its own accord. */
+    /** The outcome of an ask that its caller has given up. */
     private enum Abandoned implements Departure {
         INSTANCE;
 
         @Override
         public AskException toException() {
-            throw new IllegalStateException("nobody waits for an abandoned ask");
+            throw new IllegalStateException("an abandoned ask has no result");
         }
     }
 
-    /** What stands in place of an outcome until there is one: who wants to be told of it. */
+    /** A party that waits for the outcome. It is stored in the outcome field until there is an outcome. */
     protected interface Listener {}
 
-    /** The message, or an {@link ObservedMessage} with it: a field of its own would make each ask larger. */
+    /** The message, or an {@link ObservedMessage} that wraps it. A separate field would make every ask larger. */
     private final Object content;
 
     private final Participant asked;
     private volatile @Nullable Object outcome;
     private volatile boolean deferred;
     /**
-     * The handler's reply, while that waits for a disk. In an {@link Answer}, as the replies of others, it would be one more cache line that the journal's thread
-     * fetches from the actor's core for each ask.
+     * The handler's reply while it waits for the journal. Storing it in an {@link Answer}, like other replies, would
+     * cost the journal's thread one more cache miss per ask.
      */
     private @Nullable Object answer;
 
-    /** An ask without an outcome yet. */
     protected Ask(Object content, Participant asked) {
         this.content = content;
         this.asked = asked;
     }
 
-    /** The question. */
     @Override
     public final Object message() {
         return ObservedMessage.plain(content);
@@ -86,7 +84,7 @@ public abstract class Ask extends Envelope implements PendingAsk, Effect {
         return ObservedMessage.textsOf(content);
     }
 
-    /** What listeners are told of it; null if nobody listens. */
+    /** Returns the message's telemetry wrapper, or null if no listener observes it. */
     public final @Nullable ObservedMessage observed() {
         return content instanceof ObservedMessage observed ? observed : null;
     }
@@ -101,7 +99,7 @@ public abstract class Ask extends Envelope implements PendingAsk, Effect {
         return false;
     }
 
-    /** Says that the handler has ended, or may end, before the reply: nobody blocks the actor on account of this ask. */
+    /** Records that the reply may follow after the handler returns, so the caller no longer waits for that handler. */
     public final void defer() {
         deferred = true;
     }
@@ -117,12 +115,11 @@ public abstract class Ask extends Envelope implements PendingAsk, Effect {
         return now != null && !(now instanceof Listener);
     }
 
-    /** Who listens, or null. */
     final @Nullable Listener listener() {
         return outcome instanceof Listener listener ? listener : null;
     }
 
-    /** Lets somebody listen in place of {@code before}. False if that is not who listens, or there is an outcome. */
+    /** Replaces the listener {@code before}. Returns false if there is another listener, or already an outcome. */
     final boolean listen(@Nullable Listener before, Listener listener) {
         return OUTCOME.compareAndSet(this, before, listener);
     }
@@ -134,15 +131,15 @@ public abstract class Ask extends Envelope implements PendingAsk, Effect {
         }
     }
 
-    /** As {@link #answer}; false if there was an outcome already. */
+    /** Like {@link #answer}, but returns false if there already was an outcome. */
     public final boolean complete(@Nullable Object reply) {
         return conclude(reply == null ? NULL : reply);
     }
 
-    /** The reply of the handler, to be released when it may be told. For the thread of the one who was asked. */
+    /** Returns the effect that releases the handler's reply. Call it on the asked actor's thread. */
     public final Effect toAnswer(@Nullable Object reply) {
         if (answer != null) {
-            // The handler has put the message aside after it had replied.
+            // The handler stashed the message after replying, and is now replying again.
             return new Answer(this, reply);
         }
         answer = reply == null ? NULL : reply;
@@ -177,7 +174,7 @@ public abstract class Ask extends Envelope implements PendingAsk, Effect {
         }
     }
 
-    /** Ends the wait without an outcome: the asker has left. */
+    /** Gives up the ask on the caller's behalf. Returns false if there already was an outcome. */
     final boolean abandon() {
         while (true) {
             var before = outcome;
@@ -190,23 +187,23 @@ public abstract class Ask extends Envelope implements PendingAsk, Effect {
         }
     }
 
-    /** Whether the asker has left of its own accord, so that there is neither a reply nor a failure. */
+    /** Whether the caller has given up, so that there is neither a reply nor a failure. */
     final boolean isAbandoned() {
         return outcome == Abandoned.INSTANCE;
     }
 
-    /** Where replies are reported that nobody will see. */
+    /** Returns the bus on which late replies are published as dead letters. */
     protected abstract EventBus events();
 
-    /** Tells the asker. Runs on the thread that brought the outcome, which may be a worker. */
+    /** Notifies the caller. Runs on the thread that set the outcome, which may be a worker. */
     protected abstract void concluded(@Nullable Listener listener);
 
-    /** The failure as the asker sees it. */
+    /** Converts a failure to the form in which the caller gets it. */
     protected AskException asSeen(AskException why) {
         return why;
     }
 
-    /** The reply; only when it is done. */
+    /** Returns the reply or throws the failure. The ask must be done. */
     protected final @Nullable Object result() {
         var result = Objects.requireNonNull(outcome, "outcome");
         if (result instanceof Failure failure) {
@@ -230,7 +227,7 @@ public abstract class Ask extends Envelope implements PendingAsk, Effect {
         asked.whenSafe(new Unanswered(this, failure));
     }
 
-    /** No reply, because what the asker, or the one who was asked, did before it is undone. */
+    /** Fails the ask, because a change that preceded it, in the caller or in the asked actor, was rolled back. */
     @Override
     public final void refuse(String reason, Throwable cause) {
         if (cause instanceof StateLostException lost) {
@@ -252,12 +249,12 @@ public abstract class Ask extends Envelope implements PendingAsk, Effect {
         asked.whenSafe(new Rejection(this, text, cause));
     }
 
-    /** Why there is no reply; null if there is one. Only when it is done. */
+    /** Returns the failure, or null if there is a reply. The ask must be done. */
     final @Nullable Throwable failure() {
         return outcome instanceof Failure failure ? failure.toException() : null;
     }
 
-    /** Whether it has failed, but not its handler. */
+    /** Whether the ask failed after its handler had returned. */
     public final boolean hasFailedLate() {
         return outcome instanceof LateFailure;
     }
@@ -267,12 +264,12 @@ public abstract class Ask extends Envelope implements PendingAsk, Effect {
         return outcome instanceof PermanentFailure;
     }
 
-    /** Whether the asker had left when the outcome was decided. */
+    /** Whether the caller stopped waiting before there was a result. */
     final boolean hasDeparted() {
         return outcome instanceof Departure;
     }
 
-    /** Reports a reply that nobody will see. */
+    /** Publishes a reply that can no longer reach the caller as a dead letter. */
     public final void tooLate(@Nullable Object reply) {
         if (reply != null) {
             var reason = hasDeparted()

@@ -8,27 +8,24 @@ import dev.casty.runtime.time.Clock;
 import dev.casty.runtime.time.Scheduler;
 import java.util.concurrent.Executor;
 
-/** What an ask needs of the system on which it is asked. */
+/** The services that an ask needs from the caller's actor system. */
 public interface AskerSystem {
-    /** Whose worker waits, if the asker is one. */
     Dispatcher dispatcher();
 
-    /** What time it is. */
     Clock clock();
 
-    /** Who tells that time is over. */
     Scheduler scheduler();
 
-    /** Whom to tell of replies that nobody will see. */
+    /** Returns the bus on which late replies are published as dead letters. */
     EventBus eventBus();
 
-    /** Where users' callbacks run. */
+    /** Returns the executor for user callbacks. */
     Executor callbacks();
 
-    /** An asker of this system has stopped waiting. */
+    /** Called when an ask from this system has timed out. */
     default void askTimedOut(Ask ask) {}
 
-    /** What an asker of this system finds in the place of this exception: what one on any other machine would. */
+    /** Converts an exception to the form in which a remote caller would get it, so that local callers get the same. */
     default AskException asSeenAnywhere(Participant asked, AskException why) {
         return why;
     }

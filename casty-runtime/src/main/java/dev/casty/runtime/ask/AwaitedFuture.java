@@ -8,10 +8,9 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A future that depends on a reply. A durable actor keeps back what it sends until its handler has ended; a handler that waits here lets it out first, as one
- * that waits in an ask does: else it would wait for the reply to something that it has not sent.
- *
- * @param <T> what it brings
+ * A future that releases the calling actor's held-back messages before it blocks. A durable actor normally sends
+ * nothing until its handler returns, so a handler that joined this future would otherwise wait for the reply to a
+ * request that it has not sent yet.
  */
 class AwaitedFuture<T extends @Nullable Object> extends CompletableFuture<T> {
     @Override
@@ -51,7 +50,7 @@ class AwaitedFuture<T extends @Nullable Object> extends CompletableFuture<T> {
         }
     }
 
-    /** Called before the current thread waits without a limit. */
+    /** Called before the current thread blocks without a timeout. */
     void beforeWait() {}
 
     private @Nullable EffectHolder letOut() {

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** An ask whose thread waits for the reply. */
+/** An ask whose calling thread blocks until the reply arrives. */
 public final class BlockingAsk extends TimedAsk implements BooleanSupplier {
     private static final long LONGEST_SECONDS = Long.MAX_VALUE / 2 / 1_000_000_000;
 
@@ -16,7 +16,7 @@ public final class BlockingAsk extends TimedAsk implements BooleanSupplier {
     private final Duration timeout;
     private final long deadline;
 
-    /** An ask of the current thread, which is patient for so long from now. */
+    /** Creates an ask for the current thread. The timeout starts now. */
     public BlockingAsk(Object message, Participant asked, AskerSystem system, Duration timeout) {
         super(message, asked, system);
         this.timeout = timeout;
@@ -28,15 +28,14 @@ public final class BlockingAsk extends TimedAsk implements BooleanSupplier {
         return isDone() ? 0 : deadline - system().clock().nanoTime();
     }
 
-    /** Waits for the outcome: the reply, or an {@link dev.casty.AskException}. */
+    /** Blocks until there is an outcome, then returns the reply or throws an {@link dev.casty.AskException}. */
     public @Nullable Object await() {
         if (asked().awaitShortly(this)) {
             return result();
         }
         boolean isVirtual = asker.isVirtual();
         if (isVirtual) {
-            // For each limited wait of a virtual thread the JDK wakes another one, which costs more than the rest of
-            // the ask.
+            // A timed park of a virtual thread makes the JDK wake a timer thread, which costs more than the whole ask.
             system().scheduler().expire(this);
         }
         try {
@@ -46,11 +45,11 @@ public final class BlockingAsk extends TimedAsk implements BooleanSupplier {
         }
     }
 
-    /** With a limit, or until {@link #expire} wakes the asker. */
+    /** Parks with a timeout if {@code limited}, and otherwise relies on {@link #expire} to unpark the thread. */
     private @Nullable Object awaitUntilDeadline(boolean limited) {
         while (!isDone()) {
             if (Thread.interrupted()) {
-                // The flag goes up again, so that whoever looks for it next still finds it.
+                // Restore the interrupt flag for the caller.
                 Thread.currentThread().interrupt();
                 if (abandon()) {
                     throw new AskInterruptedException("interrupted while waiting for " + asked().path() + " to answer "
@@ -74,20 +73,18 @@ public final class BlockingAsk extends TimedAsk implements BooleanSupplier {
         return true;
     }
 
-    /** Whether it is done. */
+    /** Whether the ask is done. */
     @Override
     public boolean getAsBoolean() {
         return isDone();
     }
 
     static String timedOut(Ask ask, Duration timeout) {
-        return ask.asked().path() + " did not answer " + Wording.name(ask.message()) + " within " + timeout.toMillis()
-                + " ms. It may still be at work on it, or on what came before; ask with a longer time-out, or with"
-                + " askAsync";
+        return ask.asked().path() + " did not answer " + Wording.name(ask.message()) + " within " + timeout.toMillis() + " ms. It may still be handling this message or an earlier one; use a longer timeout, or askAsync";
     }
 
     static long saturatedNanos(Duration timeout) {
-        // Half of the range, so that a deadline compares right even then.
+        // Half of the range, so that deadlines still compare correctly.
         return timeout.toSeconds() >= LONGEST_SECONDS ? Long.MAX_VALUE / 2 : timeout.toNanos();
     }
 

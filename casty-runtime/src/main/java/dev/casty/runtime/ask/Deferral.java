@@ -1,14 +1,12 @@
 package dev.casty.runtime.ask;
 
 /**
- * The word of a handler that its ask is answered later. It counts for nothing if what the handler changed could not be
- * written: then the asker is told at once, and whatever answer comes is too late.
- *
- * @param ask what is answered later
+ * The effect of a handler that will reply later. It does nothing unless the handler's changes can't be committed, in
+ * which case it fails the ask at once, and the eventual reply is too late.
  */
 public record Deferral(Ask ask) implements ReplyEffect {
     @Override
     public void release() {
-        // Who has the ReplyTo, or the stage, answers.
+        // The holder of the ReplyTo, or the handler's CompletionStage, supplies the reply.
     }
 }

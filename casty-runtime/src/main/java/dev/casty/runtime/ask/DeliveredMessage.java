@@ -9,8 +9,8 @@ import dev.casty.spi.ActorType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One attempt of a delivery, as it lies in the receiver's mailbox. It is answered once the receiver has handled the
- * message and, if the receiver is durable, committed its change.
+ * The mailbox element for one attempt of a reliable delivery. It is answered once the receiver has handled the message
+ * and, if the receiver is durable, committed its change.
  */
 public final class DeliveredMessage extends Ask {
     private final DeliveryNumber delivery;
@@ -73,7 +73,7 @@ public final class DeliveredMessage extends Ask {
         }
         try {
             asked().deliver(this);
-        } catch (RuntimeException e) { // a full mailbox, or a message that the receiver's node can't be sent
+        } catch (RuntimeException e) { // the mailbox is full, or the message can't be sent to the receiver's node
             sender.told(this, null, e);
         }
     }
@@ -133,7 +133,7 @@ public final class DeliveredMessage extends Ask {
         fail(() -> new MailboxFullException(asked().path() + " " + reason));
     }
 
-    /** The sender waits for as long as it takes. */
+    /** A delivery has no timeout. */
     @Override
     public long nanosLeft() {
         return isDone() ? 0 : Long.MAX_VALUE;

@@ -19,40 +19,38 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An ask whose reply arrives in a future.
+ * An ask whose reply completes a {@code CompletableFuture}.
  *
- * <p>What users chain to the future may do anything, and must not do it on a worker. So if anything is chained to it, the
- * future is completed on an executor, which for each reply costs more than the rest of the ask. If nothing is, it is
- * completed at once, by whoever brings the reply, and that is the common case: somebody waits in {@code join}, or an actor
- * goes on with {@code pipeToSelf}, which needs no callback and listens to the ask itself.
+ * <p>User callbacks on the future may do anything, so they must not run on the thread that delivers the reply. If there
+ * are any, the future is completed on an executor, which costs more than the rest of the ask. Otherwise it is completed
+ * inline. That is the common case: a thread waits in {@code join}, or an actor uses {@code pipeToSelf}, which listens
+ * to the ask directly.
  *
- * <p>Whether anything is chained, and what the outcome is, are therefore decided in the same word: before a stage is
- * chained, {@link #OBSERVED} takes the place of the outcome; if that is there already, the future is completed first, and
- * the callback runs where it was chained. One way past this remains: a static method of {@code CompletableFuture}
- * ({@code allOf}, {@code anyOf}), called in the very moment in which the reply comes, may have its own future completed by
- * a worker.
+ * <p>To make this decision atomic, it shares one field with the outcome. Before a callback is attached,
+ * {@link #OBSERVED} is stored in that field. If the outcome is already there, the future is completed first, and the
+ * callback runs on the thread that attaches it. One gap remains: if {@code CompletableFuture.allOf} or {@code anyOf}
+ * races with the reply, a worker may complete the combined future.
  */
 public final class FutureAsk extends TimedAsk implements BooleanSupplier, Runnable {
-    /** Something is, or may be, chained to the future. */
+    /** Marks a future that has, or may have, callbacks. */
     private static final Listener OBSERVED = new Listener() {};
 
     private final Reply future = new Reply();
     private Duration timeout = Duration.ZERO;
-    /** Whether the durable actor who asks keeps it back. */
+    /** Whether the calling durable actor is still holding the request back. */
     private volatile boolean held;
 
-    /** An ask without a time-out yet. */
+    /** Creates an ask whose timeout has not started yet. */
     public FutureAsk(Object message, Participant asked, AskerSystem system) {
         super(message, asked, system);
     }
 
-    /** Who goes on when there is an outcome, on the thread that brings it: must be short, and runs no code of a user's. */
+    /** A listener that runs on the thread that sets the outcome. It must be short, and must not run user code. */
     public interface Continued extends Listener {
-        /** The reply, or the failure. */
         void goOn(@Nullable Object reply, @Nullable Throwable failure);
     }
 
-    /** A thread that waits for the future, and who wakes it. */
+    /** Unparks a thread that is blocked on the future. */
     private record Waiter(Thread thread, Dispatcher dispatcher) implements Continued, Runnable {
         @Override
         public void goOn(@Nullable Object reply, @Nullable Throwable failure) {
@@ -65,12 +63,12 @@ public final class FutureAsk extends TimedAsk implements BooleanSupplier, Runnab
         }
     }
 
-    /** The durable actor who asks keeps it back, or lets it out. */
+    /** Records whether the calling durable actor is holding the request back. */
     public void hold(boolean on) {
         held = on;
     }
 
-    /** Starts the clock. Before the message is on its way. */
+    /** Starts the timeout. Call it before sending the message. */
     public void timeOutAfter(Duration limit, Scheduler scheduler) {
         timeout = limit;
         scheduler.expire(this);
@@ -91,13 +89,10 @@ public final class FutureAsk extends TimedAsk implements BooleanSupplier, Runnab
     }
 
     private String neverSent() {
-        return asked().path() + " was not sent " + Wording.name(message()) + " within " + timeout.toMillis()
-                + " ms: a durable actor sends what it asks when its handler ends, or waits in ask(...), or in join()"
-                + " or get() of the future. If it waits in another way, as for CompletableFuture.allOf(...), join the"
-                + " futures one by one, or go on with ctx.pipeToSelf(...)";
+        return asked().path() + " was not sent " + Wording.name(message()) + " within " + timeout.toMillis() + " ms: a durable actor sends its asks only when its handler returns, or blocks in ask(...) or in" + " join() or get() of the ask's future. Instead of waiting in another way, such as with" + " CompletableFuture.allOf(...), join the futures one by one, or use ctx.pipeToSelf(...)";
     }
 
-    /** Completes with the reply or an {@link AskException}. */
+    /** Returns the future, which completes with the reply or an {@link AskException}. */
     public CompletableFuture<@Nullable Object> future() {
         return future;
     }
@@ -120,7 +115,7 @@ public final class FutureAsk extends TimedAsk implements BooleanSupplier, Runnab
         if (observed != null) {
             tell(observed);
         }
-        // After a time-out, too: that comes on a thread of the scheduler's, which has more to do.
+        // A timeout also uses the executor, to keep the scheduler's thread free.
         if (listener == OBSERVED || hasDeparted() || future.getNumberOfDependents() > 0) {
             runOnExecutor(listener instanceof Continued ? () -> completeFuture(listener, false) : this);
         } else {
@@ -128,7 +123,7 @@ public final class FutureAsk extends TimedAsk implements BooleanSupplier, Runnab
         }
     }
 
-    /** Not on a thread that has more to do than to run actors: listeners may be slow. */
+    /** Notifies telemetry listeners. They may be slow, so any thread other than a worker hands this to the executor. */
     private void tell(ObservedMessage observed) {
         var failure = failure();
         var reply = failure == null ? result() : null;
@@ -139,7 +134,7 @@ public final class FutureAsk extends TimedAsk implements BooleanSupplier, Runnab
         }
     }
 
-    /** Completes the future: for the executor, if nobody but callbacks waits for it. */
+    /** Completes the future on the executor, for the case in which only callbacks are waiting. */
     @Override
     public void run() {
         completeFuture(null, false);
@@ -185,21 +180,20 @@ public final class FutureAsk extends TimedAsk implements BooleanSupplier, Runnab
         // Acquiring the monitor is the wait.
     }
 
-    /** The future that the user holds. Cancelling it only stops waiting: the message is not called back. */
+    /** The future that the caller holds. Cancelling it ends the wait, but does not recall the message. */
     public final class Reply extends AwaitedFuture<@Nullable Object> {
         private Reply() {}
 
-        /** Who was asked, and what. */
         public Ask ask() {
             return FutureAsk.this;
         }
 
-        /** Lets somebody go on with the outcome, without a callback. False if that must be done as with any future. */
+        /** Registers a listener in place of a callback. If this returns false, the caller must attach a callback. */
         public boolean continueWith(Continued continued) {
             return !isDone() && listen(null, continued);
         }
 
-        /** Waits without chaining anything to the future; for as long as nobody interrupts. */
+        /** Blocks until completion or an interrupt, without attaching a callback to the future. */
         @Override
         void beforeWait() {
             if (isDone()) {
@@ -218,12 +212,12 @@ public final class FutureAsk extends TimedAsk implements BooleanSupplier, Runnab
             return failure == null ? super.complete(reply) : super.completeExceptionally(failure);
         }
 
-        /** Whether this reply is in it already: two threads may bring the same one, and it is lost to nobody. */
+        /** Whether the future already holds this reply. Two threads may race to complete it with the same value. */
         private boolean has(@Nullable Object reply) {
             return state() == State.SUCCESS && resultNow() == reply;
         }
 
-        /** Called before something is chained to the future, or it is completed by somebody else. */
+        /** Called before a callback is attached to the future, or user code completes it. */
         private void observe() {
             while (!isDone()) {
                 var before = listener();
@@ -231,8 +225,7 @@ public final class FutureAsk extends TimedAsk implements BooleanSupplier, Runnab
                     return;
                 }
                 if (FutureAsk.this.isDone()) {
-                    // Whoever brings the outcome, or cancels, may be about to complete it. This thread does so before
-                    // it chains.
+                    // Another thread may be about to complete the future. Do it here, before attaching the callback.
                     if (isAbandoned()) {
                         super.cancel(false);
                     } else {

@@ -8,23 +8,23 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The search for circles of actors that wait for each other. Each waiting actor points at the ask in which it waits, each
- * ask at the actor that was asked; the edge exists while the ask has no outcome and its handler must answer before it ends.
+ * Detects cycles of local actors that are blocked on asks to each other. In the wait-for graph, a blocked actor points
+ * to the receiver of its ask for as long as the ask has no outcome and its reply is not deferred.
  *
- * <p>Nothing is locked, so one walk may see edges that never existed together. A second walk over the same asks tells: an
- * edge that is alive in both was alive between them, and so were all of them at once. Two actors that close a circle in the
- * same moment may both be told.
+ * <p>The graph is not locked, so a single walk may see edges that never existed at the same time. A second walk over
+ * the same asks confirms the cycle: an edge that both walks see existed between them, so all edges existed together. If
+ * two actors close a cycle concurrently, both asks may fail.
  */
 public final class LocalDeadlockDetector {
-    /** A chain longer than this is taken for no circle; its asks end by their time-outs. */
+    /** A longer chain is assumed not to be a cycle; its asks end by timing out. */
     private static final int MAX_LENGTH = 10_000;
 
     private LocalDeadlockDetector() {}
 
     /**
-     * Checks an ask that {@code asker} is about to wait in, and has said so.
+     * Checks an ask on which {@code asker} is about to block. The asker must already expose it through {@code waitsIn}.
      *
-     * @throws AskCycleException if the one that is asked waits, over however many others, for the asker
+     * @throws AskCycleException if the receiver is waiting for the asker, directly or indirectly
      */
     public static void check(Participant asker, BlockingAsk ask) {
         var circle = walk(asker, ask);
@@ -33,12 +33,12 @@ public final class LocalDeadlockDetector {
         }
     }
 
-    /** The asks from the asker back to the asker; empty if they don't lead back. */
+    /** Returns the asks that lead from the asker back to itself, or an empty list if there is no cycle. */
     private static List<PendingAsk> walk(Participant asker, BlockingAsk first) {
         var asks = new ArrayList<PendingAsk>();
         for (PendingAsk ask = first; asks.size() < MAX_LENGTH; ) {
             asks.add(ask);
-            if (ask.asked().equals(asker)) { // it may be known by its path
+            if (ask.asked().equals(asker)) { // not ==, because the receiver may be a handle that resolves a path
                 return asks;
             }
             var next = ask.asked().waitsIn();
@@ -51,7 +51,7 @@ public final class LocalDeadlockDetector {
     }
 
     private static String describe(Participant asker, List<PendingAsk> circle) {
-        var text = new StringBuilder("a circle of actors that wait for each other: ").append(asker.path());
+        var text = new StringBuilder("deadlock, because these actors wait for each other: ").append(asker.path());
         for (var ask : circle) {
             text.append(" asks ")
                     .append(ask.asked().path())
@@ -59,8 +59,7 @@ public final class LocalDeadlockDetector {
                     .append(Wording.name(ask.message()))
                     .append(')');
         }
-        return text.append(". None could ever answer. Break the circle: send instead of ask at one of them, or askAsync"
-                        + " with ctx.pipeToSelf")
+        return text.append(". Break the cycle: have one of them use send instead of ask, or askAsync with" + " ctx.pipeToSelf")
                 .toString();
     }
 }

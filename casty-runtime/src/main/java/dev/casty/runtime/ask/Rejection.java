@@ -5,11 +5,10 @@ import dev.casty.runtime.host.Failure;
 import dev.casty.runtime.host.LateFailure;
 
 /**
- * A failure on its way to the asker, as a reply: it may tell as much of the actor's state as one.
+ * An error that a handler gives as its reply. It is held back like any reply, because it can reveal the actor's state.
  *
- * @param ask what it answers
- * @param text the message of the exception
- * @param cause what the asker finds as its cause
+ * @param text the message of the caller's exception
+ * @param cause the cause of the caller's exception
  */
 public record Rejection(Ask ask, String text, Throwable cause) implements ReplyEffect {
     @Override

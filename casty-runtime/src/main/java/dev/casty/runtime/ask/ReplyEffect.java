@@ -2,9 +2,8 @@ package dev.casty.runtime.ask;
 
 import dev.casty.runtime.host.Effect;
 
-/** What an actor has to tell its asker: it waits as a reply does, until what the actor has changed is safe. */
+/** An outcome of an ask that is held back until the replying actor's changes are durable. */
 interface ReplyEffect extends Effect {
-    /** What is answered. */
     Ask ask();
 
     @Override

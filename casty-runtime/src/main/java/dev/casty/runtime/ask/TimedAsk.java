@@ -6,11 +6,11 @@ import dev.casty.runtime.host.Participant;
 import dev.casty.runtime.time.Expiring;
 import org.jspecify.annotations.Nullable;
 
-/** An ask of this machine, whose time-out a scheduler keeps until there is an outcome. */
+/** An ask from a local caller, whose timeout is registered with the scheduler until there is an outcome. */
 abstract class TimedAsk extends Ask implements Expiring {
     private final AskerSystem system;
     private @Nullable Place place;
-    /** Without a sign. A byte, because it fits beside the marks of an ask, which are fetched from the asker's core for each of them. */
+    /** Unsigned. A byte fits next to the flags of {@link Ask}, in a cache line that is fetched for every ask anyway. */
     private byte index;
 
     TimedAsk(Object message, Participant asked, AskerSystem system) {
@@ -38,12 +38,12 @@ abstract class TimedAsk extends Ask implements Expiring {
         index = (byte) at;
     }
 
-    /** It will not expire any more. */
+    /** Cancels the timeout. */
     final void leavePlace() {
         var kept = place;
         if (kept != null) {
             kept.leave(Byte.toUnsignedInt(index));
-            // Else an ask that somebody keeps would keep its neighbours.
+            // Otherwise a retained ask would keep the other asks in its block reachable.
             place = null;
         }
     }

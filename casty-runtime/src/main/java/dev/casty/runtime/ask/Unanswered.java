@@ -3,11 +3,8 @@ package dev.casty.runtime.ask;
 import dev.casty.runtime.host.Failure;
 
 /**
- * The news that there will be no reply, on its way to the asker. It waits as a reply does: that a handler has failed, or that
- * there was none, depends on the actor's state.
- *
- * @param ask what is not answered
- * @param failure why not
+ * The failure of an ask, held back until the actor's changes are durable. It waits like a reply, because whether a
+ * handler fails, or exists at all, depends on the actor's state.
  */
 public record Unanswered(Ask ask, Failure failure) implements ReplyEffect {
     @Override

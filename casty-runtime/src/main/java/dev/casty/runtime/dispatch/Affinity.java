@@ -3,29 +3,34 @@ package dev.casty.runtime.dispatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Whether a worker's tasks are better left together. Actors that talk to each other are twice as fast on one core as on two, between which each message moves
- * cache lines; those that don't need all cores. Nothing in a task says which it is. But who takes some tasks that talk to those that stay has nothing to do
- * again in no time. After several such takings in a row nobody takes any more, until the {@link Monitor} lets others try again.
+ * Decides whether other workers should stop stealing a worker's tasks. Actors that message each other run twice as fast
+ * on one core as on two, whereas independent actors need all cores. A task doesn't reveal which kind it is, but a thief
+ * that steals part of a tightly coupled group runs out of work almost at once. After several such steals in a row,
+ * stealing pauses until the {@link Monitor} allows another trial.
  *
- * <p>Any thread, and none waits for another: it is advice, and where it is wrong only speed is lost, for a few milliseconds.
+ * <p>Used by any thread without locking. This is only a heuristic: a wrong decision costs a few milliseconds of
+ * throughput.
  */
 final class Affinity {
-    /** As long as it takes to wake a thread, at least. What lasts shorter was not worth it. */
+    /** Roughly the cost of waking a thread. A steal that yields less work than this was wasted. */
     private static final long WORTH_NANOS = TimeUnit.MICROSECONDS.toNanos(50);
-    /** Measured: of pairs one taking in fifty is in vain, of a crowd in which all talk to all one in five, of one in which all talk to one nearly each. */
+    /**
+     * Measured rates of wasted steals: 1 in 50 for pairs of actors, 1 in 5 for all-to-all, and nearly all for
+     * all-to-one.
+     */
     private static final int VAIN_TAKINGS = 10;
-    /** After so many fewer it is the same again. */
+    /** The number of wasted steals that ends a new trial. */
     private static final int TRIALS = 2;
 
     private volatile boolean strong;
     private int vain;
 
-    /** Whether nobody is to take any of them. */
+    /** Whether stealing is paused. */
     boolean isStrong() {
         return strong;
     }
 
-    /** Others may try again. */
+    /** Allows other workers to try stealing again. */
     void doubt() {
         if (strong) {
             vain = VAIN_TAKINGS - TRIALS;
@@ -33,9 +38,9 @@ final class Affinity {
         }
     }
 
-    /** Tasks that were taken from a worker, and when. */
+    /** The victim and the time of a steal. */
     record Loot(Affinity from, long since) {
-        /** Whoever took them has nothing to do again. */
+        /** Called when the thief has run out of work again. */
         void usedUp() {
             if (System.nanoTime() - since >= WORTH_NANOS) {
                 from.vain = 0;

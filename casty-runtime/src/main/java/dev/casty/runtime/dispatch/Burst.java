@@ -5,20 +5,21 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Many deliveries of one thread, such as all that has come from another node at once. Who is woken by them is woken behind the last: woken by the first,
- * he would take message after message from under the hands of who delivers, and sleep again in between. With many asks in flight between two nodes that is a
- * quarter of the time.
+ * Defers the wake-ups that a batch of deliveries causes until the batch ends, for example for all messages in one
+ * network read. A receiver that was woken by the first message would compete with the delivering thread for each
+ * further one, and park in between. With many asks in flight between two nodes, that costs a quarter of the time.
  *
- * <p>For one thread. What is delivered in a burst should be bytes that are there already: somebody may sleep until its end.
+ * <p>Not thread-safe. A batch should deliver only data that has already arrived, because receivers may stay parked
+ * until it ends.
  */
 public final class Burst {
     private static final ThreadLocal<@Nullable Burst> CURRENT = new ThreadLocal<>();
-    /** Whether there ever was one. Plain, because a thread looks only for its own. */
+    /** Whether any batch has ever run. Not volatile, because a thread only needs to see its own write. */
     private static boolean inUse;
 
     private final Queue<Runnable> wakes = new ArrayDeque<>();
 
-    /** Delivers, and then wakes those for whom there is something. */
+    /** Runs the deliveries, then the deferred wake-ups. */
     public void run(Runnable deliveries) {
         inUse = true;
         CURRENT.set(this);
@@ -31,18 +32,18 @@ public final class Burst {
     }
 
     private void wake() {
-        // One by one: in a pool that is closed, who is woken runs here, and may wake others.
+        // Poll one at a time: in a closed pool a woken task runs inline, and may add further wake-ups.
         for (var next = wakes.poll(); next != null; next = wakes.poll()) {
             next.run();
         }
     }
 
-    /** Whether the current thread is in the middle of one, so that it is worth making something to {@link #wake} with. */
+    /** Whether the current thread is in a batch. Callers check this to avoid allocating a task for {@link #wake}. */
     public static boolean isOpen() {
         return inUse && CURRENT.get() != null;
     }
 
-    /** Wakes somebody: now, or at the end of the current thread's burst. */
+    /** Runs a wake-up at the end of the current thread's batch, or immediately if there is no batch. */
     public static void wake(Runnable waking) {
         var current = inUse ? CURRENT.get() : null;
         if (current == null) {
@@ -52,7 +53,7 @@ public final class Burst {
         }
     }
 
-    /** Wakes now all whom the current thread's burst has let sleep until here. */
+    /** Runs the wake-ups that the current thread's batch has deferred so far. */
     public static void wakeNow() {
         var current = CURRENT.get();
         if (current != null) {

@@ -6,19 +6,20 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Code that users have chained to replies, or subscribed to events with: as much of it as came while one actor had its turn, in one task. A task for each callback
- * would cost more than the ask whose reply it takes.
+ * A task that runs the user callbacks (future stages and event subscribers) submitted during one actor's turn. A
+ * separate task per callback would cost more than the ask that triggers it.
  *
- * <p>A callback may do anything, as a handler may, and holds up no other: any number of workers may run the same task at a time, and each callback runs once. So if one
- * waits or computes for long, whoever notices has the others run elsewhere.
+ * <p>A callback may block, and must not delay the others. Several workers may therefore run the same batch
+ * concurrently, and each callback runs once. The thread that notices a slow callback shares the batch with other
+ * workers.
  *
- * <p>One thread adds, until it is closed: by the worker that finds no more, or {@linkplain #letGo let go}. How many were added and taken, and whether it is closed, is
- * one word, so that none is added that nobody sees.
+ * <p>A single thread adds callbacks until the batch is closed, either by a worker that finds it empty or by
+ * {@link #letGo}. Both counts and the closed flag share one word, so that no callback can be added unnoticed.
  */
 final class Callbacks implements Task {
-    /** As many as an actor handles messages in a turn. */
+    /** The number of messages that an actor handles in one turn. */
     static final int MOST = 64;
-    /** Enough for an actor whose messages come one by one. */
+    /** Enough for an actor whose messages arrive one at a time. */
     private static final int FEW = 4;
 
     private static final int TAKEN = 0x7fff;
@@ -27,9 +28,9 @@ final class Callbacks implements Task {
     private static final int ADDED = 0x7fff;
     private static final int CLOSED = 1 << 31;
 
-    /** After so many it is time to look whether they take long. */
+    /** The number of callbacks after which a worker checks whether they are slow. */
     private static final int FIRST = 8;
-    /** As long as it takes to wake a thread. What takes longer is worth it. */
+    /** Roughly the cost of waking a thread. Sharing pays off for callbacks that take longer. */
     private static final long WORTH_NANOS = TimeUnit.MICROSECONDS.toNanos(50);
 
     private static final VarHandle PROGRESS;
@@ -44,10 +45,10 @@ final class Callbacks implements Task {
 
     private final @Nullable Runnable[] bodies;
     private volatile int progress;
-    /** Without a fence: others only look what runs about now. */
+    /** Not volatile, because other threads need only an approximate view. */
     private @Nullable Runnable running;
 
-    /** With room for many if those that came {@code before} were many. */
+    /** Creates a batch, which is large if the preceding batch was full. */
     Callbacks(@Nullable Callbacks before) {
         bodies = new Runnable[before != null && before.isFull() ? MOST : FEW];
     }
@@ -64,7 +65,7 @@ final class Callbacks implements Task {
         return added(progress) == bodies.length;
     }
 
-    /** False if there is no room, or it is closed. For one thread. */
+    /** Returns false if the batch is full or closed. Only one thread may add. */
     boolean add(Runnable body) {
         int now = progress;
         int place = added(now);
@@ -82,7 +83,7 @@ final class Callbacks implements Task {
         return true;
     }
 
-    /** The next one, for the caller to run; null if there is none, and never will be. Any thread. */
+    /** Takes the next callback. Returns null if there is none, and the batch is then closed. Thread-safe. */
     @Nullable
     Runnable poll() {
         while (true) {
@@ -100,7 +101,10 @@ final class Callbacks implements Task {
         }
     }
 
-    /** Lets nobody add more, because a worker is busy with one of them. True if the caller must have the others run elsewhere. Any thread, any number of times. */
+    /**
+     * Closes the batch because a worker is stuck in one of its callbacks. Returns true if the caller must submit the
+     * batch again, so that another worker runs the rest. Thread-safe and idempotent.
+     */
     boolean letGo() {
         int now;
         int next;
@@ -156,7 +160,7 @@ final class Callbacks implements Task {
         running = null;
     }
 
-    /** Runs those that wait on threads of their own: for a pool that has no workers any more. */
+    /** Runs each remaining callback on its own thread, for a pool that has shut down. */
     void runWithoutWorkers() {
         for (var body = poll(); body != null; body = poll()) {
             Thread.ofVirtual().name("callback").start(body);

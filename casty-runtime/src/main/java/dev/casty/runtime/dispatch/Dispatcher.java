@@ -4,78 +4,78 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Runs tasks, each on one thread at a time, and lets their threads wait. */
+/** Schedules actors onto threads, and parks and unparks those threads. A task runs on one thread at a time. */
 public interface Dispatcher {
-    /** Runs {@code task} once, soon. Called on a worker, the task may go ahead of others that wait. */
+    /** Submits a task. If called on a worker, the task may run ahead of queued tasks. */
     void execute(Task task);
 
-    /** Runs {@code task} once, after others that wait: for one that has had its turn. */
+    /** Submits a task behind the queued tasks. For a task that has used up its turn. */
     void executeLater(Task task);
 
-    /** How many messages a task may handle in one run while others wait. */
+    /** Returns the maximum number of messages that a task may handle in one turn. */
     int batch();
 
     /**
-     * Lets the current thread wait until {@link #unpark}, an interrupt, or the time is over; like
-     * {@link java.util.concurrent.locks.LockSupport#parkNanos(long)} it may also return for no reason. A worker's other
-     * tasks are run by somebody else meanwhile.
+     * Blocks the current thread until {@link #unpark}, an interrupt or the timeout. Like
+     * {@link java.util.concurrent.locks.LockSupport#parkNanos(long)}, it may also return spuriously. If the thread is a
+     * worker, another worker takes over its tasks.
      *
-     * @param nanos {@link Long#MAX_VALUE} for no limit. For a virtual thread any other costs as much as ten messages: the JDK wakes a thread to keep it
+     * @param nanos the timeout, or {@link Long#MAX_VALUE} for none. On a virtual thread, a timeout costs as much as ten
+     *     messages, because the JDK wakes a timer thread for it
      */
     void park(long nanos);
 
     /**
-     * Lets the current thread wait in the future of an ask, as in any other: nobody takes its place.
+     * Blocks on an ask's future as on any other future, without immediately replacing the worker.
      *
-     * @param future shown as what the thread waits for: by it others find out who waits for whom
+     * @param future the park blocker, from which inspection learns what the thread is waiting for
      */
     default void parkInFuture(Object future) {
         LockSupport.park(future);
     }
 
-    /** Ends the wait of a thread in {@link #park} or {@link #parkInFuture}, or its next one. */
+    /** Ends a thread's current or next {@link #park} or {@link #parkInFuture}. */
     void unpark(Thread thread);
 
     /**
-     * Gives what the current thread has just submitted to somebody who has nothing to do, and waits the few microseconds
-     * that it takes. False at once if there is nobody, and after a while if it takes longer: then it is time to
-     * {@link #park}.
+     * Passes the task that the current thread has just submitted to a free worker, and spins for the few microseconds
+     * that it takes. Returns false if no worker is free or the task takes longer; the caller should then {@link #park}.
      */
     default boolean awaitShortly(BooleanSupplier done) {
         return done.getAsBoolean();
     }
 
     /**
-     * How much there is to do.
+     * A snapshot of worker utilization.
      *
-     * @param workers how many tasks can run at a time
-     * @param busy how many do
-     * @param waiting how many have begun, and wait for something
+     * @param workers the number of tasks that can run in parallel
+     * @param busy the number of tasks that are running
+     * @param waiting the number of tasks that have started but are blocked
      */
     record Load(int workers, int busy, int waiting) {}
 
-    /** How much there is to do now. Any thread. */
+    /** Returns the current utilization. Thread-safe. */
     default Load load() {
         int running = running().size();
         return new Load(running, running, 0);
     }
 
-    /** The tasks that are being run now, blocked ones among them. */
+    /** Returns the tasks that are currently running, including blocked ones. */
     List<Task> running();
 
-    /** The {@link #running} tasks, for people who want to know what goes on. */
+    /** Returns the {@link #running} tasks with their threads and run times, for inspection. */
     default List<Occupation> occupations() {
         return running().stream().map(each -> new Occupation(each, null, 0)).toList();
     }
 
-    /** Those of the running tasks that have called {@code System.exit}, which doesn't return. */
+    /** Returns the running tasks that have called {@code System.exit}, and will therefore never finish. */
     default List<Task> exiting() {
         return List.of();
     }
 
-    /** Interrupts the threads that are running a task now. */
+    /** Interrupts the threads that are currently running a task. */
     void interruptRunning();
 
-    /** Ends the workers, once they have no more to do. */
+    /** Stops the workers once they have run out of work. */
     void shutdown();
 }

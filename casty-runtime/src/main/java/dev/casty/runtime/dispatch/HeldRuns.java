@@ -5,13 +5,14 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * How long the runs last that hold a core until another worker gets their place. Handlers that compute for some milliseconds are done sooner one after the other; behind
- * those that compute for seconds nobody should wait for long. What the last ones did says best what the next will do.
+ * Predicts, from recent history, whether handlers that monopolize a core will run for a long time. Handlers that
+ * compute for a few milliseconds finish sooner if they run in sequence, but other actors should not wait behind
+ * handlers that compute for seconds.
  *
- * <p>For the thread of the {@link Monitor}, once a tick.
+ * <p>Used by the {@link Monitor}'s thread, once per tick.
  */
 final class HeldRuns {
-    /** From when on a run is a long one. */
+    /** The number of ticks from which a run counts as long. */
     static final int LONG_TICKS = 100;
 
     private final List<Held> followed = new ArrayList<>();
@@ -20,7 +21,7 @@ final class HeldRuns {
 
     private record Held(LongSupplier runs, long run, int since) {}
 
-    /** Another worker gets the place of this one, which has begun and ended so many runs. */
+    /** Starts tracking the current run of a worker that is being replaced, given the worker's run counter. */
     void follow(LongSupplier runs) {
         long run = runs.getAsLong();
         if (Monitor.isRun(run)) {
@@ -28,7 +29,7 @@ final class HeldRuns {
         }
     }
 
-    /** So many ticks have passed. */
+    /** Advances time by this many ticks. */
     void tick(int passed) {
         ticks += passed;
         followed.removeIf(this::hasShown);
@@ -43,7 +44,7 @@ final class HeldRuns {
         return isOver || isLong;
     }
 
-    /** Whether the last one that has shown how long it is was long. */
+    /** Whether the most recently classified run was long. */
     boolean areLong() {
         return areLong;
     }

@@ -14,27 +14,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds handlers that run for long, whether they compute, wait or hang. After a second the actor is told, which looks at its mail.
- * After {@link #NAMED_NANOS} the log names it, once, and its thread bears its name until it ends.
+ * Detects and reports handlers that run for a long time, whether they compute, block or hang. After a second it
+ * notifies the actor, which then checks its mailbox. After {@link #NAMED_NANOS} it logs the actor once, and adds the
+ * actor's name to the thread's name until the run ends.
  *
- * <p>For the thread of the {@link Monitor}, but for what says otherwise.
+ * <p>Used by the {@link Monitor}'s thread, unless noted otherwise.
  */
 final class LongRuns {
-    /** How often it looks: so inexact are the times. */
+    /** The scan interval, which is also the precision of the reported times. */
     static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private static final long TOLD_NANOS = TimeUnit.SECONDS.toNanos(1);
-    /** As long as who asks waits, unless told otherwise. */
+    /** Equal to the default ask timeout. */
     private static final long NAMED_NANOS = TimeUnit.SECONDS.toNanos(5);
-    /** The most that are named at a time. */
+    /** The maximum number of handlers that one scan logs individually. */
     private static final int MAX_NAMED = 20;
 
     private final Collection<Worker> workers;
-    /** Never changed once it is here: any thread may look. */
+    /** Each published map is immutable, so any thread may read it. */
     private volatile Map<Worker, Sighting> sightings = Map.of();
 
     private long lastLook = System.nanoTime();
-    /** What the log is to say of this look. */
+    /** The log statements that the current scan has produced. */
     private final List<Runnable> news = new ArrayList<>();
 
     private int unnamed;
@@ -43,7 +44,9 @@ final class LongRuns {
         this.workers = workers;
     }
 
-    /** What a worker did when it was seen. The message by its number alone: a message that was handled is not kept. */
+    /**
+     * A worker's activity when it was first seen. Holds the message's identity hash, so as not to retain the message.
+     */
     private static final class Sighting {
         private final long run;
         private final int message;
@@ -59,7 +62,7 @@ final class LongRuns {
         }
     }
 
-    /** How long the same of a worker's task has run at least; 0 if it was not seen yet. Any thread. */
+    /** Returns a lower bound for the run time of a worker's current handler; 0 if no scan has seen it. Thread-safe. */
     long nanosOf(Worker worker) {
         var seen = sightings.get(worker);
         var task = worker.task();
@@ -71,7 +74,7 @@ final class LongRuns {
                 : 0;
     }
 
-    /** Looks, if it is time to. */
+    /** Scans if the interval has passed. */
     void tick() {
         long now = System.nanoTime();
         if (now - lastLook >= LOOK_NANOS) {
@@ -79,7 +82,7 @@ final class LongRuns {
         }
     }
 
-    /** Whether anything runs, so that it has to look again. */
+    /** Scans all workers. Returns whether any handler is running, in which case another scan is needed. */
     boolean look(long now) {
         lastLook = now;
         unnamed = 0;
@@ -100,7 +103,10 @@ final class LongRuns {
         return !running.isEmpty();
     }
 
-    /** On another thread: to make the first logger takes long while all cores compute, a log may block, and nobody else relieves workers. */
+    /**
+     * Logs on a separate thread, because the monitor must not stall: logging may block, and initializing the first
+     * logger is slow while all cores are busy.
+     */
     private void tellNews() {
         if (!news.isEmpty()) {
             var told = List.copyOf(news);
@@ -140,19 +146,18 @@ final class LongRuns {
         }
         var who = task.toString();
         var what = message == null
-                ? "no message, but a hook or its constructor,"
+                ? "a hook or its constructor"
                 : message.getClass().getName();
         var since = Instant.now().minus(time).truncatedTo(ChronoUnit.SECONDS);
         news.add(() -> Log.LOG.warn(
-                "{} has been busy with {} since {}, for {} s. Other actors go on; a thread dump shows what it does, on"
-                        + " the thread that bears its name",
+                "{} has been busy with {} since {}, for {} s. Other actors are not affected. To see what it is doing, take" + " a thread dump and find the thread that is named after it",
                 who,
                 what,
                 since,
                 time.toSeconds()));
     }
 
-    /** Made when there is something to log: to configure a logger takes longer than to start a system. */
+    /** A holder, because initializing a logger takes longer than starting a system. */
     private static final class Log {
         private static final Logger LOG = LoggerFactory.getLogger(LongRuns.class);
     }

@@ -12,35 +12,35 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches the workers of a pool: a platform thread, so that it runs whatever the handlers do. Once a millisecond, while
- * anybody works, it
+ * The background thread that watches a pool's workers and keeps blocked or slow handlers from stalling other actors. It
+ * is a platform thread, so it runs whatever the handlers do. Once per millisecond while there is work, it
  *
  * <ul>
- *   <li>replaces workers whose handler waits for something;
- *   <li>makes what waits behind a handler that computes for long available to others;
- *   <li>lets idle workers try again whether they can be of help where they were not;
- *   <li>asks workers to let other virtual threads run;
- *   <li>gives the places of workers that hold all cores to others: {@link Relief};
- *   <li>looks now and then for handlers that run for long: {@link LongRuns}.
+ *   <li>replaces workers whose handler is blocked;
+ *   <li>shares the tasks that are queued behind a long computation;
+ *   <li>lets idle workers retry stealing where it was paused;
+ *   <li>asks workers to yield to other virtual threads;
+ *   <li>compensates for workers that occupy all carrier threads: {@link Relief};
+ *   <li>periodically scans for slow handlers: {@link LongRuns}.
  * </ul>
  *
- * <p>A millisecond for each of ten thousand actors that block at once would be ten seconds. So when it has replaced one and
- * there is more to run, it sends a sentinel after it: a virtual thread that does nothing but look and yield. It gets a core
- * in the very moment in which a worker blocks, because the core is free then, and replaces that worker at once.
+ * <p>At one replacement per millisecond, 10,000 actors that block at once would take ten seconds to start. After a
+ * replacement, the monitor therefore starts a sentinel if more work is waiting: a virtual thread that only checks and
+ * yields. The sentinel gets a carrier as soon as a worker blocks, and replaces that worker immediately.
  *
- * <p>The thread is no daemon: a system that has not been closed keeps the JVM alive.
+ * <p>The thread is not a daemon, so a system that has not been closed keeps the JVM alive.
  */
 final class Monitor implements Runnable {
     static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
-    /** For a busy worker to let others run costs some fifty microseconds. */
+    /** A yield costs a busy worker about 50 microseconds. */
     private static final int TICKS_BETWEEN_YIELDS = 2;
-    /** How long the tasks of a worker that seem to belong together are left alone. */
+    /** How long stealing stays paused for a worker whose tasks appear to be tightly coupled. */
     private static final int TICKS_BETWEEN_TRIALS = 4;
-    /** How many ticks in a row without work before it sleeps until it is woken. */
+    /** The number of consecutive idle ticks after which the monitor parks until it is woken. */
     private static final int QUIET_TICKS = 100;
-    /** How many looks in a row without success before the sentinel leaves. */
+    /** The number of consecutive unsuccessful checks after which the sentinel exits. */
     private static final int SENTINEL_LOOKS = 200;
-    /** Before this release a wait inside synchronized holds the carrier thread (JEP 491). */
+    /** Before this release, blocking inside synchronized pins the carrier thread (JEP 491). */
     private static final int RELEASE_WITHOUT_PINNING = 24;
 
     private final WorkerPool pool;
@@ -70,15 +70,14 @@ final class Monitor implements Runnable {
     void start() {
         if (Runtime.version().feature() < RELEASE_WITHOUT_PINNING) {
             Log.LOG.info(
-                    "on this JDK {} a handler that waits inside synchronized costs a thread of the machine; from JDK"
-                            + " {} on it does not",
+                    "On JDK {}, a handler that blocks inside synchronized pins a platform thread. JDK {} and later" + " don't have this limitation",
                     Runtime.version().feature(),
                     RELEASE_WITHOUT_PINNING);
         }
         thread.start();
     }
 
-    /** Ends its sleep. Called after a worker was made active. */
+    /** Unparks the monitor. Called after a worker has become active. */
     void wake() {
         if (asleep) {
             asleep = false;
@@ -91,7 +90,7 @@ final class Monitor implements Runnable {
         LockSupport.unpark(thread);
     }
 
-    /** How long the same of a worker's task has run at least. Any thread. */
+    /** Returns a lower bound for the run time of a worker's current handler. Thread-safe. */
     long nanosOf(Worker worker) {
         return longRuns.nanosOf(worker);
     }
@@ -110,15 +109,16 @@ final class Monitor implements Runnable {
             try {
                 tick();
             } catch (Throwable e) {
-                // Such as a lack of memory for another worker. Nobody would be relieved any more if this thread ended.
+                // For example, no memory for another worker. Keep running, or blocked workers would never be replaced.
                 Worker.report(e);
             }
         }
     }
 
     /**
-     * Whether there is nothing to watch. A worker that was woken counts as idle until it has a core, which it may get from nobody but this thread. While platform threads
-     * stand in for virtual ones, {@link Relief} has to find out when that may end, which takes longer on a busy machine.
+     * Whether there is nothing to watch. A woken worker counts as idle until it gets a carrier, which may take this
+     * thread's help, so queued work is checked too. The monitor also stays awake during starvation, so that
+     * {@link Relief} can detect its end.
      */
     private boolean isQuiet() {
         return pool.isIdle() && !pool.hasWork() && !pool.threads().isStarved();
@@ -127,7 +127,7 @@ final class Monitor implements Runnable {
     private void sleep() {
         asleep = true;
         while (asleep && isQuiet() && !stopped) {
-            // Handlers that wait are still running, whose worker was replaced.
+            // Handlers whose worker was replaced may still be running.
             if (longRuns.look(System.nanoTime())) {
                 LockSupport.parkNanos(this, LongRuns.LOOK_NANOS);
             } else {
@@ -165,8 +165,8 @@ final class Monitor implements Runnable {
     }
 
     /**
-     * A worker that woke in the very moment in which it was replaced may have handed itself a task that neither it nor who
-     * replaced it has noticed: it fills its slot without a fence. A tick later that is seen.
+     * A worker that wakes up just as it is replaced may put a task into its hand-off slot, which it writes without a
+     * fence, unnoticed by either thread. The write is visible one tick later, so check again.
      */
     private void lookAgain() {
         replacedBefore.forEach(Worker::shareNext);
@@ -182,7 +182,7 @@ final class Monitor implements Runnable {
         replacedLately.add(worker);
     }
 
-    /** Helps those who wait behind a long run. Whether the worker was replaced. */
+    /** Frees the tasks that are queued behind a long run. Returns whether the worker was replaced. */
     private boolean relieve(Worker worker, long run) {
         if (worker.isBlockedIn(run)) {
             replace(worker);
@@ -197,7 +197,7 @@ final class Monitor implements Runnable {
         return false;
     }
 
-    @SuppressWarnings("ThreadPriorityCheck") // to yield is how it learns that a core is free
+    @SuppressWarnings("ThreadPriorityCheck") // yielding is how the sentinel learns that a carrier is free
     private void watchClosely() {
         try {
             for (int looks = 0; looks < SENTINEL_LOOKS && pool.hasWork() && !stopped; looks++) {
@@ -224,12 +224,12 @@ final class Monitor implements Runnable {
         return replaced;
     }
 
-    /** Whether a worker that has begun and ended so many runs is in the middle of one. */
+    /** Whether this value of a worker's run counter means that it is running a task. */
     static boolean isRun(long runs) {
         return (runs & 1) == 1;
     }
 
-    /** Made when there is something to log: to configure a logger takes longer than to start a system. */
+    /** A holder, because initializing a logger takes longer than starting a system. */
     private static final class Log {
         private static final Logger LOG = LoggerFactory.getLogger(Monitor.class);
     }

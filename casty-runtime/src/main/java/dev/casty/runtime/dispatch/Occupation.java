@@ -3,9 +3,9 @@ package dev.casty.runtime.dispatch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A task that runs, or waits in the middle of its run.
+ * A snapshot of a task that is running or blocked, for inspection.
  *
- * @param thread the thread on which it does; null where that is nobody's business
- * @param nanos how long the same of it has run at least; 0 if that is not known, as in the first second
+ * @param thread the task's thread, or null if the dispatcher doesn't expose it
+ * @param nanos a lower bound for the run time of the current handler; 0 if unknown, as in the first second
  */
 public record Occupation(Task task, @Nullable Thread thread, long nanos) {}

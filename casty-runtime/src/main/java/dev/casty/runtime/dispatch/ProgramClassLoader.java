@@ -1,13 +1,13 @@
 package dev.casty.runtime.dispatch;
 
 /**
- * The class loader with which a program looks up its services and resources. In an executable jar or a servlet container the class
- * loader of the JVM, which new threads have unless told otherwise, knows none of them.
+ * Finds the class loader that can see the application's services and resources, for use by worker threads. In an
+ * executable jar or a servlet container, the system class loader sees none of them.
  */
 final class ProgramClassLoader {
     private ProgramClassLoader() {}
 
-    /** That of the current thread. Where that one does not know Casty, as in the JDK's common pool, the one that has loaded Casty. */
+    /** Returns the context class loader, or Casty's own if the former can't see Casty, as in the JDK's common pool. */
     static ClassLoader find() {
         var context = Thread.currentThread().getContextClassLoader();
         return context != null && knowsCasty(context) ? context : ProgramClassLoader.class.getClassLoader();

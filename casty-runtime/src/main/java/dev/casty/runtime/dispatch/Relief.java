@@ -4,34 +4,35 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sees to it that actors get a core while handlers hold all that virtual threads may have: with a long computation, a read from a
- * file or a process, native code, or before JDK 24 a wait inside {@code synchronized}. A virtual thread is never taken from its
- * core, and the JDK has as many of those as the machine. So when no place of the pool gets on and work waits, platform threads take
- * the places, between which the operating system divides the cores.
+ * Detects when handlers occupy all carrier threads, and compensates with workers on platform threads. A handler
+ * occupies its carrier during a long computation, file or process I/O, native code and, before JDK 24, while it blocks
+ * inside {@code synchronized}. Virtual threads are never preempted, and there is one carrier per core. If no worker
+ * makes progress while work is waiting, platform threads take over, and the operating system time-slices them.
  *
- * <p>They are more than cores then, so each further one needs more patience than the last: many handlers that compute for some
- * milliseconds each are done sooner one after the other. Not so if the last ones have computed for long: {@link HeldRuns}.
+ * <p>There are then more threads than cores, so each round of compensation waits longer than the last: handlers that
+ * compute for a few milliseconds finish sooner in sequence. The wait is short if recent handlers ran for a long time;
+ * see {@link HeldRuns}.
  *
- * <p>A platform thread is dear where a handler waits. So virtual threads come back as soon as they get cores again, which is tried
- * with one that does nothing else.
+ * <p>Blocking is expensive on a platform thread, so the pool returns to virtual threads as soon as probes show that
+ * they get carriers again.
  *
- * <p>For the thread of the {@link Monitor}, once a tick.
+ * <p>Used by the {@link Monitor}'s thread, once per tick.
  */
 final class Relief {
-    /** How many ticks a run lasts before it counts as one that holds its core. */
+    /** The number of ticks after which a run counts as occupying its carrier. */
     private static final int HOLDING_TICKS = 10;
-    /** And how many where such runs have been long. */
+    /** Replaces {@link #HOLDING_TICKS} if such runs have recently been long. */
     private static final int HOLDING_LONG_TICKS = 4;
-    /** How many ticks a worker that was woken may be without a core. */
+    /** The number of ticks that a woken worker may wait for a carrier. */
     private static final int WAITING_TICKS = 10;
-    /** How many ticks a virtual thread waits at most for a core where there are enough. */
+    /** The number of ticks within which a probe runs if there are free carriers. */
     private static final int PROMPT_TICKS = 2;
-    /** How many in a row have to come promptly before virtual threads have the places again. */
+    /** The number of consecutive prompt probes after which the pool returns to virtual threads. */
     private static final int PROMPT_PROBES = 20;
 
     /**
-     * On a busy machine the monitor comes late, too, and the time that has passed counts, up to this. More would be rash: it may be this process that had no core, and
-     * not its actors.
+     * On a busy machine the monitor itself runs late, so it counts elapsed time, up to this many ticks per call. A
+     * longer gap may mean that the whole process was descheduled, and not just its actors.
      */
     private static final int MOST_TICKS_AT_ONCE = 4;
 
@@ -48,9 +49,9 @@ final class Relief {
     private int promptProbes;
 
     /**
-     * For one pool.
+     * Creates the starvation monitor of a pool.
      *
-     * @param replace puts another worker in the place of this one
+     * @param replace gives a worker's position to another worker
      */
     Relief(WorkerPool pool, Consumer<Worker> replace) {
         this.pool = pool;
@@ -85,8 +86,9 @@ final class Relief {
     }
 
     /**
-     * Whether this place gets on, or may be about to. A worker that sleeps while work waits does not: who was woken in its stead may be a virtual thread without a
-     * core. A platform thread will get one from the operating system, and another would not get it sooner.
+     * Whether the worker at this position is making progress, or may be about to. A worker that is parked while work
+     * waits is not, because the worker that was woken instead may have no carrier. A platform thread between runs
+     * always counts, because a replacement would not be scheduled any sooner.
      */
     private boolean moves(int position, boolean hasWork, int passed) {
         var worker = pool.activeAt(position);

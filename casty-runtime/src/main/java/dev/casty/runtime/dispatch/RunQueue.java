@@ -5,12 +5,11 @@ import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A worker's own queue of tasks: a ring that its owner fills at one end and everybody, owner and thieves, empties at the
- * other. First in, first out, so that no actor of a busy worker starves (the same shape as the run queue of the Go
- * scheduler, and for the same reasons).
+ * A worker's local task queue: a bounded ring buffer that only its owner fills, and from which both the owner and
+ * thieves take. It is FIFO, like the run queue of Go's scheduler, so that no actor on a busy worker starves.
  *
- * <p>A taken slot keeps its reference until the ring comes round: the ring can't clear it, because by then the owner may
- * have filled it again.
+ * <p>A slot keeps its reference until it is reused. A consumer can't clear it, because the owner may already have
+ * refilled it.
  */
 final class RunQueue {
     static final int CAPACITY = 256;
@@ -30,30 +29,30 @@ final class RunQueue {
         }
     }
 
-    /** Tasks: see {@link Worker#next}. */
+    /** Holds tasks. See {@link Worker#next} for why the type is {@code Object}. */
     private final Object[] slots = new Object[CAPACITY];
 
     private volatile int head;
     private volatile int tail;
 
-    /** Adds a task at the end; false if the ring is full. For the owner. */
+    /** Appends a task, or returns false if the ring is full. Only the owner may call this. */
     boolean offer(Task task) {
         int end = (int) TAIL.get(this);
         if (end - (int) HEAD.getAcquire(this) >= CAPACITY) {
             return false;
         }
         SLOT.setOpaque(slots, end & MASK, task);
-        // Volatile, not release: the owner looks next whether somebody sleeps, who looks here before it does.
+        // Volatile, not release: the owner next checks for idle workers, which check this queue before they park.
         TAIL.setVolatile(this, end + 1);
         return true;
     }
 
-    /** Takes the first task, or null. For anybody. */
+    /** Removes the first task, or returns null. Thread-safe. */
     @Nullable
     Task poll() {
         while (true) {
             int start = (int) HEAD.getAcquire(this);
-            // Volatile, not acquire: who detached the owner looks next whether it has added something meanwhile.
+            // Volatile, not acquire: a thread that has just detached the owner must see any task that the owner added.
             if (tail - start <= 0) {
                 return null;
             }

@@ -5,18 +5,21 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
 
-/** A thread that runs tasks, as the tasks find it: by asking which of them the current thread is running. */
+/**
+ * The per-thread context of a thread that runs tasks. It tells code which task the current thread is running, and
+ * caches objects for reuse between tasks.
+ */
 public abstract class Runner {
     private static final ThreadLocal<@Nullable Runner> CURRENT = new ThreadLocal<>();
     /**
-     * Those who {@link #settle}, by the last digits of their threads' ids, as far as there is room: found in a third of the time. Without order between threads,
-     * because each looks only for what it has written itself.
+     * A cache of {@linkplain #settle dedicated} runners, indexed by the low bits of the thread id; three times as fast
+     * as the thread-local. It needs no synchronization, because a thread trusts only the entry that it wrote itself.
      */
     private static final @Nullable Runner[] NEARBY = new Runner[1024];
 
     /**
-     * Platform threads that are nobody's, by the last digits of their ids: such a thread is known in a third of the time, too. By its id, which no other thread ever
-     * has, so that none is kept here. Virtual threads are so many that they would only write over each other.
+     * The same kind of cache for platform threads that have no runner. It stores thread ids, which are never reused, so
+     * it retains no thread. Virtual threads are too numerous, and would only evict each other.
      */
     private static final long[] OUTSIDE = new long[NEARBY.length];
 
@@ -30,41 +33,43 @@ public abstract class Runner {
         }
     }
 
-    /** Written twice a task, so without the fence of a volatile write: other threads only look what runs about now. */
+    /** Written twice per task, so with release semantics only. Other threads need only an approximate view. */
     private volatile @Nullable Task task;
 
-    /** Its thread, if it has settled there. */
+    /** The runner's dedicated thread, if it has one. */
     private @Nullable Thread thread;
 
     private @Nullable Object attachment;
     private @Nullable ByteBuf buffer;
 
-    /** For dispatchers. */
     protected Runner() {}
 
-    /** What a task has left here for the next ones; null if none has. On the runner's own thread. */
+    /** Returns the object that an earlier task attached, or null. Call it on the runner's thread. */
     public final @Nullable Object attachment() {
         return attachment;
     }
 
-    /** Leaves something here. On the runner's own thread. */
+    /** Attaches an object for later tasks. Call it on the runner's thread. */
     public final void attach(Object left) {
         attachment = left;
     }
 
-    /** Takes the buffer that a task has left here, which the processor has at hand; null if none is here. On the runner's own thread. */
+    /**
+     * Takes the reusable buffer, which is probably still in the CPU cache, or returns null. Call it on the runner's
+     * thread.
+     */
     public final @Nullable ByteBuf takeBuffer() {
         var left = buffer;
         buffer = null;
         return left;
     }
 
-    /** Leaves a buffer here for the next task that encodes something. On the runner's own thread. */
+    /** Stores a buffer for the next task that encodes something. Call it on the runner's thread. */
     public final void leaveBuffer(ByteBuf left) {
         buffer = left;
     }
 
-    /** The current thread's, or null where it is nobody's worker. */
+    /** Returns the current thread's runner, or null if it has none. */
     public static @Nullable Runner current() {
         var thread = Thread.currentThread();
         int place = placeOf(thread);
@@ -87,13 +92,13 @@ public abstract class Runner {
         return (int) thread.threadId() & NEARBY.length - 1;
     }
 
-    /** The task that the current thread runs, or null. */
+    /** Returns the task that the current thread is running, or null. */
     public static @Nullable Task currentTask() {
         var runner = current();
         return runner == null ? null : runner.task;
     }
 
-    /** Makes the current thread this runner's. */
+    /** Binds this runner to the current thread. */
     protected final void bind() {
         CURRENT.set(this);
         int place = placeOf(Thread.currentThread());
@@ -101,7 +106,9 @@ public abstract class Runner {
         OUTSIDE[place] = 0;
     }
 
-    /** As {@link #bind}, for a thread that is this runner's until it ends, and says so: {@link #leave}. */
+    /**
+     * Like {@link #bind}, for a thread that belongs to this runner for life. It must call {@link #leave} when it ends.
+     */
     protected final void settle() {
         bind();
         var own = Thread.currentThread();
@@ -109,25 +116,22 @@ public abstract class Runner {
         NEARBY[placeOf(own)] = this;
     }
 
-    /** The current thread ends. */
     protected final void leave() {
         NEARBY[placeOf(Thread.currentThread())] = null;
     }
 
-    /** Whether the current task should end its run after this message, for the sake of others. */
+    /** Whether the current task should end its turn after this message. */
     public abstract boolean givesWay();
 
-    /** Whether the thread is there for tasks alone, so that an interrupt can only be meant for the task that runs. */
+    /** Whether the thread runs only tasks, so that an interrupt can only be meant for the current task. */
     public boolean ownsThread() {
         return true;
     }
 
-    /** The task that it runs now. */
     public final @Nullable Task task() {
         return task;
     }
 
-    /** Runs a task. */
     protected final void run(Task next) {
         TASK.setRelease(this, next);
         try {
@@ -137,9 +141,9 @@ public abstract class Runner {
         }
     }
 
-    /** A thread that runs a task in between, on its way elsewhere. */
+    /** A temporary runner on a borrowed thread. */
     static final class Visitor extends Runner {
-        /** Runs a task on the current thread, whoever's it is. */
+        /** Runs a task on the current thread, and then restores that thread's previous runner. */
         static void runHere(Task task) {
             var outer = CURRENT.get();
             var visitor = new Visitor();

@@ -2,21 +2,27 @@ package dev.casty.runtime.dispatch;
 
 import org.jspecify.annotations.Nullable;
 
-/** Something that a dispatcher runs: an actor that has mail. It sees to it that it is never submitted twice at a time. */
+/**
+ * A unit of work for a dispatcher, usually an actor with queued messages. The task itself ensures that it is never
+ * submitted twice at the same time.
+ */
 public interface Task {
-    /** Runs it: handles a batch of its mail. Doesn't throw, virtual machine errors aside. */
+    /** Handles a batch of messages. Throws only errors of the virtual machine. */
     void run();
 
-    /** As {@link #run()}, told by whose thread: so it need not look that up. */
+    /** Like {@link #run()}, but saves the lookup of the current runner. */
     default void run(Runner runner) {
         run();
     }
 
-    /** What of it runs now: the message of a handler. Null between two, in hooks, and where nothing is known. Any thread, so it may be past already. */
+    /**
+     * Returns the message being handled, or null between messages, in hooks, or if unknown. Any thread may call this,
+     * so the result may be stale.
+     */
     default @Nullable Object current() {
         return null;
     }
 
-    /** The same of it has run for so long: a second, and another one with each further call. By another thread, which must not be held up. */
+    /** Called once per second while the same handler keeps running. Runs on another thread, and must not block. */
     default void runsLong(long nanos) {}
 }

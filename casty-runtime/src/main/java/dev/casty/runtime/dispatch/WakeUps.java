@@ -4,23 +4,25 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 
 /**
- * Sees to it that no task waits while a worker sleeps, and wakes no more of them than needed: who adds a task wakes one, unless one is searching already, who looks
- * once more before he stops.
+ * Coordinates the parking and waking of idle workers, so that no task waits while a worker is parked, and no more
+ * workers wake up than necessary. A producer wakes one worker unless one is already searching for tasks, and a searcher
+ * checks once more before it stops.
  *
- * <p>Two orders make this lose no wake-up. Who adds a task looks for sleepers <i>after</i> adding; who goes to sleep looks for tasks <i>after</i> saying that he
- * sleeps. And who is woken counts as searching <i>before</i> he is awake: else he might have searched, and have been counted out, before he was counted in, and whoever
- * adds something meanwhile would make nothing of the sum.
+ * <p>Two orderings prevent lost wake-ups. First, a producer checks for idle workers <i>after</i> adding its task, and a
+ * worker checks for tasks <i>after</i> announcing that it is idle. Second, a woken worker is counted as searching
+ * <i>before</i> it wakes up. Otherwise it could decrement the count before the increment, and a producer would see a
+ * meaningless value.
  */
 final class WakeUps {
-    /** Somebody who sleeps when there is nothing to do. */
+    /** A worker that parks when it has no work. */
     interface Sleeper {
-        /** False if it is not to sleep now. */
+        /** Marks the worker as idle. Returns false if it must not park now. */
         boolean fallIdle();
 
-        /** Makes it active again; false if it is. */
+        /** Marks the worker as active. Returns false if it was not idle. */
         boolean wakeFromIdle();
 
-        /** Sleeps until it was made active; false if nobody did that, because the pool was closed. */
+        /** Parks until the worker is active again. Returns false if the pool was closed instead. */
         boolean parkWhileIdle();
     }
 
@@ -30,30 +32,30 @@ final class WakeUps {
     private final BooleanSupplier wakeAny;
 
     /**
-     * For one pool.
+     * Creates the coordinator of a pool.
      *
-     * @param hasWork whether a task waits
-     * @param wakeAny {@linkplain Sleeper#wakeFromIdle wakes} one that sleeps; false if none does
+     * @param hasWork whether a task is waiting
+     * @param wakeAny {@linkplain Sleeper#wakeFromIdle wakes} an idle worker, and returns false if there is none
      */
     WakeUps(BooleanSupplier hasWork, BooleanSupplier wakeAny) {
         this.hasWork = hasWork;
         this.wakeAny = wakeAny;
     }
 
-    /** Wakes somebody, if one sleeps and none is searching. After a task was added. */
+    /** Wakes an idle worker, unless one is already searching. Call it after adding a task. */
     void signal() {
         while (idle.get() > 0 && searching.compareAndSet(0, 1)) {
             if (wakeAny.getAsBoolean()) {
                 return;
             }
-            // Nobody sleeps any more. But who has added a task meanwhile has left it to whom this one was to wake.
+            // No worker was idle after all, but another producer may have relied on this wake-up in the meantime.
             if (searching.decrementAndGet() > 0 || !hasWork.getAsBoolean()) {
                 return;
             }
         }
     }
 
-    /** Wakes somebody although another one searches, as it seems: that one may have no core to do it. */
+    /** Wakes a worker even if another is searching, because the searcher may have no carrier thread. */
     void signalAnyway() {
         beginSearch();
         if (!wakeAny.getAsBoolean()) {
@@ -61,7 +63,7 @@ final class WakeUps {
         }
     }
 
-    /** Makes this one active again, as if there were something to do; false if it is. */
+    /** Wakes this particular worker. Returns false if it was not idle. */
     boolean wake(Sleeper worker) {
         beginSearch();
         boolean slept = worker.wakeFromIdle();
@@ -71,22 +73,22 @@ final class WakeUps {
         return slept;
     }
 
-    /** A worker begins to search. */
     void beginSearch() {
         searching.incrementAndGet();
     }
 
-    /** Whether anybody searches. */
     boolean isAnySearching() {
         return searching.get() > 0;
     }
 
-    /** Whether the one who asks searches alone. */
+    /** Whether the calling worker is the only searcher. */
     boolean isOneSearching() {
         return searching.get() == 1;
     }
 
-    /** It ends without a last look at everything, with a task as a rule. Who has added more meanwhile has woken nobody. */
+    /**
+     * Ends a search, usually because it found a task. Passes the wake-up on, because producers relied on this searcher.
+     */
     void endSearch() {
         if (searching.decrementAndGet() == 0 && hasWork.getAsBoolean()) {
             signal();
@@ -94,8 +96,8 @@ final class WakeUps {
     }
 
     /**
-     * It has found nothing: the worker sleeps, and searches again when it was woken. False if the search has ended: the worker is not to sleep, or nobody will wake it
-     * any more.
+     * Parks a worker whose search found nothing. Returns true if the worker should search again, and false if its
+     * search has ended because it may not park or the pool is closed.
      */
     boolean sleep(Sleeper worker) {
         if (!worker.fallIdle()) {
@@ -108,7 +110,7 @@ final class WakeUps {
         boolean woken = !hadWork && worker.parkWhileIdle() || !worker.wakeFromIdle();
         idle.decrementAndGet();
         if (woken) {
-            return true; // who woke it has counted it
+            return true; // the waking thread has counted this worker as searching
         }
         if (!hadWork && !hasWork.getAsBoolean()) {
             return false;
@@ -117,7 +119,7 @@ final class WakeUps {
         return true;
     }
 
-    /** How many sleep. */
+    /** Returns the number of idle workers. */
     int idle() {
         return idle.get();
     }

@@ -9,11 +9,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One thread of a {@link WorkerPool}: takes a task, runs it, takes the next.
+ * One thread of a {@link WorkerPool}, which takes tasks and runs them in a loop.
  *
- * <p>A worker is <b>active</b> (one for each place in the pool), <b>idle</b> (active, found nothing, parked),
- * <b>detached</b> (its handler waits, another has its place) or a <b>spare</b> (parked until a place is free, or it is <b>dismissed</b>). It detaches
- * itself or is detached by others, at any moment of a run; every other step is its own or follows from a wake-up.
+ * <p>A worker is <b>active</b> (it holds one of the pool's positions), <b>idle</b> (it holds a position but is parked
+ * for lack of work), <b>detached</b> (its handler is blocked, and another worker has its position) or a <b>spare</b>
+ * (parked until it gets a position or is <b>dismissed</b>). Any thread may detach a worker at any point in a run. All
+ * other transitions are made by the worker itself, or by the thread that wakes it.
  */
 final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
     private static final VarHandle STATE;
@@ -37,33 +38,40 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
     private static final int SPARE = 3;
     private static final int DISMISSED = 4;
 
-    /** How many hand-offs may follow each other before the queue has its turn. */
+    /** The number of consecutive hand-offs after which the local queue gets a turn. */
     private static final int MAX_HAND_OFFS = 64;
-    /** Every so many tasks the shared queue comes first; a prime, as in Go, to fall in step with nothing. */
+    /**
+     * The shared queue has priority once per this many tasks. A prime, as in Go, to avoid resonating with workloads.
+     */
     private static final int SHARED_FIRST = 61;
-    /** How often an idle worker looks around before it sleeps: some ten microseconds, less than a wake-up costs. */
+    /** The number of polls before an idle worker parks: about 10 microseconds, which is less than a wake-up costs. */
     private static final int SPINS = 200;
-    /** After so many looks in a row in vain it sleeps at once, as where each message comes after a sync. Fewer come in vain now and then where it pays. */
+    /**
+     * The number of consecutive failed spins after which the worker parks at once, as when every message follows a disk
+     * sync. Shorter streaks also occur in workloads where spinning pays off.
+     */
     private static final int MOST_IN_VAIN = 64;
 
     private final WorkerPool pool;
     private final Thread thread;
     private final RunQueue queue = new RunQueue();
-    /** An object of its own: who takes tasks from here writes it, and must not slow this worker's fields. */
+    /** A separate object, because thieves write to it, which must not invalidate this worker's cache lines. */
     private final Affinity affinity = new Affinity();
-    /** With looking for tasks. */
     private final Patience patience = new Patience(MOST_IN_VAIN);
-    /** What it has taken from another worker last. */
+    /** The worker's most recent steal. */
     private @Nullable Loot loot;
 
     private volatile int state;
-    /** A task. As an object, because a handle of an interface looks it up in the class of what it swaps, which takes longer than the swap. */
+    /**
+     * The hand-off slot for a task. Declared as {@code Object}, because a VarHandle of an interface type checks the
+     * value's type, which takes longer than the swap itself.
+     */
     private volatile @Nullable Object next;
-    /** Begun and ended runs: odd while a task runs. */
+    /** Incremented at the start and end of each run, so it is odd while a task is running. */
     private volatile long runs;
 
     private volatile boolean yieldRequested;
-    /** Those to which it adds. */
+    /** The batch to which this worker adds callbacks. */
     private @Nullable Callbacks callbacks;
 
     private int position;
@@ -74,14 +82,14 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
     private final String name;
     private final ClassLoader loader;
     private final boolean substitute;
-    /** Whether its thread bears the name of what it runs. */
+    /** Whether the thread is currently named after its task. */
     private boolean renamed;
 
     /**
-     * One that is to be started.
+     * Creates a worker whose thread is not yet started.
      *
-     * @param loader the context class loader of all that runs here
-     * @param substitute whether it is for the time in which virtual threads get no core, and so on a platform thread
+     * @param loader the context class loader for all tasks
+     * @param substitute whether to use a platform thread, to compensate for starved virtual threads
      */
     Worker(WorkerPool pool, String name, ClassLoader loader, boolean substitute) {
         this.pool = pool;
@@ -126,9 +134,9 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
     }
 
     /**
-     * The virtual threads of the user's own, and handlers that have waited, share the cores with the workers, and none is
-     * preempted. A yield would not do: on JDK 25 a thread that yields goes to a queue of its own core, which looks nowhere
-     * else as long as there is one, so that threads that others have woken would never run.
+     * Gives the carrier to other virtual threads, such as the application's own and resumed handlers, since none is
+     * ever preempted. {@code Thread.yield} is not enough: on JDK 25 it requeues the thread on its own carrier, which
+     * doesn't look elsewhere while it has local work, so threads that were woken from outside would never run.
      */
     private void letOthersRun() {
         if (!substitute) {
@@ -138,7 +146,7 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
         }
     }
 
-    /** Lets thread dumps tell what runs here, as long as it is this run. */
+    /** Names the thread after its task for the rest of this run, so that the task shows in thread dumps. */
     synchronized void bearNameOf(long run, Object task) {
         if (runs == run) {
             thread.setName(name + " " + task);
@@ -166,7 +174,7 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
         }
     }
 
-    /** What a handler leaves on the thread is not meant for the next actor. */
+    /** Resets the thread state that a handler may have changed, so that it doesn't leak to the next actor. */
     void dropLeftovers() {
         if (thread.isInterrupted()) {
             Thread.interrupted();
@@ -176,19 +184,18 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
         }
     }
 
-    /** Hands an error to the thread's handler. If that throws too, the worker must live on all the same. */
+    /** Passes an error to the uncaught exception handler. The worker must survive even if that handler throws. */
     static void report(Throwable error) {
         var thread = Thread.currentThread();
         try {
             thread.getUncaughtExceptionHandler().uncaughtException(thread, error);
         } catch (Throwable e) {
-            Log.LOG.error("the handler of uncaught exceptions threw", e);
+            Log.LOG.error("The uncaught exception handler threw an exception; the worker continues", e);
         }
     }
 
     private @Nullable Task ownTask() {
-        // Not twice in a row but now and then: else its own would starve behind shared ones that have always more to
-        // do.
+        // Rarely prefer the shared queue twice in a row, or shared tasks that always have work would starve local ones.
         boolean shared = --untilShared == 0 || sharedFirst && !wasShared;
         sharedFirst = false;
         wasShared = false;
@@ -212,16 +219,14 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
         if (task == null) {
             task = takeNext();
         }
-        // Before a search, which others have to be told of.
+        // Try the shared queue before a search, which has to be announced to other workers.
         return task == null ? pool.pollShared() : task;
     }
 
-    /** It has taken tasks from that worker. */
     void hasRobbed(Worker victim) {
         loot = new Loot(victim.affinity, System.nanoTime());
     }
 
-    /** It has nothing to do. */
     void hasRunDry() {
         var last = loot;
         if (last != null) {
@@ -231,10 +236,11 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
     }
 
     /**
-     * Looks for a task everywhere, for a while if {@code patient} and if that was worth it the last times. A substitute sleeps at once: where all cores are held, the
-     * operating system gives one to a thread that wakes, and takes it from one that yields or has looked for long. Tasks would wait for the one that seems to look.
+     * Polls all queues for a task, and spins if {@code patient} is true and recent spins have paid off. A compensation
+     * worker never spins: when all cores are busy, the operating system favors a thread that wakes up over one that
+     * yields or spins, so tasks would wait for a searcher that isn't running.
      */
-    @SuppressWarnings("ThreadPriorityCheck") // right without it, and slower
+    @SuppressWarnings("ThreadPriorityCheck") // the yield is only an optimization
     @Nullable
     Task lookAround(boolean patient) {
         var task = look();
@@ -242,7 +248,7 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
             return task;
         }
         if (patience.isWorthIt()) {
-            // A virtual thread that waits for this core may be about to bring one.
+            // A virtual thread that is waiting for this carrier may be about to submit a task.
             Thread.yield();
             for (int spins = 0; task == null && spins < SPINS && !pool.isClosed(); spins++) {
                 Thread.onSpinWait();
@@ -261,14 +267,17 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
         return task == null ? pool.steal(this, position + 1) : task;
     }
 
-    /** Makes a task the next one of this worker; the one that was waits in the queue. On its own thread. */
+    /**
+     * Makes a task this worker's next, and moves the previous next task to the queue. Call it on the worker's thread.
+     */
     void handOff(Task task) {
         if (state != ACTIVE) {
             pool.share(task);
             return;
         }
         if (next == null) {
-            // Only this thread fills the slot, so no swap is needed; Monitor.lookAgain makes up for the fence.
+            // Only this thread fills the slot, so no swap is needed. The monitor's recheck makes up for the missing
+            // fence.
             NEXT.setRelease(this, task);
         } else {
             Object displaced = NEXT.getAndSet(this, task);
@@ -280,21 +289,21 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
         shareIfDetached();
     }
 
-    /** Adds a task to the queue, behind others. On its own thread. */
+    /** Appends a task to the local queue. Call it on the worker's thread. */
     void enqueue(Task task) {
         if (state != ACTIVE) {
             pool.share(task);
             return;
         }
         addToQueue(task);
-        // One task alone is run by this worker next; waking another for it would only move it to another core.
+        // This worker will run a lone task next; waking another worker would only move the task to another core.
         if (queue.size() > 1) {
             offerHelp();
         }
         shareIfDetached();
     }
 
-    /** Runs a callback soon, with others that have come since the current task began. On its own thread. */
+    /** Adds a callback to the batch for the current task. Call it on the worker's thread. */
     void call(Runnable callback) {
         var open = callbacks;
         if (open == null || !open.add(callback)) {
@@ -305,14 +314,14 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
         }
     }
 
-    /** Has those callbacks run elsewhere that wait behind one that takes long. By any thread. */
+    /** Lets other workers run the callbacks that are queued behind a slow one. Thread-safe. */
     void shareCallbacks() {
         if (task() instanceof Callbacks busy && busy.letGo()) {
             pool.share(busy);
         }
     }
 
-    /** Wakes somebody who may take some of its tasks. */
+    /** Wakes a worker that may steal some of this worker's tasks. */
     private void offerHelp() {
         if (!affinity.isStrong()) {
             pool.signal();
@@ -320,8 +329,9 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
     }
 
     /**
-     * As {@link #enqueue}, for a task that has had its turn: the next is one that others have shared meanwhile, if there is
-     * one. The task itself is not shared: a worker that searches would take it to another core after each turn.
+     * Like {@link #enqueue}, for a task that has used up its turn: a task from the shared queue runs first, if there is
+     * one. The task itself stays local, because a searching worker would otherwise move it to another core after every
+     * turn.
      */
     void enqueueBehindShared(Task task) {
         sharedFirst = true;
@@ -334,14 +344,14 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
         }
     }
 
-    /** If somebody detached this worker while it was adding a task, that one may have been missed. */
+    /** A thread that detached this worker while it was adding a task may have missed that task. */
     private void shareIfDetached() {
         if (state == DETACHED) {
             giveAway();
         }
     }
 
-    /** Moves all that waits here to the shared queue. By any thread. */
+    /** Moves all of this worker's tasks to the shared queue. Thread-safe. */
     void giveAway() {
         shareNext();
         for (var task = queue.poll(); task != null; task = queue.poll()) {
@@ -349,7 +359,7 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
         }
     }
 
-    /** Moves the task that was handed off to the shared queue. By any thread. */
+    /** Moves the task in the hand-off slot to the shared queue. Thread-safe. */
     void shareNext() {
         var task = takeNext();
         if (task != null) {
@@ -361,7 +371,7 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
         if (next == null) {
             return null;
         }
-        // Two steps: the JIT compiler knows which class a plain cast meets, but not which one the handle's own does.
+        // Two steps, because the JIT compiler has a type profile for an ordinary cast, but not for the VarHandle's.
         Object task = NEXT.getAndSet(this, null);
         return (Task) task;
     }
@@ -378,7 +388,7 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
         return STATE.compareAndSet(this, ACTIVE, DETACHED);
     }
 
-    /** False if it was detached: a monitor that saw it wait may act on that when it no longer does. */
+    /** Returns false if the worker is detached. The monitor may detach it late, after its handler has resumed. */
     @Override
     public boolean fallIdle() {
         return STATE.compareAndSet(this, ACTIVE, IDLE);
@@ -389,7 +399,6 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
         return state == IDLE && STATE.compareAndSet(this, IDLE, ACTIVE);
     }
 
-    /** Waits for somebody to wake it; false if nobody did, because the pool was closed. */
     @Override
     public boolean parkWhileIdle() {
         while (state == IDLE) {
@@ -401,7 +410,7 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
         return true;
     }
 
-    /** An interrupt that comes too late for a handler must not make this a busy loop. */
+    /** Clears the interrupt flag, so that an interrupt that missed its handler can't cause a busy loop. */
     private void park() {
         LockSupport.park(pool);
         Thread.interrupted();
@@ -411,12 +420,12 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
         state = SPARE;
     }
 
-    /** There will be no place for it any more. */
+    /** Tells a spare that it will never get a position. */
     void dismiss() {
         state = DISMISSED;
     }
 
-    /** Waits for a place; false if there will be none. */
+    /** Parks until the worker gets a position. Returns false if it never will. */
     boolean parkWhileSpare() {
         while (state == SPARE) {
             if (pool.isClosed()) {
@@ -432,12 +441,12 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
         return state == DETACHED;
     }
 
-    /** Begun and ended runs; odd while a task runs. */
+    /** Returns the run counter, which is odd while a task is running. */
     long runs() {
         return runs;
     }
 
-    /** Whether the task of this run waits for something. */
+    /** Whether the worker is still in this run, and its thread is blocked. */
     boolean isBlockedIn(long run) {
         return switch (thread.getState()) {
             case WAITING, TIMED_WAITING, BLOCKED -> runs == run;
@@ -445,12 +454,11 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
         };
     }
 
-    /** Whether it is on a platform thread, for as long as virtual ones get no core. */
+    /** Whether this worker runs on a platform thread, to compensate for starved virtual threads. */
     boolean isSubstitute() {
         return substitute;
     }
 
-    /** Whether it sleeps because there was nothing to do. */
     boolean isIdle() {
         return state == IDLE;
     }
@@ -467,7 +475,7 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
         return affinity;
     }
 
-    /** Whether others may take tasks from its queue, and there are some. */
+    /** Whether the local queue has tasks that other workers may steal. */
     boolean hasSpareTasks() {
         return !affinity.isStrong() && !queue.isEmpty();
     }
@@ -484,7 +492,7 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
         return pool;
     }
 
-    /** Made when there is something to log: to configure a logger takes longer than to start a system. */
+    /** A holder, because initializing a logger takes longer than starting a system. */
     private static final class Log {
         private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
     }

@@ -12,38 +12,44 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The dispatcher of a running system: long-lived virtual threads, as many as there are cores, that run actors one after
- * the other. Much of it is the Go scheduler's, which solves the same problem.
+ * The production dispatcher: a work-stealing pool of long-lived virtual threads that run actors, by default one per
+ * core. The design largely follows Go's scheduler, which solves the same problem.
  *
- * <p><b>Where a task waits.</b> Each worker has a one-slot hand-off for the actor that its current one has just made
- * runnable (so a conversation stays on a core, in its caches, and wakes nobody) and a {@link RunQueue} of its own. What
- * comes from outside goes to a queue that all share; what had its turn goes to the worker's own, but has to wait until
- * what is in the shared one by then has been taken. A worker looks into its hand-off, its own
- * queue, the shared queue and at last into the others' queues; every so often into the shared one first, so that nobody
- * starves behind a busy worker.
+ * <p><b>Queues.</b> Each worker has a local {@link RunQueue}, and a hand-off slot for the actor that its current actor
+ * has just made runnable, so a conversation stays in one core's cache and needs no wake-ups. Tasks from outside the
+ * pool go to a shared queue. A task that has used up its turn goes to the local queue, but lets a shared task run
+ * first. A worker polls its hand-off slot, its local queue and the shared queue, and finally steals. Periodically it
+ * polls the shared queue first, so that no task starves behind a busy worker.
  *
- * <p><b>Who stays together.</b> Actors that talk to each other are faster on one core: {@link Affinity}.
+ * <p><b>Locality.</b> Actors that message each other are faster on one core; see {@link Affinity}.
  *
- * <p><b>Who sleeps.</b> A worker that finds nothing spins for a little while and then parks. Who adds a task wakes one,
- * unless one is searching already, who then wakes the next: {@link WakeUps}.
+ * <p><b>Idle workers.</b> A worker without work spins briefly and then parks. Adding a task wakes one worker, unless
+ * one is already searching, which then wakes the next; see {@link WakeUps}.
  *
- * <p><b>Handlers that block.</b> A blocked virtual thread costs no core, but the worker's other tasks must not wait with
- * it. So a worker that waits is <i>detached</i>: its tasks move to the shared queue and another worker, a spare or a new
- * one, takes its place among the active; it ends its current message when it wakes, hands its actor back and becomes a
- * spare. A wait in {@code ask} detaches itself. Any other wait is seen by the {@link Monitor} from the state of the
- * thread: no hook in the blocking call is needed. A worker may wake in the very moment in which it is detached; so nothing
- * that it owns is taken from it but by operations that any thread may do at any time.
+ * <p><b>Blocking handlers.</b> A blocked virtual thread occupies no core, but the worker's other tasks must not wait
+ * for it. The worker is therefore <i>detached</i>: its tasks move to the shared queue, and a spare or new worker takes
+ * its position. When it resumes, it finishes the current message, resubmits its actor and becomes a spare. A worker
+ * that blocks in {@code ask} detaches itself. The {@link Monitor} detects any other blocking from the thread's state,
+ * so blocking calls need no hook. A worker may resume just as it is detached, so its tasks are only ever taken with
+ * thread-safe operations.
  *
- * <p><b>Handlers that hold a core.</b> Long computations, native code, reads from files and processes look alike, and no
- * other virtual thread runs on that core meanwhile. When all are held, workers on platform threads take over: {@link Relief}.
+ * <p><b>Handlers that occupy a carrier.</b> During a long computation, native code, or file or process I/O, no other
+ * virtual thread can run on that carrier. If all carriers are occupied, workers on platform threads take over; see
+ * {@link Relief}.
  */
 public final class WorkerPool implements Dispatcher {
     private static final int BATCH = 64;
-    /** How often a platform thread that waits looks before it parks: some microseconds, less than to park and to be woken costs. */
+    /**
+     * The number of spins before a waiting platform thread parks: a few microseconds, less than parking and waking
+     * cost.
+     */
     private static final int WAITING_SPINS = 500;
-    /** And how often a virtual one lets others run: one of these may be who is to answer. */
+    /**
+     * The number of yields before a waiting virtual thread parks. One of the threads it yields to may produce the
+     * reply.
+     */
     private static final int WAITING_YIELDS = 4;
-    /** The closed pool whose leftovers the current thread runs. */
+    /** The closed pool whose remaining tasks the current thread is running. */
     private static final ThreadLocal<@Nullable WorkerPool> CLEARED = new ThreadLocal<>();
 
     private final AtomicReferenceArray<Worker> active;
@@ -53,7 +59,7 @@ public final class WorkerPool implements Dispatcher {
     private final Monitor monitor;
     private volatile boolean closed;
 
-    /** A pool with this many active workers, running. */
+    /** Starts a pool with this many active workers. */
     public WorkerPool(String name, int parallelism) {
         threads = new WorkerThreads(this, name);
         active = new AtomicReferenceArray<>(parallelism);
@@ -67,7 +73,9 @@ public final class WorkerPool implements Dispatcher {
         monitor.start();
     }
 
-    /** First the place, then the state: whoever sees it active must find it in its place, to wake it or to rob it. */
+    /**
+     * Sets the position before the state, so that a thread that sees an active worker can find it to wake it or steal.
+     */
     private void activate(Worker worker, int position) {
         worker.take(position);
         active.set(position, worker);
@@ -96,7 +104,7 @@ public final class WorkerPool implements Dispatcher {
         }
     }
 
-    /** Runs what a user has chained to a reply, or subscribed to events with. Any number of them may block. */
+    /** Runs a user callback, such as a future's stage or an event subscriber. Any number of callbacks may block. */
     public void call(Runnable callback) {
         var worker = currentWorker();
         if (worker != null) {
@@ -112,7 +120,7 @@ public final class WorkerPool implements Dispatcher {
         return Runner.current() instanceof Worker worker && worker.pool() == this ? worker : null;
     }
 
-    /** Adds a task to the shared queue and sees to it that somebody looks there. */
+    /** Adds a task to the shared queue, and ensures that a worker will find it. */
     void share(Task task) {
         shared.add(task);
         if (closed) {
@@ -122,7 +130,7 @@ public final class WorkerPool implements Dispatcher {
         }
     }
 
-    /** Wakes a worker, if one sleeps and none is searching. After a task was added. */
+    /** Wakes an idle worker, unless one is already searching. Call it after adding a task. */
     void signal() {
         if (threads.isStarved()) {
             wakeAnother();
@@ -131,7 +139,7 @@ public final class WorkerPool implements Dispatcher {
         }
     }
 
-    /** Wakes a worker although one seems to search: that one may have lost its core to somebody who computes. */
+    /** Wakes a worker even if another is searching, because the searcher may have lost its carrier to a computation. */
     private void wakeAnother() {
         if (wakeUps.idle() > 0) {
             wakeUps.signalAnyway();
@@ -143,7 +151,7 @@ public final class WorkerPool implements Dispatcher {
             var worker = active.get(position);
             if (worker.wakeFromIdle()) {
                 LockSupport.unpark(worker.thread());
-                // Not left to the worker, which may get no core.
+                // Don't leave this to the worker, which may not get a carrier.
                 monitor.wake();
                 return true;
             }
@@ -151,23 +159,22 @@ public final class WorkerPool implements Dispatcher {
         return false;
     }
 
-    /** The first shared task, or null. */
     @Nullable
     Task pollShared() {
         return shared.poll();
     }
 
     /**
-     * A task for a worker that has none, from wherever there is one; sleeps until there is. Null if the pool is closed, or
-     * the worker was detached and has to rest.
+     * Finds a task for a worker that has none, and parks the worker until there is one. Returns null if the pool is
+     * closed or the worker was detached.
      */
     @Nullable
     Task search(Worker worker) {
         worker.hasRunDry();
         wakeUps.beginSearch();
         while (true) {
-            // One who looks closely is enough: he wakes others when there is more, and a second would only take a core
-            // from those who make work.
+            // One spinning worker is enough. It wakes others if there is more work, and a second would only take a core
+            // from the producers.
             var task = worker.lookAround(wakeUps.isOneSearching());
             if (task != null) {
                 wakeUps.endSearch();
@@ -183,7 +190,7 @@ public final class WorkerPool implements Dispatcher {
         }
     }
 
-    /** Takes a task from the queue of another worker, and half of what else is there. */
+    /** Steals a task from another worker's queue, and moves half of the remaining tasks to the thief's queue. */
     @Nullable
     Task steal(Worker thief, int start) {
         for (int i = 0; i < active.length(); i++) {
@@ -206,7 +213,7 @@ public final class WorkerPool implements Dispatcher {
         return null;
     }
 
-    /** Whether a task waits that any worker may take. */
+    /** Whether any task is available to an idle worker. */
     boolean hasWork() {
         if (!shared.isEmpty()) {
             return true;
@@ -219,7 +226,7 @@ public final class WorkerPool implements Dispatcher {
         return false;
     }
 
-    /** Whether every active worker sleeps. */
+    /** Whether all workers are idle. */
     boolean isIdle() {
         return wakeUps.idle() >= active.length();
     }
@@ -232,7 +239,7 @@ public final class WorkerPool implements Dispatcher {
         return active.get(position);
     }
 
-    /** Puts another worker in the place of one that waits in its handler. Called by any thread, any number of times. */
+    /** Gives a blocked worker's position to another worker. Thread-safe and idempotent. */
     void replace(Worker blocked) {
         if (!blocked.detach()) {
             return;
@@ -250,7 +257,7 @@ public final class WorkerPool implements Dispatcher {
         return threads;
     }
 
-    /** Virtual threads get cores again, and their places: also those of substitutes that sleep. */
+    /** Ends compensation, and wakes the idle compensation workers so that they hand their positions back. */
     void recover() {
         threads.recover();
         for (int position = 0; position < active.length(); position++) {
@@ -261,7 +268,7 @@ public final class WorkerPool implements Dispatcher {
         }
     }
 
-    /** Sees to it that what waits is run, although somebody seems to look for it who has no core. */
+    /** Wakes a worker if tasks are waiting, in case the current searcher has no carrier. */
     void wakeNeglected() {
         if (hasWork()) {
             wakeAnother();
@@ -287,15 +294,18 @@ public final class WorkerPool implements Dispatcher {
             if (Thread.currentThread().isVirtual()) {
                 letOthersRun(done);
             } else if (!threads.isStarved()) {
-                // Else whoever is to answer may wait for this very core.
+                // During starvation, the thread that has to reply may be waiting for this very core.
                 spin(done);
             }
         }
         return done.getAsBoolean();
     }
 
-    /** A virtual thread that only looks keeps its core from those it waits for: with hundreds of them hardly anybody answers. */
-    @SuppressWarnings("ThreadPriorityCheck") // right without it, and slower
+    /**
+     * A spinning virtual thread withholds its carrier from the actors it waits for; hundreds of them would stall the
+     * pool.
+     */
+    @SuppressWarnings("ThreadPriorityCheck") // the yield is only an optimization
     private static void letOthersRun(BooleanSupplier done) {
         for (int yields = 0; yields < WAITING_YIELDS && !done.getAsBoolean(); yields++) {
             Thread.yield();
@@ -403,13 +413,13 @@ public final class WorkerPool implements Dispatcher {
     }
 
     /**
-     * Runs what was added while the last workers left: stopped actors, whose mail becomes dead letters. On the caller's
-     * thread, because there is no other.
+     * Runs the tasks that were submitted during or after shutdown: stopped actors, whose messages become dead letters.
+     * Uses the caller's thread, because no worker is left.
      */
     private void runLeftovers() {
         var outer = CLEARED.get();
         if (outer == this) {
-            return; // the loop further down this stack goes on with what was added
+            return; // the loop in the outer call will run the new task
         }
         CLEARED.set(this);
         try {

@@ -10,14 +10,14 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All workers of a pool: those with a place, those that wait in a handler, and those that rest until there is a place for them.
+ * Creates and tracks the workers of a pool, whether active, detached or spare. Thread-safe.
  *
- * <p>Workers are virtual threads. Only while those get no core, which {@link Relief} finds out, the pool is <i>starved</i>, and
- * platform threads stand in for them: the substitutes. Any thread.
+ * <p>Workers are virtual threads. While {@link Relief} finds that those get no carrier, the pool is <i>starved</i>, and
+ * new workers are <i>compensation workers</i> on platform threads.
  */
 final class WorkerThreads {
     private static final int MAX_SPARES = 64;
-    /** As many as the JDK has platform threads for virtual ones at most, for the same reason. */
+    /** The JDK's default limit for carrier threads, which exists for the same reason. */
     private static final int MAX_SUBSTITUTES = 256;
 
     private final WorkerPool pool;
@@ -36,17 +36,17 @@ final class WorkerThreads {
         this.name = name;
     }
 
-    /** All whose threads have not ended. */
+    /** Returns all workers whose threads have not terminated. */
     Collection<Worker> all() {
         return all;
     }
 
-    /** How many of them have a platform thread. */
+    /** Returns the number of compensation workers. */
     int substitutes() {
         return substitutes.get();
     }
 
-    /** Whether virtual threads get no core. */
+    /** Whether virtual threads currently get no carrier. */
     boolean isStarved() {
         return starved;
     }
@@ -55,7 +55,7 @@ final class WorkerThreads {
         starved = true;
     }
 
-    /** Virtual threads get cores again: the substitutes that rest are not needed any more. */
+    /** Ends starvation, and dismisses the spare compensation workers. */
     void recover() {
         starved = false;
         for (var spare = spareSubstitutes.poll(); spare != null; spare = spareSubstitutes.poll()) {
@@ -64,7 +64,7 @@ final class WorkerThreads {
         }
     }
 
-    /** One for a place that is free: to be made active, and then {@link #wake woken}. */
+    /** Returns a spare or new worker for a free position. The caller must activate it and then {@link #wake} it. */
     Worker next() {
         var spare = starved ? spareSubstitutes.poll() : takeSpare();
         return spare == null ? create(starved && mayHaveSubstitute()) : spare;
@@ -92,7 +92,7 @@ final class WorkerThreads {
         return worker;
     }
 
-    /** Lets it begin, or go on. */
+    /** Starts or unparks a worker's thread. */
     void wake(Worker worker) {
         if (worker.thread().getState() == Thread.State.NEW) {
             worker.thread().start();
@@ -101,7 +101,10 @@ final class WorkerThreads {
         }
     }
 
-    /** Keeps one without a place until there is one. False if it is not needed: its thread may end. On its own thread. */
+    /**
+     * Parks a detached worker as a spare until it gets a position. Returns false if it isn't needed, and its thread
+     * should end. Call it on the worker's thread.
+     */
     boolean rest(Worker worker) {
         if (worker.isSubstitute()) {
             if (!starved) {
@@ -110,7 +113,7 @@ final class WorkerThreads {
             worker.becomeSpare();
             spareSubstitutes.add(worker);
             if (!starved) {
-                recover(); // and this one may have come too late for it
+                recover(); // a concurrent recovery may have missed this worker
             }
         } else {
             if (spareCount.incrementAndGet() > MAX_SPARES) {

@@ -1,6 +1,6 @@
 /**
- * Who runs actors: a few long-lived virtual threads, the workers, each with a queue of actors that have mail. See
- * {@link dev.casty.runtime.dispatch.WorkerPool} for how a handler that blocks holds up nobody.
+ * The scheduler that runs actors on a few long-lived virtual threads, the workers. See
+ * {@link dev.casty.runtime.dispatch.WorkerPool} for the design, including how it copes with blocking handlers.
  */
 @NullMarked
 package dev.casty.runtime.dispatch;

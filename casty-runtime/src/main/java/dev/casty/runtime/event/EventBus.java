@@ -15,31 +15,33 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Passes each event to the log and to the subscribers. Publishing never blocks and never throws. */
+/**
+ * Publishes system events, such as dead letters and restarts, to the log, the listeners and the subscribers. Publishing
+ * never blocks and never throws.
+ */
 public final class EventBus implements Events {
     private final List<Subscription<?>> subscriptions = new CopyOnWriteArrayList<>();
     private final Executor executor;
     private final EventLog log;
     private final Listeners listeners;
 
-    /** A bus that calls subscribers on {@code executor}. */
+    /** Creates a bus without listeners. */
     public EventBus(String system, Clock clock, Executor executor) {
         this(system, clock, executor, new Listeners(clock, List.of()));
     }
 
-    /** A bus that calls subscribers on {@code executor}, and listeners at once. */
+    /** Creates a bus that calls subscribers on {@code executor}, and listeners synchronously. */
     public EventBus(String system, Clock clock, Executor executor, Listeners listeners) {
         this.executor = executor;
         this.listeners = listeners;
         this.log = new EventLog(system, clock);
     }
 
-    /** Tells everybody. */
     public void publish(SystemEvent event) {
         publish(event, null);
     }
 
-    /** Tells everybody what has happened to an actor of this class. */
+    /** Publishes an event that concerns an actor of this class. */
     public void publish(SystemEvent event, @Nullable Class<?> actor) {
         if (!listeners.logTheirEvents()) {
             log(event);
@@ -74,7 +76,7 @@ public final class EventBus implements Events {
         }
     }
 
-    /** An exception whose own text can't be made must not keep an actor from being supervised. */
+    /** An exception whose {@code toString()} throws must not prevent supervision. */
     private void log(SystemEvent event) {
         try {
             log.log(event);
@@ -98,7 +100,7 @@ public final class EventBus implements Events {
         };
     }
 
-    /** Made when there is something to log: to configure a logger takes longer than to start a system. */
+    /** A holder, because initializing a logger takes longer than starting a system. */
     private static final class Log {
         private static final Logger LOG = LoggerFactory.getLogger(EventBus.class);
     }

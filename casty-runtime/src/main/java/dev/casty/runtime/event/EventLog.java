@@ -8,15 +8,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes events to SLF4J, under {@code dev.casty.events}, at most {@value #PER_SECOND} of a kind a second: what is left out
- * is counted and said with the next one. Messages are named by class alone; what is in them stays out of the log.
+ * Logs system events to the SLF4J logger {@code dev.casty.events}, at most {@value #PER_SECOND} of each kind per
+ * second. The number of suppressed events is logged with the next one. Messages are identified by class only, so their
+ * contents stay out of the log.
  */
 final class EventLog {
     static final int PER_SECOND = RateLimit.PER_SECOND;
 
     private final String system;
     private final Clock clock;
-    /** One for each kind, so that a flood of one hides no other. */
+    /** One limit per kind of event, so that a flood of one kind can't hide the others. */
     private final ConcurrentMap<Class<?>, RateLimit> limits = new ConcurrentHashMap<>();
 
     EventLog(String system, Clock clock) {
@@ -31,7 +32,7 @@ final class EventLog {
             return;
         }
         if (leftOut > 0) {
-            Log.LOG.info("{} more events {} were not logged", leftOut, kind.getSimpleName());
+            Log.LOG.info("{} more {} events were not logged", leftOut, kind.getSimpleName());
         }
         write(event);
     }
@@ -52,7 +53,7 @@ final class EventLog {
                 Log.LOG.info("{}{}: {} was not delivered: {}", system, e.path(), nameOf(e.message()), e.reason());
             case SystemEvent.Unhandled e ->
                 Log.LOG.warn(
-                        "{}{} has no handler for {} in its current behaviour", system, e.path(), nameOf(e.message()));
+                        "{}{} has no handler for {} in its current behavior", system, e.path(), nameOf(e.message()));
             case SystemEvent.ActorFailed e -> {
                 var message = e.message();
                 var during = message == null ? "" : " while handling " + nameOf(message);
@@ -69,7 +70,7 @@ final class EventLog {
                 Log.LOG.warn(
                         "{}{}: changes were lost, because the other side wrote last: {}", system, e.path(), e.lost());
             case SystemEvent.MailboxHighWater e ->
-                Log.LOG.warn("{}{} falls behind: about {} messages wait", system, e.path(), e.waiting());
+                Log.LOG.warn("{}{} is falling behind: about {} messages are waiting", system, e.path(), e.waiting());
         }
     }
 
@@ -77,7 +78,7 @@ final class EventLog {
         return message.getClass().getName();
     }
 
-    /** Made when there is something to log: to configure a logger takes longer than to start a system. */
+    /** A holder, because initializing a logger takes longer than starting a system. */
     private static final class Log {
         private static final Logger LOG = LoggerFactory.getLogger("dev.casty.events");
     }

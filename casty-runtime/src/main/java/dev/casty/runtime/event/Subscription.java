@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One subscriber and the events that it has not seen yet. A bounded queue, drained on the executor by one thread at a
- * time: a slow subscriber loses events of its own and delays nobody.
+ * An event subscriber with its bounded queue of pending events. One thread at a time drains the queue on the executor,
+ * so a slow subscriber loses its own events but delays nothing else.
  */
 final class Subscription<E extends SystemEvent> {
     private static final int CAPACITY = 10_000;
@@ -39,11 +39,11 @@ final class Subscription<E extends SystemEvent> {
         try {
             executor.execute(this::drain);
         } catch (RejectedExecutionException closed) {
-            Log.LOG.debug("nobody is left to call a subscriber of {}", type.getSimpleName());
+            Log.LOG.debug("A subscriber of {} is no longer notified, because the system is closed", type.getSimpleName());
         }
     }
 
-    /** Whether a drain must be started. */
+    /** Returns whether the caller must start a drain. */
     private boolean enqueue(E event) {
         lock.lock();
         try {
@@ -67,8 +67,8 @@ final class Subscription<E extends SystemEvent> {
                     subscriber.accept(event);
                 }
             } catch (Throwable e) {
-                // An error, too: without this thread the subscriber would see nothing any more.
-                Log.LOG.warn("a subscriber of {} threw", type.getSimpleName(), e);
+                // Catch errors too, because the subscriber would get no further events if this loop ended.
+                Log.LOG.warn("A subscriber of {} threw an exception; it stays subscribed", type.getSimpleName(), e);
             }
         }
     }
@@ -77,7 +77,7 @@ final class Subscription<E extends SystemEvent> {
         lock.lock();
         try {
             if (dropped > 0) {
-                Log.LOG.warn("a subscriber of {} is too slow and lost {} events", type.getSimpleName(), dropped);
+                Log.LOG.warn("A subscriber of {} is too slow and lost {} events", type.getSimpleName(), dropped);
                 dropped = 0;
             }
             var event = waiting.pollFirst();
@@ -92,7 +92,7 @@ final class Subscription<E extends SystemEvent> {
         cancelled = true;
     }
 
-    /** Made when there is something to log: to configure a logger takes longer than to start a system. */
+    /** A holder, because initializing a logger takes longer than starting a system. */
     private static final class Log {
         private static final Logger LOG = LoggerFactory.getLogger(Subscription.class);
     }

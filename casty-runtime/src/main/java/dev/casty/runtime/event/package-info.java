@@ -1,4 +1,4 @@
-/** What happens in a system, told to the log and to subscribers. */
+/** Publishes system events, such as dead letters and failures, to the log and to subscribers. */
 @NullMarked
 package dev.casty.runtime.event;
 

@@ -10,10 +10,10 @@ import jdk.jfr.StackTrace;
 import jdk.jfr.Threshold;
 import org.jspecify.annotations.Nullable;
 
-/** Somebody has asked an actor and waited for the reply. */
+/** The JFR event for an ask, from the send to the outcome. */
 @Name("dev.casty.Ask")
 @Label("Ask")
-@Description("Somebody has asked an actor and waited for the reply.")
+@Description("An ask, from sending the message to receiving the reply or failure.")
 @Category("Casty")
 @StackTrace(false)
 @Enabled(false)

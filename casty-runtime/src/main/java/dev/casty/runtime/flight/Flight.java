@@ -3,7 +3,10 @@ package dev.casty.runtime.flight;
 import dev.casty.telemetry.ActorInfo;
 import jdk.jfr.FlightRecorder;
 
-/** Writes the rare events into recordings, if there are any. Any thread. */
+/**
+ * Emits the infrequent JFR events: restarts, slow handlers and journal writes. Does nothing unless Flight Recorder is
+ * in use. Thread-safe.
+ */
 public final class Flight {
     private static final boolean PRESENT = isPresent();
 
@@ -14,7 +17,7 @@ public final class Flight {
         return recorder.isPresent() && Flight.class.getModule().canRead(recorder.get());
     }
 
-    /** Whether this JVM can record at all. */
+    /** Whether the {@code jdk.jfr} module is available. */
     static boolean canRecord() {
         return PRESENT;
     }
@@ -23,7 +26,6 @@ public final class Flight {
         return PRESENT && FlightRecorder.isInitialized();
     }
 
-    /** An actor was restarted. */
     public static void restarted(String path, Throwable cause) {
         if (isOn()) {
             var event = new RestartEvent();
@@ -33,7 +35,7 @@ public final class Flight {
         }
     }
 
-    /** A handler has run for a second. */
+    /** Records that a handler has been running for a second. */
     public static void runsLong(ActorInfo actor, String message) {
         if (isOn()) {
             var event = new LongHandlerEvent();
@@ -43,7 +45,7 @@ public final class Flight {
         }
     }
 
-    /** Begins a write of a journal; what it returns is for {@link #written}. */
+    /** Starts timing a journal write. Pass the result to {@link #written}. */
     public static Object writes() {
         if (!isOn()) {
             return Flight.class;
@@ -53,7 +55,7 @@ public final class Flight {
         return event;
     }
 
-    /** The write that has begun so has ended. */
+    /** Records a completed journal write. */
     public static void written(Object begun, long bytes) {
         if (PRESENT && begun instanceof JournalWriteEvent event) {
             event.bytes = bytes;

@@ -10,7 +10,7 @@ import jdk.jfr.StackTrace;
 import jdk.jfr.Threshold;
 import org.jspecify.annotations.Nullable;
 
-/** An actor has handled a message. */
+/** The JFR event for one run of a message handler. */
 @Name("dev.casty.Handler")
 @Label("Message Handled")
 @Description("An actor has handled a message.")

@@ -4,7 +4,10 @@ import dev.casty.telemetry.MessageInfo;
 import dev.casty.telemetry.MessageListener;
 import org.jspecify.annotations.Nullable;
 
-/** Records handlers and asks. Listens only while a recording wants one of the two. */
+/**
+ * A message listener that emits the JFR events for handlers and asks. It is registered only while a recording enables
+ * one of them.
+ */
 final class HandlerRecorder implements MessageListener {
     @Override
     public Object begun(MessageInfo message, @Nullable Object context) {

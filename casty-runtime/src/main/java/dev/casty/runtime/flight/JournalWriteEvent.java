@@ -10,10 +10,10 @@ import jdk.jfr.Name;
 import jdk.jfr.StackTrace;
 import jdk.jfr.Threshold;
 
-/** A journal has made a batch of entries safe. */
+/** The JFR event for writing and syncing one batch of journal entries. */
 @Name("dev.casty.JournalWrite")
 @Label("Journal Written")
-@Description("A journal has made a batch of entries safe.")
+@Description("A journal has made a batch of entries durable.")
 @Category("Casty")
 @StackTrace(false)
 @Enabled(true)

@@ -10,7 +10,7 @@ import jdk.jfr.StackTrace;
 import jdk.jfr.Threshold;
 import org.jspecify.annotations.Nullable;
 
-/** An actor has been busy with one message for a second, and still is. */
+/** The JFR event for a handler that has been running for a second and has not finished. */
 @Name("dev.casty.LongHandler")
 @Label("Long Handler")
 @Description("An actor has been busy with one message for a second, and still is.")

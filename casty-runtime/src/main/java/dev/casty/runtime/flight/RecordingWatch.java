@@ -8,14 +8,17 @@ import jdk.jfr.FlightRecorderListener;
 import jdk.jfr.Recording;
 import org.jspecify.annotations.Nullable;
 
-/** Lets handlers be recorded while some recording wants that, and costs nothing at other times. */
+/**
+ * Watches JFR recordings, and registers a {@link HandlerRecorder} only while one of them enables its events, so that
+ * they cost nothing otherwise.
+ */
 public final class RecordingWatch implements AutoCloseable {
     private final @Nullable Object listener;
 
     /**
-     * Begins to look for recordings.
+     * Starts watching.
      *
-     * @param listen how to listen to the system
+     * @param listen registers a listener with the system
      */
     public RecordingWatch(Function<SystemListener, Cancellable> listen) {
         listener = Flight.canRecord() ? Switch.begin(listen) : null;
@@ -28,7 +31,7 @@ public final class RecordingWatch implements AutoCloseable {
         }
     }
 
-    /** A class of its own: where the recorder is missing nobody loads it. */
+    /** A separate class, so that it isn't loaded if {@code jdk.jfr} is missing. */
     private static final class Switch implements FlightRecorderListener {
         private final Function<SystemListener, Cancellable> listen;
         private @Nullable Cancellable listening;
@@ -40,7 +43,7 @@ public final class RecordingWatch implements AutoCloseable {
 
         static Object begin(Function<SystemListener, Cancellable> listen) {
             var made = new Switch(listen);
-            // It takes some milliseconds, for which no system waits that begins.
+            // Registration takes a few milliseconds, which should not delay the system's startup.
             Thread.ofVirtual().name("casty-recording").start(made::begin);
             return made;
         }

@@ -10,10 +10,10 @@ import jdk.jfr.StackTrace;
 import jdk.jfr.Threshold;
 import org.jspecify.annotations.Nullable;
 
-/** An actor has begun anew after a failure. */
+/** The JFR event for an actor's restart after a failure. */
 @Name("dev.casty.Restart")
 @Label("Actor Restarted")
-@Description("An actor has begun anew after a failure.")
+@Description("An actor was restarted after a failure.")
 @Category("Casty")
 @StackTrace(false)
 @Enabled(true)

@@ -1,6 +1,6 @@
 /**
- * What a recording of the JDK's Flight Recorder shows of actors and journals. Its module, {@code jdk.jfr}, may be missing. No event exists before somebody records: to
- * prepare the first one takes the JDK half a second.
+ * JDK Flight Recorder (JFR) events for actors and journals; the {@code jdk.jfr} module is optional. No event is created
+ * until a recording exists, because the JDK takes half a second to prepare the first one.
  */
 @NullMarked
 package dev.casty.runtime.flight;

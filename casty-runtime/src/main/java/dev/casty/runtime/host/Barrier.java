@@ -3,18 +3,18 @@ package dev.casty.runtime.host;
 import dev.casty.runtime.mailbox.Envelope;
 
 /**
- * Lies in a mailbox behind what was sent before it, and is reached when all of that has been handled, or will not be. Where an actor goes on
- * elsewhere it follows its mail.
+ * A mailbox marker that is reached once every message sent before it has been handled or discarded. If the actor moves,
+ * the barrier is forwarded along with its messages.
  */
 public class Barrier extends Envelope {
     private final Runnable reached;
 
-    /** One that was not sent yet. {@code reached} is called once, on any thread, and must be short. */
+    /** Creates a barrier. {@code reached} is called once, on any thread, and must be short. */
     public Barrier(Runnable reached) {
         this.reached = reached;
     }
 
-    /** Nothing is before it any more. */
+    /** Signals that no earlier message is pending. */
     public void reach() {
         reached.run();
     }

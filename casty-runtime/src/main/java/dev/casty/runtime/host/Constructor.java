@@ -7,22 +7,21 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A constructor of an actor's class, in this program or in another version of it, as {@link dev.casty.spi.Arguments} describes it.
+ * The parsed signature of an actor's constructor, in the format of {@link dev.casty.spi.Arguments}. It may come from
+ * another version of the application.
  *
- * @param signature the types and names of its parameters
+ * @param signature the types and names of the parameters
  */
 public record Constructor(String signature, List<Parameter> parameters) {
-    /** One whose absence is a value, too. */
+    /** A parameter of this type may be omitted. */
     private static final String OPTIONAL = "java.util.Optional";
 
-    /** A parameter. */
     public record Parameter(String type, String name) {
         boolean isOptional() {
             return type.equals(OPTIONAL);
         }
     }
 
-    /** The constructor that is described so. */
     public static Constructor parse(String signature) {
         var parameters = Stream.of(signature.split(", ", -1))
                 .filter(each -> !each.isBlank())
@@ -33,17 +32,17 @@ public record Constructor(String signature, List<Parameter> parameters) {
         return new Constructor(signature, parameters);
     }
 
-    /** The place of the parameter of this name; -1 if there is none. */
+    /** Returns the index of the parameter with this name, or -1 if there is none. */
     int placeOf(String name) {
         return parameters.stream().map(Parameter::name).toList().indexOf(name);
     }
 
-    /** Whether the arguments for another constructor are enough for this one. What it does not take is left out. */
+    /** Whether the arguments for {@code sent} cover all required parameters. Surplus arguments are ignored. */
     boolean makesDoWith(Constructor sent) {
         return parameters.stream().allMatch(each -> each.isOptional() || sent.placeOf(each.name()) >= 0);
     }
 
-    /** The one of these that takes most of the arguments for another one; none if they are enough for none. */
+    /** Returns the constructor that uses the most arguments of {@code sent}, among those that they satisfy. */
     public static Optional<Constructor> best(Collection<String> signatures, Constructor sent) {
         return signatures.stream()
                 .map(Constructor::parse)

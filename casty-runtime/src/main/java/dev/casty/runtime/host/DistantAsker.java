@@ -3,24 +3,26 @@ package dev.casty.runtime.host;
 import dev.casty.AskException;
 import org.jspecify.annotations.Nullable;
 
-/** Somebody on another machine who has asked an actor of this one, and waits for the outcome. */
+/** The caller of an ask that came from another node, to which the outcome must be sent. */
 public interface DistantAsker {
-    /** How long it still waits. Any thread. */
+    /** Returns the time left until the caller's timeout. Thread-safe. */
     long nanosLeft();
 
-    /** Runs a task soon, on a thread that may run code of users and wait for room. Any thread. */
+    /** Runs a task asynchronously on a thread that may run user code and block on backpressure. Thread-safe. */
     void execute(Runnable task);
 
-    /** There is a reply; null acknowledges. Where tasks may run that were given to {@link #execute}. */
+    /**
+     * Sends the reply, or an acknowledgement if it is null. Call it only on a thread that may run user code and block.
+     */
     void answered(PendingAsk ask, @Nullable Object reply);
 
-    /** There is none. In the same place. */
+    /** Sends the failure of an ask. Same threading rule as {@link #answered}. */
     void refused(AskException why);
 
     /**
-     * Its delivery was not handled. In the same place.
+     * Reports that a delivery was not handled. Same threading rule as {@link #answered}.
      *
-     * @param why a {@link LateFailure} or a {@link PermanentFailure} if the sender has to know that
+     * @param why a {@link LateFailure} or a {@link PermanentFailure} if the sender needs that distinction
      */
     void undelivered(Failure why);
 }

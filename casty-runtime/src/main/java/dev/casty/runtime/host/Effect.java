@@ -1,6 +1,9 @@
 package dev.casty.runtime.host;
 
-/** Something that an actor does to the world: sends, asks, replies. It waits until the changes before it are safe. */
+/**
+ * An outgoing action of an actor, such as a send, an ask or a reply, that is held back until the actor's earlier
+ * changes are durable.
+ */
 public interface Effect {
     /** Returns an effect that runs a task, and that no caller waits for if it is refused. */
     static Effect of(Runnable task) {
@@ -15,12 +18,12 @@ public interface Effect {
         };
     }
 
-    /** Lets it happen. */
+    /** Performs the effect. */
     void release();
 
     /**
-     * Lets it happen; if that goes wrong, it is refused: whoever wanted it has ended, and can't be told. Throws nothing but errors of
-     * the virtual machine.
+     * Performs the effect, and refuses it if that throws, because the handler that caused it has already returned. Only
+     * a {@link VirtualMachineError} propagates.
      */
     default void releaseOrRefuse() {
         try {
@@ -33,27 +36,29 @@ public interface Effect {
     }
 
     /**
-     * It will not happen: whoever waits for it is told.
+     * Cancels the effect, and notifies any caller that waits for it.
      *
-     * @param reason a clause that says why, such as "its change could not be written"
-     * @param cause what was thrown
+     * @param reason a clause that explains why, such as "its change could not be written"
      */
     void refuse(String reason, Throwable cause);
 
     /**
-     * Whether it may happen before its handler has ended, when that waits for another actor, who may need it. Not a reply:
-     * that acknowledges what the handler itself has changed.
+     * Whether the effect may be released early when its handler blocks on another actor, which may depend on the
+     * effect. False for a reply, because a reply acknowledges the handler's own changes.
      */
     default boolean mayGoAhead() {
         return false;
     }
 
-    /** Whether it does nothing but tell one who waits. */
+    /** Whether the effect does nothing but notify a waiting caller. */
     default boolean isReply() {
         return false;
     }
 
-    /** Whether any thread may let it happen, without waiting and without running anybody's code: the actor needs no turn for it. */
+    /**
+     * Whether any thread may release the effect, because it neither blocks nor runs user code. The actor then doesn't
+     * need to be scheduled for it.
+     */
     default boolean needsNoTurn() {
         return isReply();
     }

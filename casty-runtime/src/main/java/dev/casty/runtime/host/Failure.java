@@ -2,9 +2,11 @@ package dev.casty.runtime.host;
 
 import dev.casty.AskException;
 
-/** Why an ask has no reply. The exception is made where it is thrown, so that its stack trace is the asker's. */
+/**
+ * The reason why an ask failed, as a factory for its exception. The exception is created where it is thrown, so that it
+ * has the caller's stack trace.
+ */
 @FunctionalInterface
 public interface Failure {
-    /** The exception for the asker. */
     AskException toException();
 }

@@ -1,7 +1,7 @@
 package dev.casty.runtime.host;
 
-/** Who gets the mail of an actor that goes on elsewhere, or later. */
+/** The destination for the unhandled messages of an actor that has moved or was passivated. */
 public interface ForwardingAddress extends Participant, Watchable {
-    /** A message, or an ask, that the actor has not handled. On any thread; in the order in which they came. */
+    /** Takes over a message or an ask that the actor has not handled. Called on any thread, in arrival order. */
     void forward(Object element);
 }

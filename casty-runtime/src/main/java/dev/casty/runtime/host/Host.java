@@ -10,51 +10,68 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** The larger system of which a {@link HostedSystem} is this machine's part. */
+/** The callbacks through which a {@link HostedSystem} consults the cluster node that contains it. */
 public interface Host {
-    /** The system as its actors see it. */
+    /** Returns the system that actors see through their context. */
     ActorSystem system();
 
-    /** How refs in the state of the durable actor of this path are written and found: everybody's, not only this machine's. Any thread. */
+    /** Returns the encoding of local and remote refs in the state of the durable actor at this path. Thread-safe. */
     Addresses addressesInState(String path);
 
-    /** Where refs of an actor lead whose path the host has given: the same as everybody else's refs of it. Any thread. */
+    /**
+     * Returns the target for the refs of an actor whose path the host assigned, which all its refs share. Thread-safe.
+     */
     Target targetOf(HostedActor actor);
 
-    /** An actor without a parent has stopped. Any thread. */
+    /** Called on any thread when a top-level actor has stopped. */
     void stopped(HostedActor actor);
 
     /**
-     * Where the state of the durable actor of this path is kept.
+     * Returns the journal that stores the state of the durable actor at this path.
      *
-     * @param own the journal of this machine's part, if it has one
+     * @param own this node's own journal, if it has one
      */
     @Nullable
     OpenJournal journal(String path, @Nullable OpenJournal own);
 
     /**
-     * What this machine has of the state that {@link #journal} keeps for the actor of this path, only to be looked at. Any thread; the future completes on
-     * any.
+     * Reads this node's copy of the state that {@link #journal} stores for a path, for inspection only. Thread-safe;
+     * the future completes on any thread.
      */
     default CompletableFuture<Stored> look(String path) {
         return CompletableFuture.completedFuture(new Stored(0, List.of()));
     }
 
-    /** Whether the actor of this path acts only as long as its journal says that it is this machine's, also if it keeps no state. */
+    /**
+     * Whether the actor at this path, even a stateless one, may act only while its journal confirms this node's
+     * ownership.
+     */
     boolean isOwned(String path);
 
-    /** What an asker of this machine finds in the place of this exception: what one on any other machine would. Any thread. */
+    /**
+     * Converts an exception to the form in which a remote caller would get it, so that local callers get the same.
+     * Thread-safe.
+     */
     AskException asSeenAnywhere(Participant asked, AskException why);
 
-    /** What this machine's journal has under this key is to be woken: it is the host's, not that of an actor of this machine alone. Any thread. */
+    /**
+     * Called on any thread when a key in this node's journal is due that belongs to the host and not to a local actor.
+     */
     void wake(String key);
 
-    /** The state of an actor is somebody else's now: the actor does nothing more, and waits for being retired. On its own thread. */
+    /**
+     * Called on an actor's thread when another node has taken over its state. The actor is idle until it is retired.
+     */
     void lost(HostedActor actor);
 
-    /** A reactivated actor without an instance has finished its bookkeeping, and waits to be retired. On its own thread. */
+    /**
+     * Called on the thread of a reactivated actor that has no instance, when it has finished its bookkeeping and can be
+     * retired.
+     */
     void release(HostedActor actor);
 
-    /** An actor is about to replace its state by a tombstone. On its own thread, before its reply is released. */
+    /**
+     * Called on an actor's thread when it is about to replace its state with a tombstone, before its reply is released.
+     */
     void leavesTombstone(HostedActor actor);
 }

@@ -7,17 +7,20 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** One incarnation of an actor of this machine, as the {@link Host} sees it. Any thread; none waits but where it is said. */
+/**
+ * One incarnation of a local actor, with the operations that the cluster ({@link Host}) needs to control it. All
+ * methods are thread-safe, and don't block unless noted.
+ */
 public interface HostedActor extends Target, Participant, Watchable {
-    /** Such as {@code /cart}. */
+    /** Returns the actor's path, such as {@code /cart}. */
     @Override
     String path();
 
-    /** Whether its path is the same in every run: the runtime has chosen no name on it. */
+    /** Whether the path is the same in every run, because it contains no generated name. */
     @Override
     boolean hasLastingPath();
 
-    /** What the processor knows of the actor's class. */
+    /** Returns the generated descriptor of the actor's class. */
     ActorType<?, ?> actorType();
 
     @Override
@@ -25,39 +28,39 @@ public interface HostedActor extends Target, Participant, Watchable {
         return actorType().actorClass();
     }
 
-    /** Whether it stops or has stopped, so that another may have its name. */
+    /** Whether the actor is stopping or has stopped, so that its name is free for a successor. */
     boolean endsSoon();
 
-    /** Whether it has stopped for good. */
+    /** Whether the actor has stopped permanently. */
     boolean isStopped();
 
-    /** Whether it has left memory, and goes on when something is sent to its {@link ForwardingAddress}. */
+    /** Whether the actor was passivated. A message to its {@link ForwardingAddress} reactivates it. */
     boolean hasPassivated();
 
-    /** Whether there is, or may be, a state of which an actor of this path goes on. Once it has stopped. */
+    /** Whether the stopped actor may have left a state from which a successor would recover. */
     boolean leavesState();
 
-    /** Whether it has left a tombstone, which duplicates of deliveries must still be able to reach. Once it has stopped. */
+    /** Whether the stopped actor has left a tombstone, which duplicates of deliveries must still be able to reach. */
     boolean leavesTombstone();
 
     /**
-     * As {@link #deliver}, by a thread that must not wait. False where a sender would wait for room: then nothing was delivered, and
-     * {@code whenRoom} is called once, by any thread, as soon as there may be some, or the actor has stopped.
+     * A non-blocking {@link #deliver}. If the sender would have to wait for capacity, this method delivers nothing and
+     * returns false. {@code whenRoom} is then called once, on any thread, when there may be capacity or the actor has
+     * stopped.
      *
-     * @throws dev.casty.MailboxFullException if there is no room, and the sender is to know
+     * @throws dev.casty.MailboxFullException if the mailbox is full and its policy is to fail
      */
     boolean deliverOrWait(Object element, Runnable whenRoom);
 
-    /** Puts a barrier behind what has been sent to the actor, whatever the mailbox's bound. */
+    /** Enqueues a barrier after all messages sent so far, regardless of the mailbox's capacity. */
     void deliverBehind(Barrier barrier);
 
-    /** Lets the actor bring another version of its state together with its own, in its turn. */
+    /** Asks the actor to merge another version of its state with its own, between two messages. */
     void reconcile(Reconciliation versions);
 
-    /** Lets the one who is found by these names, below this actor, look whether a reminder is due; this one, if there are none. */
+    /** Asks the descendant at this relative path, or this actor if the list is empty, to check for due reminders. */
     void remind(List<String> names);
 
-    /** Stops it. */
     void requestStop();
 
     /**
@@ -67,26 +70,25 @@ public interface HostedActor extends Target, Participant, Watchable {
     boolean adopt(ActorSpec<?> spec);
 
     /**
-     * Finds out whether the actor, or one below it, has begun something that nobody else could end if it stopped now. {@code told} is called once, by any thread,
-     * and not before the handlers that run have ended.
+     * Determines whether the actor or a descendant has work in progress that would be lost if it stopped now.
+     * {@code told} is called once, on any thread, after the running handlers have returned.
      */
     void findUnfinishedWork(Consumer<Boolean> told);
 
     /**
-     * It {@link #endsSoon}, so whoever knows it by its name sends it nothing more. It goes on with what it has, and with what comes from its children and from
-     * others that know it itself. To be {@link #retire retired} later.
+     * Makes {@link #endsSoon} true, so that senders that address the actor by name stop sending to it. It still handles
+     * its queued messages, and those from its children and other holders of a direct ref. {@link #retire} must follow.
      */
     void turnAway();
 
     /**
-     * Stops it, and leaves what it has not handled, now or later, to somebody else. What it has changed is safe before that, if it can
-     * be.
+     * Stops the actor, and forwards its unhandled and future messages. Its changes are made durable first, if possible.
      */
     void retire(ForwardingAddress successor);
 
     /**
-     * Lets it leave memory when no message has come for so long, and nothing keeps it: it stops then, and what still comes is left to
-     * somebody who makes it anew. For durable actors, before their first message.
+     * Passivates the actor after this much idle time, unless something keeps it active. Later messages go to
+     * {@code successor}, which reactivates it. For durable actors only; call it before the first message.
      */
     void passivateAfter(Duration idle, ForwardingAddress successor);
 }

@@ -4,22 +4,28 @@ import dev.casty.spi.ActorType;
 import dev.casty.spi.Target;
 import org.jspecify.annotations.Nullable;
 
-/** An actor of this machine that is known by its path alone: whoever has it when something is sent. Any thread; none waits. */
+/**
+ * A handle to a local actor that is resolved by path for each message, so it reaches whichever incarnation currently
+ * has the path. All methods are thread-safe and non-blocking.
+ */
 public interface HostedPath extends Target, Participant, Watchable {
-    /** Such as {@code /cart}. */
+    /** Returns the actor's path, such as {@code /cart}. */
     @Override
     String path();
 
-    /** What the processor knows of the actor's class. */
+    /** Returns the generated descriptor of the actor's class. */
     ActorType<?, ?> actorType();
 
-    /** Whether the actor runs with which the path begins; if not, nobody has the path. */
+    /** Whether the top-level actor of the path is running. If it isn't, no actor has the path. */
     boolean hasTop();
 
-    /** Who has the path, and has got what has waited for him; null if nobody does, or his parent has not spawned him yet. */
+    /**
+     * Returns the actor at the path, after passing it any buffered messages. Returns null if there is no such actor, or
+     * if its parent has not spawned it yet.
+     */
     @Nullable
     HostedActor open();
 
-    /** Stops whoever has the path now, if anybody does. */
+    /** Stops the actor that currently has the path, if any. */
     void requestStop();
 }

@@ -13,16 +13,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The actors of this machine, as their {@link Host} sees them. Any thread. */
+/**
+ * The local actor system inside a cluster node, with the extra operations that the node ({@link Host}) needs.
+ * Thread-safe.
+ */
 public interface HostedSystem extends ActorSystem {
-    /** Starts this machine's part of a larger system. */
+    /** Starts the local system of a node. */
     static HostedSystem start(SystemConfig config, Seams seams, Host host) {
         return HostedLocalSystem.start(config, seams, host);
     }
 
     // ---- actors
 
-    /** The actor at a path of this machine: the one that exists, or a new one. */
+    /** Returns the local actor at this path, spawning it if it doesn't exist. */
     HostedActor spawn(String path, ActorSpec<?> spec);
 
     /**
@@ -34,83 +37,90 @@ public interface HostedSystem extends ActorSystem {
     /** Whether an actor is due but has recently turned out not to be spawned by its parent. */
     boolean isWakeUpPostponed(String path);
 
-    /** Whoever has a path when something is sent, if he is of this class. */
+    /** Returns a handle that sends each message to the actor that has the path at that time, if it is of this type. */
     HostedPath byPath(String path, ActorType<?, ?> type);
 
-    /** An asker who waits no more. */
+    /** Returns a stand-in for a caller that no longer waits. Replies to it become dead letters. */
     ReplyTo<Object> nobody();
 
-    /** Refuses a name that would not stand in a path. */
+    /** Throws if the name is not valid as a path segment. */
     void checkName(String name);
 
-    /** Refuses a durable actor that would have no place for its state at this path. */
+    /** Throws if the spec can't be spawned at this path, for example because a durable actor would have no journal. */
     void checkSpec(String path, ActorSpec<?> spec);
 
-    /** Stops all actors, once they have handled what was sent to them before; for that they have so long. What else there is remains until {@link #close}. */
+    /**
+     * Gives the actors up to {@code handlingNanos} to drain their mailboxes, then stops them. Handlers are interrupted
+     * after the {@linkplain SystemConfig#shutdownTimeout shutdown timeout}, but not before that time has run out. All
+     * other resources remain until {@link #close}.
+     */
     void stopActors(long handlingNanos);
 
-    /** The journal of this machine, if it has one. */
+    /** Returns this node's own journal, if it has one. */
     @Nullable
     OpenJournal ownJournal();
 
     /**
-     * What has actors of a journal woken that want to be. It does nothing before it begins.
+     * Creates a poller for a journal's due actors. It does nothing until it is started.
      *
-     * @param wake wakes what a key stands for
+     * @param wake wakes the actor for a key
      */
     Waker waker(OpenJournal journal, Consumer<String> wake);
 
-    /** The same of the journal of this machine, which wakes its own actors by itself, and for others calls {@link Host#wake}; null if there is none. */
+    /**
+     * Returns the poller of this node's own journal, or null if there is none. It wakes local actors itself, and calls
+     * {@link Host#wake} for all other keys.
+     */
     @Nullable
     Waker ownWaker();
 
-    // ---- what the host's targets send: as from any actor, once the sender's changes are safe
+    // ---- sending for the host's targets; as for any actor, a durable sender's changes are committed first
 
-    /** Sends a message. */
     void tell(Participant to, Object message);
 
-    /** Asks and waits; a time-out of null is the system's. */
+    /** Asks and blocks for the reply. A null timeout selects the system's default. */
     @Nullable
     Object ask(Participant asked, Object message, @Nullable Duration timeout);
 
-    /** Asks and doesn't wait; a time-out of null is the system's. */
+    /** Asks without blocking. A null timeout selects the system's default. */
     <T extends @Nullable Object> CompletableFuture<T> askAsync(
             Participant asked, Object message, @Nullable Duration timeout);
 
-    /** Lets something happen; of a durable actor's handler, once what it has changed is safe. */
+    /** Releases an effect at once or, in a durable actor's handler, when the handler's changes are durable. */
     void whenSafe(Effect effect);
 
-    // ---- what has arrived
+    // ---- incoming messages
 
-    /** An ask that has arrived: what is to be delivered to {@code asked}. */
+    /** Creates the mailbox element for an ask from another node. The caller delivers it to {@code asked}. */
     PendingAsk arrivedAsk(Object message, Participant asked, DistantAsker asker);
 
-    /** As {@link #arrivedAsk}, of a message that its sender delivers until it is handled. */
+    /** Like {@link #arrivedAsk}, for one attempt of a reliable delivery. */
     PendingAsk arrivedDelivery(Object message, Participant asked, DistantAsker sender, DeliveryNumber number);
 
     /**
-     * Runs what delivers many messages at once. Whom they wake is woken behind the last of them, so the deliveries must not wait for
-     * anything that is still to come.
+     * Runs a batch of deliveries, and defers the wake-ups that they cause until the batch ends. The deliveries must
+     * therefore not block on anything that has yet to happen.
      */
     void deliverTogether(Runnable deliveries);
 
-    // ---- time, threads, news
+    // ---- time, threads and events
 
-    /** What time it is, for differences alone. */
+    /** Returns the monotonic time, which is meaningful only as a difference. */
     long nanoTime();
 
-    /** What time people would say it is, in milliseconds since 1970: to tell what was later, never to wait. It may jump. */
+    /**
+     * Returns the wall-clock time in epoch milliseconds. It may jump, so use it for timestamps and never for waiting.
+     */
     long wallMillis();
 
-    /** Lets the current thread wait until {@link #unpark}, an interrupt, or the time is over. It may also return for no reason. */
+    /** Blocks the current thread until {@link #unpark}, an interrupt or the timeout. May also return spuriously. */
     void park(long nanos);
 
-    /** Ends the wait of a thread in {@link #park}, or its next one. */
+    /** Ends a thread's current or next {@link #park}. */
     void unpark(Thread thread);
 
-    /** Who is told what happens. */
     Listeners listeners();
 
-    /** Tells the log and the subscribers what has happened. */
+    /** Publishes an event to the log and the subscribers. */
     void publish(SystemEvent event);
 }

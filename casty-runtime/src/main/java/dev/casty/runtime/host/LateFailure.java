@@ -2,7 +2,10 @@ package dev.casty.runtime.host;
 
 import dev.casty.AskException;
 
-/** A failure that came after the handler had ended, as that of a call over the network does. It costs the actor no restart, and the next try may go well. */
+/**
+ * A failure that occurred after the handler had returned, such as that of an asynchronous network call. It doesn't
+ * restart the actor, and a retry may succeed.
+ */
 public record LateFailure(Failure why) implements Failure {
     @Override
     public AskException toException() {

@@ -25,13 +25,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The actors that the processor has listed: each in a file of its own, called by the actor's stable name, that names the generated class.
- * A name from the network leads to such a file or to nothing; no class is loaded by it.
+ * Loads actor types from the class path listings that the annotation processor generates. Each actor has a resource
+ * file, named after its stable name, that contains the name of the generated class. A name received from the network
+ * can only select such a file; it is never used to load a class directly.
  */
 final class ListedActors {
     private static final String FOLDER = "META-INF/casty/actors/";
 
-    /** Those of them that take something of their process, for a start that is to load no others. */
+    /** Lists only the actors that have injected dependencies, so that startup needn't load the others. */
     private static final String REQUIRING = "META-INF/casty/requiring/";
 
     private static final Pattern CLASS_NAME =
@@ -41,9 +42,9 @@ final class ListedActors {
     private final List<ModuleAccess> accesses = new ArrayList<>();
 
     /**
-     * Those that these class loaders see.
+     * Creates a reader for the listings that these class loaders can see.
      *
-     * @param provided what named modules provide
+     * @param provided the service providers of named modules
      */
     ListedActors(Set<ClassLoader> loaders, Collection<ActorTypes> provided) {
         this.loaders = loaders;
@@ -54,7 +55,7 @@ final class ListedActors {
                 .forEach(accesses::add);
     }
 
-    /** The way to what is hidden from nobody: the class path, and open modules. */
+    /** Access to classes that aren't encapsulated: those on the class path and in open modules. */
     private static final class OpenModules extends ModuleAccess {
         OpenModules() {
             super(MethodHandles.lookup());
@@ -62,18 +63,18 @@ final class ListedActors {
     }
 
     /**
-     * All that can be found without a name. A jar without entries for its folders, or a native image, may have more.
+     * Returns all types that can be enumerated. A jar without directory entries, or a native image, may contain more.
      */
     List<ActorType<?, ?>> all() {
         return in(FOLDER);
     }
 
-    /** As {@link #all}, of those that take something of their process. */
+    /** Like {@link #all}, but only the types that have injected dependencies. */
     List<ActorType<?, ?>> requiring() {
         return in(REQUIRING);
     }
 
-    /** Whether there may be any that take something of their process. */
+    /** Whether any type may have injected dependencies. */
     static boolean anyRequires(Set<ClassLoader> loaders) {
         return urls(loaders, REQUIRING).findAny().isPresent();
     }
@@ -86,7 +87,7 @@ final class ListedActors {
                 .toList();
     }
 
-    /** Those of this name; several if several jars have one. */
+    /** Returns the types with this stable name. There are several if more than one jar has the name. */
     List<ActorType<?, ?>> named(String stableName) {
         return generated(stableName).flatMap(this::load).toList();
     }
@@ -103,7 +104,7 @@ final class ListedActors {
                 .distinct();
     }
 
-    /** The processor's {@code ListingWriter} does the same. */
+    /** Must match the processor's {@code ListingWriter}. */
     private static String fileName(String name) {
         return URLEncoder.encode(name, StandardCharsets.UTF_8)
                 .replace("%24", "$")
@@ -131,7 +132,7 @@ final class ListedActors {
             }
             return folder.getProtocol().equals("file") ? listed(Path.of(folder.toURI())) : Stream.of();
         } catch (IOException | URISyntaxException unreadable) {
-            return Stream.of(); // What is asked for by its name is looked for again, and then told.
+            return Stream.of(); // a later lookup by name tries again, and reports the problem
         }
     }
 
@@ -167,7 +168,7 @@ final class ListedActors {
                         accesses.stream().flatMap(access -> read(access, type)).limit(1));
     }
 
-    /** None if the class has gone, and its file in the list has stayed. */
+    /** Returns no class if the listing is stale. */
     private Stream<Class<?>> classes(String name) {
         return loaders.stream()
                 .flatMap(each -> {
@@ -189,26 +190,23 @@ final class ListedActors {
         }
     }
 
-    /** Why an actor of this name can't be made here, and what to do. */
+    /** Explains why no actor type with this name can be loaded, and how to fix that. */
     String whyNot(String stableName) {
         for (var each : generated(stableName).toList()) {
-            return "the actor class " + stableName + " is here, but "
+            return "the actor class " + stableName + " is on the class path, but "
                     + classes(each)
                             .findFirst()
                             .map(type -> "its module " + type.getModule().getName()
                                     + " hides it: open its package to dev.casty, or let the module provide"
                                     + " dev.casty.spi.ActorTypes, as docs/errors/CASTY-0510.md shows")
-                            .orElse("the class " + each + ", generated for it, is not: compile it again");
+                            .orElse("its generated class " + each + " is not: compile it again");
         }
         if (!CLASS_NAME.matcher(stableName).matches() || !isHere(stableName)) {
-            return "there is no actor class " + stableName
-                    + " here: deploy the program that has it on this node, too, or keep its former name with"
-                    + " @StableName";
+            return "there is no actor class " + stableName + " on this node: deploy the application that contains it here too, or keep its former name" + " with @StableName";
         }
-        return "the class " + stableName + " is here, but not listed as an actor: "
+        return "the class " + stableName + " is on the class path, but not listed as an actor: "
                 + (isHere(stableName.replace('$', '_') + "Dispatch")
-                        ? "keep the files of " + FOLDER + " where its jar is packed, and don't write"
-                                + " @SuppressWarnings(\"CASTY-0209\") at the version that is to be found"
+                        ? "keep the files in " + FOLDER + " when packaging its jar, and don't put" + " @SuppressWarnings(\"CASTY-0209\") on the version that must be found"
                         : "compile it as an @Actor, with casty-processor among the annotation processors");
     }
 

@@ -9,26 +9,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Says when a system starts what its actors will lack. A program may have actors that it never spawns, of a library or beside the one that a test is about:
- * so this is no error, unless the program says that it uses them all.
+ * Checks at startup that the {@code @Provided} dependencies of all actor classes are available. An application may
+ * contain actors that it never spawns, for example in a library or during a test, so a missing dependency is an error
+ * only if the application has asked for that.
  */
 public final class MissingProvisions {
     private MissingProvisions() {}
 
-    /** Logs what is missing in a system; throws {@link IllegalStateException} if nothing was to be. */
+    /** Logs the missing dependencies, or throws {@link IllegalStateException} if they are required. */
     public static void check(String system, Provisions given) {
         var missing = of(TypeIndex.requiring(), given);
         if (missing.isEmpty()) {
             return;
         }
-        var text = "In the system '" + system + "' "
-                + (missing.size() == 1 ? "an actor class lacks" : "actor classes lack")
-                + " what the process is to provide:\n  " + String.join("\n  ", missing);
+        var text = "In the system '" + system + "' " + (missing.size() == 1 ? "an actor class lacks" : "actor classes lack") + " @Provided dependencies:\n  " + String.join("\n  ", missing);
         if (given.isRequired()) {
             throw new IllegalStateException(text);
         }
         if (given.isEmpty()) {
-            // As in a test of other actors.
+            // Nothing is provided at all, which is typical of a test of other actors.
             Log.LOG.info(text);
         } else {
             Log.LOG.warn(text);
@@ -53,7 +52,7 @@ public final class MissingProvisions {
         return flaws.stream().allMatch(Optional::isPresent) ? flaws.getFirst() : Optional.empty();
     }
 
-    /** Its own class, so that a program that lacks nothing needs no logger here. */
+    /** A holder, so that the logger is initialized only if there is something to log. */
     private static final class Log {
         private static final Logger LOG = LoggerFactory.getLogger(MissingProvisions.class);
     }

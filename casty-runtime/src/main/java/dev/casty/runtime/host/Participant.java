@@ -5,12 +5,9 @@ import dev.casty.telemetry.ActorInfo;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An actor as those see it who send to it, ask it, and look for circles of actors that wait: an actor of this machine, or what stands
- * for one that is elsewhere.
- */
+/** A local or remote actor as the receiver of messages and asks, and as a vertex for deadlock detection. */
 public interface Participant extends ActorInfo {
-    /** Such as {@code /cart}. */
+    /** Returns the actor's path, such as {@code /cart}. */
     @Override
     String path();
 
@@ -35,32 +32,32 @@ public interface Participant extends ActorInfo {
     }
 
     /**
-     * Delivers a message, or a {@link PendingAsk}, whose asker is told if that can't be done. Any thread.
+     * Delivers a message or a {@link PendingAsk}, and fails the ask if that is impossible. Thread-safe.
      *
-     * @throws dev.casty.MailboxFullException if there is no room for it, and the sender is to know
+     * @throws dev.casty.MailboxFullException if the mailbox is full and its policy is to fail
      */
     void deliver(Object element);
 
-    /** Reports a message that is not delivered, and why. */
+    /** Publishes an undeliverable message as a dead letter. */
     void deadLetter(Object message, String reason);
 
-    /** The ask in whose reply this actor's handler waits, or null. */
+    /** Returns the ask on which this actor's handler is blocked, or null. */
     @Nullable
     PendingAsk waitsIn();
 
     /**
-     * Lets an effect of this actor happen once all that it has changed before is safe, and what the actor has changed whose
-     * handler the current thread runs. Any thread.
+     * Releases an effect of this actor once its earlier changes are durable, along with those of the actor whose
+     * handler is running on the current thread. Thread-safe.
      */
     default void whenSafe(Effect effect) {
         effect.release();
     }
 
     /**
-     * Waits a moment for what this actor was asked, if there is somebody to do it at once; or writes what it has changed meanwhile, if that is for the current
-     * thread to do.
+     * Waits briefly for the reply to an ask, if a worker is free to handle it at once. The current thread may instead
+     * write the actor's changes to the journal, if that falls to it.
      *
-     * @return whether it is done
+     * @return the final value of {@code done}
      */
     default boolean awaitShortly(BooleanSupplier done) {
         return done.getAsBoolean();

@@ -5,49 +5,48 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message whose sender waits for the reply. The first outcome counts, whoever brings it. Any thread.
+ * A message whose sender is waiting for the reply. The first outcome wins, whichever thread sets it. Thread-safe.
  *
- * <p>As a {@link ReplyTo} it answers in the name of the actor that was asked, once what that has changed is safe; its own methods
- * answer at once.
+ * <p>The {@link ReplyTo} methods reply on behalf of the asked actor, once its changes are durable. {@link #answer} and
+ * {@link #fail(Failure)} take effect immediately.
  */
 public interface PendingAsk extends ReplyTo<Object> {
-    /** The question. */
     Object message();
 
-    /** By what the message is known if its sender delivers it until it is handled; else null. */
+    /** Returns the position of a reliable delivery, or null for an ordinary ask. */
     default @Nullable DeliveryNumber delivery() {
         return null;
     }
 
-    /** What travels with it to another node. */
+    /** Returns the headers, such as the trace context, that accompany the message to another node. */
     default Map<String, String> texts() {
         return Map.of();
     }
 
-    /** Who was asked. */
+    /** Returns the receiver. */
     Participant asked();
 
-    /** How long it is still worth delivering; zero or less if nobody waits any more. */
+    /** Returns the time left in which delivery is still useful; zero or less if the caller no longer waits. */
     long nanosLeft();
 
-    /** Whether there is an outcome. */
+    /** Whether the ask has an outcome. */
     boolean isDone();
 
-    /** Whether the asker's thread waits for the reply, and can do nothing else. */
+    /** Whether the caller's thread is blocked until the reply arrives. */
     boolean isBlocking();
 
-    /** Whether its handler has ended, or may end, before the reply. */
+    /** Whether the handler has returned, or may return, before the reply is sent. */
     boolean isDeferred();
 
-    /** The reply; null acknowledges. One that comes too late is reported. */
+    /** Completes the ask; null is an acknowledgement. A reply that comes too late becomes a dead letter. */
     void answer(@Nullable Object reply);
 
-    /** No reply, and why. False if there was an outcome already. */
+    /** Fails the ask. Returns false if it already had an outcome. */
     boolean fail(Failure failure);
 
-    /** Replies without a value, once what the one who was asked has changed is safe. */
+    /** Replies without a value, once the asked actor's changes are durable. */
     void acknowledge();
 
-    /** No reply, for a reason that came from elsewhere; once what the one who was asked has changed is safe. */
+    /** Fails the ask with a failure from another source, once the asked actor's changes are durable. */
     void refuseWhenSafe(Failure failure);
 }

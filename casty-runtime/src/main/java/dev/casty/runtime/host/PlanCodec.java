@@ -11,16 +11,17 @@ import dev.casty.spi.ActorPlan;
 import dev.casty.spi.ActorType;
 import java.time.Duration;
 
-/** Writes and reads the settings of an actor, for whoever makes it elsewhere or later. They are {@value #PARTS} values, one behind the other. */
+/**
+ * Encodes and decodes an actor's settings (mailbox, stash, durability and supervision), so that it can be created on
+ * another node or in a later run. The encoding is a sequence of {@value #PARTS} values.
+ */
 public final class PlanCodec {
-    /** How many values there are. */
     public static final int PARTS = 4;
 
     private static final int SUPERVISION_PARTS = 8;
 
     private PlanCodec() {}
 
-    /** Writes them. */
     public static void write(Packer out, ActorPlan plan) {
         writeMailbox(out, plan.mailbox());
         out.packInt(plan.stashCapacity());
@@ -28,7 +29,6 @@ public final class PlanCodec {
         writeSupervision(out, plan.supervision());
     }
 
-    /** Reads those of an actor of this class. */
     public static ActorPlan read(Unpacker in, ActorType<?, ?> type) {
         var mailbox = readMailbox(in);
         int stashCapacity = in.unpackInt();
@@ -77,20 +77,18 @@ public final class PlanCodec {
                 MultiChildStrategy.valueOf(in.unpackString()));
     }
 
-    /** Writes a time. */
     public static void writeDuration(Packer out, Duration duration) {
         out.packArrayHeader(2);
         out.packLong(duration.getSeconds());
         out.packInt(duration.getNano());
     }
 
-    /** Reads one. */
     public static Duration readDuration(Unpacker in) {
         requireParts(in.unpackArrayHeader(), 2, "a duration");
         return Duration.ofSeconds(in.unpackLong(), in.unpackInt());
     }
 
-    /** Makes sure that something has as many parts as it has in this version. */
+    /** Throws {@link CodecException} unless an encoded value has the number of parts that this version expects. */
     public static void requireParts(int found, int parts, String what) {
         if (found != parts) {
             throw new CodecException(

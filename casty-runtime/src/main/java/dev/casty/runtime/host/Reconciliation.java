@@ -6,33 +6,33 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Two other versions of an actor's state, to be brought together with the one that it has, between two messages. */
+/** A request to an actor to three-way merge a divergent version of its state into its own, between two messages. */
 public final class Reconciliation extends Envelope {
     private final List<Entry> base;
     private final List<Entry> theirs;
     private final Body body;
     private final Consumer<@Nullable Throwable> done;
 
-    /** How it is done. */
+    /** The merge function. */
     @FunctionalInterface
     public interface Body {
         /**
-         * Changes the actor.
+         * Merges into the actor's instance.
          *
          * @param ours the instance that handles messages
-         * @param base another one, with the state with which both have begun
-         * @param theirs a third one, with the state of the others
-         * @return whether the actor has what both had; if not, one of the two counts alone
+         * @param base a temporary instance with the state of the common ancestor
+         * @param theirs a temporary instance with the divergent state
+         * @return true if the versions were merged, or false if one of them has replaced the other
          */
         boolean run(Object ours, Object base, Object theirs);
     }
 
     /**
-     * What is to be brought together.
+     * Creates a request.
      *
-     * @param base entries of the state with which both have begun
-     * @param theirs entries of the other state
-     * @param done told what was thrown, or null; on the actor's thread, or another one if the actor has stopped before
+     * @param base the journal entries of the common ancestor
+     * @param theirs the journal entries of the divergent state
+     * @param done receives the failure, or null; called on the actor's thread, or on another if the actor has stopped
      */
     public Reconciliation(List<Entry> base, List<Entry> theirs, Body body, Consumer<@Nullable Throwable> done) {
         this.base = List.copyOf(base);
@@ -41,22 +41,20 @@ public final class Reconciliation extends Envelope {
         this.done = done;
     }
 
-    /** Entries of the state with which both have begun. */
     public List<Entry> base() {
         return base;
     }
 
-    /** Entries of the other state. */
     public List<Entry> theirs() {
         return theirs;
     }
 
-    /** Brings them together, if the actor can do that. */
+    /** Runs the merge function; see {@link Body#run}. */
     public boolean run(Object ours, Object baseInstance, Object theirInstance) {
         return body.run(ours, baseInstance, theirInstance);
     }
 
-    /** Says that it is over, or why it is not done. */
+    /** Reports completion, with the failure if there was one. */
     public void done(@Nullable Throwable thrown) {
         done.accept(thrown);
     }

@@ -10,34 +10,33 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.random.RandomGenerator;
 
 /**
- * All that is not deterministic, behind interfaces: production and simulation differ in these alone.
+ * The runtime's sources of nondeterminism: time, threads and randomness. Production and simulation differ only in
+ * these.
  *
- * @param clock what time it is
- * @param scheduler who calls later
- * @param dispatcher who runs actors
- * @param callbacks where users' callbacks and subscribers run
- * @param random chance
+ * @param scheduler runs delayed tasks
+ * @param dispatcher runs actors
+ * @param callbacks runs user callbacks and event subscribers
  */
 public record Seams(
         Clock clock, Scheduler scheduler, Dispatcher dispatcher, Executor callbacks, RandomGenerator random) {
-    /** The machine's own time, threads and chance. */
+    /** Returns the production platform, with one worker per processor. */
     public static Seams ofThisMachine(String system) {
         var workers = new WorkerPool(system, Runtime.getRuntime().availableProcessors());
         return new Seams(System::nanoTime, new ThreadScheduler(system), workers, workers::call, new SharedRandom());
     }
 
-    /** Whether they are those, and not a simulation's. */
+    /** Whether this is the production platform and not a simulation. */
     public boolean isOfThisMachine() {
         return dispatcher instanceof WorkerPool;
     }
 
-    /** Ends the threads, for a system that could not begin. One that has begun does this itself when it closes. */
+    /** Stops the threads after a failed startup. A system that has started does this itself when it closes. */
     public void shutdown() {
         scheduler.shutdown();
         dispatcher.shutdown();
     }
 
-    /** Each thread's own generator, so that any thread may ask. */
+    /** Delegates to the current thread's generator, which makes it thread-safe. */
     private static final class SharedRandom implements RandomGenerator {
         @Override
         public long nextLong() {

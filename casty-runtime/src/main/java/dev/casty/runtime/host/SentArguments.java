@@ -12,27 +12,30 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The arguments for an actor's constructor, as another version of the program may have sent or written them. They are found by the names of the
- * parameters, as the components of a record are.
+ * The serialized arguments of an actor's constructor, possibly from another version of the application. They are
+ * matched to parameters by name, like the components of a record.
  *
- * @param bytes what {@link dev.casty.spi.Arguments} has written
+ * @param bytes the output of {@link dev.casty.spi.Arguments}
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record SentArguments(byte[] bytes) {
-    /** For which constructor they are. */
+    /** Returns the signature of the constructor for which the arguments were written. */
     public String signature() {
         var in = new Unpacker(Unpooled.wrappedBuffer(bytes));
         in.unpackArrayHeader();
         return in.unpackString();
     }
 
-    /** The same for a constructor that the class has here. Throws {@link CodecException} if they are not enough for any. */
+    /**
+     * Rearranges the arguments for a constructor that the class has in this version.
+     *
+     * @throws CodecException if they satisfy no constructor
+     */
     public byte[] fitFor(ActorType<?, ?> type) {
         var signature = signature();
         var here = type.constructors();
         if (here.isEmpty() || here.contains(signature)) {
-            return bytes; // also a class that an earlier version of the processor has seen, and which says by itself
-            // what it can't take
+            return bytes; // a class from an older processor lists no constructors, and reports a mismatch itself
         }
         var sent = Constructor.parse(signature);
         return Constructor.best(here, sent)
@@ -40,16 +43,14 @@ public record SentArguments(byte[] bytes) {
                 .orElseThrow(() -> new CodecException(misfit(type.name(), signature)));
     }
 
-    /** What to say of arguments that are not enough. */
+    /** Returns the error message for arguments that satisfy no constructor. */
     public static String misfit(String type, String signature) {
         var parameters = Constructor.parse(signature).parameters();
         var declared = parameters.stream()
                 .map(each -> each.type().substring(each.type().lastIndexOf('.') + 1) + " " + each.name())
                 .collect(Collectors.joining(", "));
         var passed = parameters.stream().map(each -> each.name() + ", ").collect(Collectors.joining());
-        return "nodes of another version make a " + type + " with (" + declared + "), and here each constructor of it"
-                + " needs more. Keep one for them until they are gone, as in " + type + "(" + declared + ") { this("
-                + passed + "...); }, or let the new parameter be an Optional";
+        return "nodes of another version create a " + type + " with (" + declared + "), but every constructor in this" + " version needs more arguments. Keep a matching constructor until those nodes are gone, as in " + type + "(" + declared + ") { this(" + passed + "...); }, or make the new parameter an Optional";
     }
 
     private byte[] arranged(Constructor sent, Constructor here) {
@@ -61,7 +62,7 @@ public record SentArguments(byte[] bytes) {
         for (var each : here.parameters()) {
             int place = sent.placeOf(each.name());
             if (place < 0 || place >= values.size()) {
-                packer.packArrayHeader(0); // an Optional that is empty
+                packer.packArrayHeader(0); // an empty Optional
             } else {
                 out.writeBytes(values.get(place));
             }

@@ -4,17 +4,17 @@ import dev.casty.AskException;
 import dev.casty.journal.JournalException;
 
 /**
- * The state belongs to somebody else now, or can't be kept any more: what is in memory is to be forgotten. The actor does not begin again
- * here by itself.
+ * Signals that an actor's in-memory state must be discarded, because another node owns it or it can no longer be
+ * stored. The actor is not restarted on this node automatically.
  */
 public abstract class StateLostException extends JournalException {
     private static final long serialVersionUID = 1;
 
-    /** With a message that says what has become of the last changes. */
+    /** Creates an exception whose message explains what happened to the latest changes. */
     protected StateLostException(String message) {
         super(message);
     }
 
-    /** What is told to an asker whose reply relies on it. */
+    /** Returns the exception for a caller whose reply depended on the lost state. */
     public abstract AskException toAskException(String text);
 }

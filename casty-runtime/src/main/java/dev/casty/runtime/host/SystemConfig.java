@@ -8,14 +8,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the builder of a system collected.
+ * The settings of an actor system, as collected by its builder or by a cluster node.
  *
- * @param name the system's name
- * @param askTimeout how long an ask waits that doesn't say
- * @param journal where the state of durable actors is kept; null if there are none
- * @param listeners who is told what happens, from the beginning
- * @param provisions what the process gives to constructors
+ * @param askTimeout the timeout for asks that don't specify one
+ * @param journal stores the state of durable actors; null if there are none
+ * @param listeners the listeners to register before any actor starts
+ * @param provisions the dependencies to inject into constructors
  * @param holdsBackgroundWork whether reminders and redelivery wait until the application starts them
+ * @param shutdownTimeout how long actors have to drain their mailboxes and stop before handlers are interrupted
  */
 public record SystemConfig(
         String name,
@@ -24,7 +24,7 @@ public record SystemConfig(
         List<SystemListener> listeners,
         Provisions provisions,
         boolean holdsBackgroundWork) {
-    /** With background work from the start. */
+    /** Creates settings that start background work immediately. */
     public SystemConfig(
             String name,
             Duration askTimeout,
@@ -34,7 +34,7 @@ public record SystemConfig(
         this(name, askTimeout, journal, listeners, provisions, false);
     }
 
-    /** Without listeners, and without anything to give. */
+    /** Creates settings without listeners or dependencies. */
     public SystemConfig(String name, Duration askTimeout, @Nullable Journal journal) {
         this(name, askTimeout, journal, List.of(), Provisions.none());
     }

@@ -16,13 +16,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * All actor types of the program, by the names under which they are known in bytes. They are {@linkplain ListedActors listed} one by one;
- * what was compiled by older versions of Casty has a generated list for each package.
+ * A registry of all actor types in the application, by the stable names that identify them in serialized form. Types
+ * are found through their {@linkplain ListedActors listings}, or through the per-package service providers that older
+ * versions of Casty generated.
  */
 public final class TypeIndex {
     private final Map<String, ActorType<?, ?>> byName = new ConcurrentHashMap<>();
 
-    /** Of names that several classes have: what is wrong with them. */
+    /** The error message for each name that several classes share. */
     private final Map<String, String> ambiguous = new ConcurrentSkipListMap<>();
 
     private final ListedActors listed;
@@ -34,20 +35,20 @@ public final class TypeIndex {
         provided.forEach(this::addAll);
     }
 
-    /** What the processor has written on the class path of this program. Slow: it loads classes. */
+    /** Builds the index from the class path. This is slow, because it loads classes. */
     public static TypeIndex load() {
         return new TypeIndex(loaders());
     }
 
-    /** The types that take something of their process. Where there are none, no class is loaded. */
+    /** Returns the types that have injected dependencies. Loads no class if there are none. */
     static List<ActorType<?, ?>> requiring() {
         var loaders = loaders();
         return ListedActors.anyRequires(loaders) ? new ListedActors(loaders, provided(loaders)).requiring() : List.of();
     }
 
     /**
-     * The class loaders that see the program's actors. One that another delegates to is left out: where a tool such as Spring Boot's DevTools loads a program
-     * anew, its class loader has the new classes, and those above it would add the old ones.
+     * Returns the class loaders that can see the application's actors, omitting a loader to which the other delegates.
+     * When a tool such as Spring Boot's DevTools reloads the application, the parent loader would add stale classes.
      */
     private static Set<ClassLoader> loaders() {
         var own = TypeIndex.class.getClassLoader();
@@ -71,7 +72,7 @@ public final class TypeIndex {
         return loaders.stream().flatMap(each -> provided(each).stream()).toList();
     }
 
-    /** A list may name what has gone since: then the others are found all the same. */
+    /** Skips providers that no longer exist, so that the others are still found. */
     private static List<ActorTypes> provided(ClassLoader loader) {
         var found = new ArrayList<ActorTypes>();
         var services = ServiceLoader.load(ActorTypes.class, loader).iterator();
@@ -82,7 +83,7 @@ public final class TypeIndex {
                 }
                 found.add(services.next());
             } catch (ServiceConfigurationError gone) {
-                Log.LOG.warn("A list of actors can't be read, and is passed over: {}", gone.getMessage());
+                Log.LOG.warn("Skipping a list of actors that can't be read: {}", gone.getMessage());
             }
         }
     }
@@ -92,8 +93,7 @@ public final class TypeIndex {
             types.all().forEach(this::add);
         } catch (LinkageError gone) {
             Log.LOG.warn(
-                    "The list of actors {} names a class that has gone, and is passed over: build the program from"
-                            + " scratch",
+                    "Skipping the list of actors {}, because it names a class that no longer exists. Rebuild the" + " application from scratch",
                     types.getClass().getName(),
                     gone);
         }
@@ -105,17 +105,14 @@ public final class TypeIndex {
         if (other != null && other.actorClass() != type.actorClass()) {
             ambiguous.putIfAbsent(
                     name,
-                    "the actor classes " + other.actorClass().getName() + " and "
-                            + type.actorClass().getName() + " are both called \"" + name
-                            + "\" where they are written: give one of them another name with @StableName, or leave the"
-                            + " one that is not needed out of this program");
+                    "the actor classes " + other.actorClass().getName() + " and " + type.actorClass().getName() + " are both called \"" + name + "\" in serialized form: give one of them another name with @StableName, or remove the" + " unused class from the application");
         }
     }
 
     /**
-     * Makes sure that each name is that of one class only.
+     * Checks that no two classes share a stable name.
      *
-     * @throws IllegalStateException naming the two that share one
+     * @throws IllegalStateException if two do; the message names them
      */
     public void requireClearNames() {
         ambiguous.values().stream().findFirst().ifPresent(flaw -> {
@@ -124,9 +121,9 @@ public final class TypeIndex {
     }
 
     /**
-     * The type of this name.
+     * Returns the type with this stable name.
      *
-     * @throws CodecException if there is none here, or more than one
+     * @throws CodecException if there is no such type, or more than one
      */
     public ActorType<?, ?> require(String stableName) {
         if (!byName.containsKey(stableName)) {
@@ -145,17 +142,17 @@ public final class TypeIndex {
         return type;
     }
 
-    /** How many are known by now. */
+    /** Returns the number of types found so far. */
     public int size() {
         return byName.size();
     }
 
-    /** All of them, by their names. */
+    /** Returns the types found so far, by stable name. */
     public Map<String, ActorType<?, ?>> all() {
         return Map.copyOf(byName);
     }
 
-    /** Its own class, so that a program without a mistake needs no logger here. */
+    /** A holder, so that the logger is initialized only if there is something to log. */
     private static final class Log {
         private static final Logger LOG = LoggerFactory.getLogger(TypeIndex.class);
     }

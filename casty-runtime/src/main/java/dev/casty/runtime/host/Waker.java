@@ -12,17 +12,19 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks a journal for actors that want to be woken, and has them woken, some at a time. Does nothing while nobody is to be woken. Any thread.
+ * Polls a journal for actors whose reminders or deliveries are due, and wakes them in batches. It is idle while nothing
+ * is scheduled. Thread-safe.
  *
- * <p>The wall clock says who is due. The wait for that is by the monotonic clock, and short, since the other one may jump meanwhile.
+ * <p>Due times are wall-clock times. The poller waits for them on the monotonic clock, and only briefly at a time,
+ * because the wall clock may jump.
  */
 public final class Waker {
-    /** After this time the journal tells an actor again that has not changed. */
+    /** The time after which the journal reports a due actor again if its state has not changed. */
     public static final long AGAIN_MILLIS = 5_000;
 
-    /** How many actors are woken before the journal is asked for the next. They are read by then. */
+    /** The number of actors to wake per poll. Their states have been read by the time of the next poll. */
     private static final int MAX_AT_ONCE = 256;
-    /** So late is noticed at most that the wall clock has jumped. */
+    /** Bounds the time that it takes to notice a jump of the wall clock. */
     private static final long MAX_WAIT_MILLIS = 5_000;
 
     private final OpenJournal journal;
@@ -38,10 +40,10 @@ public final class Waker {
     private @Nullable Cancellable timer;
 
     /**
-     * Of one journal.
+     * Creates a poller that is not yet started.
      *
-     * @param callbacks where {@code wake} runs
-     * @param wake wakes the actor of a key
+     * @param callbacks the executor on which {@code wake} runs
+     * @param wake wakes the actor for a key
      */
     public Waker(
             OpenJournal journal,
@@ -58,7 +60,7 @@ public final class Waker {
         this.wake = wake;
     }
 
-    /** Begins with those that are due already. */
+    /** Starts polling, beginning with the actors that are already due. */
     public void begin() {
         if (journal.wakesActors()) {
             expect(Long.MIN_VALUE);
@@ -66,7 +68,7 @@ public final class Waker {
         }
     }
 
-    /** An entry is on its way to the journal that says when an actor is to be woken. */
+    /** Announces a wake-up time that is being written to the journal. */
     public void expect(long wakeMillis) {
         if (wakeMillis < nextMillis) {
             expectSooner(wakeMillis);
@@ -122,14 +124,13 @@ public final class Waker {
         } finally {
             synchronized (this) {
                 isAsking = false;
-                // A journal that can't be read has told its failure to those who write.
+                // A journal that can't be read has already reported its failure to the actors that write to it.
                 nextMillis = Math.min(nextMillis, due == null ? now + AGAIN_MILLIS : due.nextMillis());
                 waitForNext();
             }
         }
     }
 
-    /** Wakes nobody any more. */
     public synchronized void stop() {
         isStopped = true;
         waitForNext();

@@ -1,10 +1,10 @@
 package dev.casty.runtime.host;
 
-/** An actor that can be watched: a cell of this system, or what stands for one elsewhere. Any thread. */
+/** A local or remote actor whose termination can be watched (death watch). Thread-safe. */
 public interface Watchable {
-    /** From now on it tells the watcher when it has stopped; at once, if it has. */
+    /** Notifies the watcher when this actor stops, or immediately if it has already stopped. */
     void addWatcher(Watcher watcher);
 
-    /** Not any more. It may be too late. */
+    /** Removes a watcher. A notification may already be in flight. */
     void removeWatcher(Watcher watcher);
 }

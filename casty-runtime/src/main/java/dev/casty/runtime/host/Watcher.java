@@ -1,7 +1,7 @@
 package dev.casty.runtime.host;
 
-/** Who watches actors: a cell of this system, or what stands for one elsewhere. */
+/** A local or remote actor that is notified when an actor that it watches stops. */
 public interface Watcher {
-    /** It has stopped. Any thread. */
+    /** Called on any thread. */
     void watchedStopped(Watchable watched);
 }

@@ -1,22 +1,22 @@
 package dev.casty.runtime.host;
 
-/** How messages to users show what they are about. */
+/** Formats message types and exceptions for use in log lines and error messages. */
 public final class Wording {
     private Wording() {}
 
-    /** The name of a message's type. */
+    /** Returns the name of a message's class, without its package. */
     public static String name(Object message) {
         var type = message.getClass();
         var full = type.getName();
         return full.substring(full.lastIndexOf('.') + 1).replace('$', '.');
     }
 
-    /** What was thrown. It may be of a class that fails even at that. */
+    /** Returns an exception's {@code toString()}, or a fallback if that method throws. */
     public static String describe(Throwable thrown) {
         try {
             return thrown.toString();
         } catch (RuntimeException | Error e) {
-            return thrown.getClass().getName() + ", which has no text: its toString() threw a "
+            return thrown.getClass().getName() + ", whose toString() threw a "
                     + e.getClass().getName();
         }
     }

@@ -14,18 +14,21 @@ import io.netty.buffer.Unpooled;
 import java.time.Duration;
 import java.util.Arrays;
 
-/** A spec as bytes, beside the state of an actor that this machine may have to make again by itself: its class, its settings, and the constructor's arguments. */
+/**
+ * Serializes an actor's spec (class, settings and constructor arguments) for storage with its state, so that the
+ * runtime can reactivate the actor without the application.
+ */
 public final class WrittenSpec {
-    /** Its class, its settings, when it leaves memory, and the types of its arguments before these. */
+    /** The class, the passivation timeout, the argument types and the arguments, plus the settings. */
     public static final int PARTS = 4 + PlanCodec.PARTS;
 
     private WrittenSpec() {}
 
     /**
-     * Writes a spec.
+     * Serializes a spec.
      *
-     * @param idleNanos after what time without a message the actor leaves memory; 0 if it stays
-     * @throws CodecException if an argument can't be written; the message names it
+     * @param idleNanos the passivation timeout, or 0 for none
+     * @throws CodecException if an argument is not serializable; the message names it
      */
     public static byte[] write(ActorPlan plan, Arguments arguments, long idleNanos, Surroundings surroundings) {
         var written = Unpooled.buffer();
@@ -43,9 +46,9 @@ public final class WrittenSpec {
     }
 
     /**
-     * Reads a spec.
+     * Deserializes a spec.
      *
-     * @throws CodecException if this program has no such class, or no constructor for these arguments
+     * @throws CodecException if the application has no such class, or no constructor for the stored arguments
      */
     public static ActorSpec<?> read(byte[] spec, TypeIndex types, Surroundings surroundings) {
         var in = new Unpacker(Unpooled.wrappedBuffer(spec), surroundings);
@@ -60,7 +63,7 @@ public final class WrittenSpec {
         int start = in.offset();
         var constructor = Arguments.begin(in);
         Signatures.requireReadable(signature, type.argumentSignature(constructor));
-        // An earlier version may have written them, for another constructor.
+        // An earlier version may have written the arguments for a different constructor.
         var written = new SentArguments(Arrays.copyOfRange(bytes, start, bytes.length));
         var arguments = Unpooled.wrappedBuffer(written.fitFor(type));
         var spec = ActorSpec.of(

@@ -1,21 +1,21 @@
 package dev.casty.runtime.supervision;
 
-/** What is to be done with an actor that failed. */
+/** The action that supervision takes for a failed actor: restart, stop or escalate. */
 public sealed interface Decision {
     /**
-     * Restart it.
+     * Restarts the actor.
      *
-     * @param delayNanos how long to wait before the new instance
+     * @param delayNanos the backoff before the new instance starts
      */
     record Restart(long delayNanos) implements Decision {}
 
     /**
-     * Stop it.
+     * Stops the actor.
      *
-     * @param reason what in its supervision says so
+     * @param reason the supervision rule that requires it
      */
     record Stop(String reason) implements Decision {}
 
-    /** Fail its parent. */
+    /** Escalates the failure to the actor's parent. */
     record Escalate() implements Decision {}
 }

@@ -6,22 +6,22 @@ import java.util.ArrayDeque;
 import java.util.random.RandomGenerator;
 
 /**
- * The restarts of one actor, and what its supervision makes of the next failure. Restarts are counted in a window that
- * slides: the failure that finds {@code maxRestarts} of them in the last {@code within} stops the actor.
+ * Records an actor's recent restarts, and applies its restart limit and backoff to the next failure. The window slides:
+ * a failure stops the actor if there were already {@code maxRestarts} restarts in the last {@code within}.
  *
- * <p>Times are nanoseconds of a monotonic clock.
+ * <p>Times are in nanoseconds of a monotonic clock.
  */
 public final class FailureHistory {
-    /** More restarts than this are not remembered: a limit above it is no limit. */
+    /** The maximum number of restarts to record. A higher restart limit is treated as unlimited. */
     static final int MAX_REMEMBERED = 1_000;
 
     private final ArrayDeque<Long> restarts = new ArrayDeque<>(4);
-    /** When the last restart is, or will be, over: the wait before it tells nothing about the actor's health. */
+    /** The end of the latest backoff. Time spent in backoff says nothing about the actor's health. */
     private long runningSince;
 
     private int failuresInARow;
 
-    /** What the actor's own strategy says to a failure now. Doesn't count as a restart until {@link #restarted}. */
+    /** Applies the actor's own strategy to a failure. A restart is not counted until {@link #restarted} is called. */
     public Decision decide(Supervision supervision, long now, RandomGenerator random) {
         return switch (supervision.strategy()) {
             case RESTART -> restart(supervision, now, random);
@@ -30,7 +30,7 @@ public final class FailureHistory {
         };
     }
 
-    /** What to do if somebody has decided for a restart: that, unless the limit is reached. */
+    /** Returns a restart with its backoff, or a stop if the restart limit has been reached. */
     public Decision restart(Supervision supervision, long now, RandomGenerator random) {
         long within = nanos(supervision.within());
         while (!restarts.isEmpty() && now - restarts.getFirst() >= within) {
@@ -44,10 +44,7 @@ public final class FailureHistory {
         return new Decision.Restart(backoff(supervision, quiet ? 0 : failuresInARow, random));
     }
 
-    /**
-     * Counts a restart that has been decided now, to be over after a wait. Returns how many are in the window, this one
-     * among them.
-     */
+    /** Records a restart and its backoff. Returns the number of restarts in the window, including this one. */
     public int restarted(Supervision supervision, long now, long delayNanos) {
         boolean quiet = failuresInARow > 0 && now - runningSince >= nanos(supervision.within());
         failuresInARow = quiet ? 1 : failuresInARow + 1;
@@ -62,8 +59,7 @@ public final class FailureHistory {
     private static long backoff(Supervision supervision, int failuresBefore, RandomGenerator random) {
         double initial = (double) nanos(supervision.initialBackoff());
         double grown = initial * Math.pow(supervision.multiplier(), failuresBefore);
-        // Jitter never goes beyond the longest wait, and what is cut off must not pile up there: so it is cut off
-        // before.
+        // Cap before adding jitter, so that delays neither exceed the maximum nor cluster at it.
         double jitter = supervision.jitter();
         double wait = Math.min(grown, (double) nanos(supervision.maxBackoff()) / (1 + jitter));
         if (initial == 0 || jitter == 0) {
@@ -72,7 +68,7 @@ public final class FailureHistory {
         return (long) (wait * (1 - jitter + 2 * jitter * random.nextDouble()));
     }
 
-    /** In nanoseconds; 292 years at the most. */
+    /** Converts to nanoseconds, saturating at 292 years. */
     private static long nanos(java.time.Duration duration) {
         try {
             return duration.toNanos();

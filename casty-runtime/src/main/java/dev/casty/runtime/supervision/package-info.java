@@ -1,5 +1,6 @@
 /**
- * What to do about a failure, as pure functions of the rules, the history and the time: no threads, no clocks, no effects.
+ * Supervision decisions, computed from the policy, the restart history and the time. This package uses no threads or
+ * clocks, and has no side effects.
  */
 @NullMarked
 package dev.casty.runtime.supervision;

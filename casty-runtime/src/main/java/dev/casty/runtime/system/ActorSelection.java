@@ -11,9 +11,14 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.Set;
 
-/** Finds one page of actors, and keeps no more of them than come before its end. */
+/**
+ * Collects one page of the actors that match an inspection query. It retains only the rows up to the end of that page.
+ */
 final class ActorSelection implements ActorTree.Visitor {
-    /** Those without a name of their own come last, in any order that stays. To give each a name would take memory for good. */
+    /**
+     * Unnamed actors come last, in an arbitrary but stable order, because generating their names would use memory
+     * permanently.
+     */
     private static final Comparator<Row> BY_PATH = Comparator.comparing(
                     (Row row) -> !row.actor().isNamed())
             .thenComparing(Row::parent)
@@ -26,7 +31,7 @@ final class ActorSelection implements ActorTree.Visitor {
     private final ActorQuery query;
     private final Set<Cell> handling;
     private final Comparator<Row> order;
-    /** The last one first. */
+    /** A heap with the last row on top. */
     private final PriorityQueue<Row> rows;
 
     private long found;
@@ -41,9 +46,9 @@ final class ActorSelection implements ActorTree.Visitor {
     }
 
     /**
-     * Finds them.
+     * Runs a query.
      *
-     * @param handling the actors that run at this moment
+     * @param handling the actors that are currently running
      */
     static ActorPage find(ActorTree tree, ActorQuery query, Set<Cell> handling) {
         var selection = new ActorSelection(query, handling);

@@ -36,7 +36,10 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** What the cells of a {@link LocalSystem} get of it: its seams, and what the host around it decides, if there is one. Any thread. */
+/**
+ * Implements the services that a {@link LocalSystem} provides to its actors, such as time, threads, the journal and the
+ * top-level registry. It delegates to the cluster node if there is one. Thread-safe.
+ */
 final class CellEnvironment implements Environment {
     private final ActorSystem alone;
     private final SystemConfig config;
@@ -56,7 +59,7 @@ final class CellEnvironment implements Environment {
     private final AtomicLong lastNumber = new AtomicLong();
 
     /**
-     * Of one system.
+     * Creates the environment of a system.
      *
      * @param alone the system that actors see if there is no host
      */
@@ -99,7 +102,7 @@ final class CellEnvironment implements Environment {
 
     // ---- background work
 
-    /** Returns the waker of this machine's journal, or null if there is no journal. */
+    /** Returns the poller of this system's own journal, or null if there is no journal. */
     @Nullable
     Waker waker() {
         return waker;
@@ -139,7 +142,7 @@ final class CellEnvironment implements Environment {
         return effects;
     }
 
-    // ---- seams and settings
+    // ---- platform and settings
 
     @Override
     public Dispatcher dispatcher() {
@@ -191,7 +194,7 @@ final class CellEnvironment implements Environment {
         listeners.askTimedOut(ask.asked(), ask.message());
     }
 
-    // ---- actors without a parent
+    // ---- top-level actors
 
     @Override
     public long nextNumber() {
@@ -256,7 +259,7 @@ final class CellEnvironment implements Environment {
         }
     }
 
-    // ---- what a host decides
+    // ---- delegated to the host
 
     @Override
     public ActorSystem system() {
@@ -278,7 +281,7 @@ final class CellEnvironment implements Environment {
         return host == null ? journal : host.journal(path, journal);
     }
 
-    /** What is kept elsewhere of an actor's state, to be looked at. */
+    /** Reads, for inspection only, a state that the host stores. */
     CompletableFuture<Stored> look(String path) {
         return host == null ? CompletableFuture.completedFuture(new Stored(0, List.of())) : host.look(path);
     }
@@ -291,7 +294,7 @@ final class CellEnvironment implements Environment {
     @Override
     public void lost(Cell cell) {
         if (host == null) {
-            throw new IllegalStateException("nobody else could have the state of " + cell.path());
+            throw new IllegalStateException("only an actor on a cluster node can lose its state to another owner: " + cell.path());
         }
         host.lost(cell);
     }

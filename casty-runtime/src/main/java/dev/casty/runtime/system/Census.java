@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Counts actors and what waits for them, by class. Looks at each, while they go on: about right, and some milliseconds for a hundred thousand. */
+/**
+ * Computes the gauges for actors, mailboxes, timers and workers. It visits every actor without pausing it, so the
+ * values are approximate; 100,000 actors take a few milliseconds.
+ */
 final class Census {
     private static final Measure ACTORS = Measure.level("casty.actors", "actors", "Actors that have not stopped.");
     private static final Measure WAITING =
@@ -36,7 +39,7 @@ final class Census {
 
     private Census() {}
 
-    /** What is found of the actors of one class. */
+    /** The totals for one actor class. */
     private static final class Count {
         private long actors;
         private long waiting;

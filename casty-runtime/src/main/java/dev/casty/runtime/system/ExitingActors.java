@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Actors whose handler has called {@code System.exit}. It returns when the JVM's shutdown hooks have ended, and one of them may be closing the
- * system: whoever does that must not wait for them.
+ * Detects actors whose handler has called {@code System.exit}, so that shutdown doesn't wait for them. That call blocks
+ * while the JVM's shutdown hooks run, and one of those hooks may be closing the system.
  */
 final class ExitingActors {
-    /** To look costs a stack trace of each running handler. */
+    /** Each check takes a stack trace of every running handler. */
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Seams seams;
@@ -23,7 +23,7 @@ final class ExitingActors {
         nextLook = seams.clock().nanoTime();
     }
 
-    /** Those of top-level actors that, with all below them, can stop. */
+    /** Returns the top-level actors that can stop, because neither they nor their descendants are exiting. */
     List<Cell> without(List<Cell> topLevel) {
         look();
         return paths.isEmpty()
@@ -31,13 +31,13 @@ final class ExitingActors {
                 : topLevel.stream().filter(each -> !holds(each.path())).toList();
     }
 
-    /** Whether nobody else is left. */
+    /** Whether only exiting actors and their ancestors are left. */
     boolean areAllOf(TopLevelActors actors) {
         look();
         return !paths.isEmpty() && actors.all().stream().allMatch(each -> holds(each.path()));
     }
 
-    /** Whether there are some of which it was not known. */
+    /** Whether more actors are exiting than at the previous check. */
     boolean hasNew() {
         int before = paths.size();
         look();

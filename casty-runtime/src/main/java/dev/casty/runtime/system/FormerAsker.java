@@ -5,7 +5,7 @@ import dev.casty.SystemEvent;
 import dev.casty.runtime.event.EventBus;
 import org.jspecify.annotations.Nullable;
 
-/** An asker who waits no more: what is sent to it becomes a dead letter. */
+/** A stand-in for a caller that is no longer waiting, which turns every reply into a dead letter. */
 record FormerAsker(EventBus events) implements ReplyTo<Object> {
     @Override
     public void send(@Nullable Object reply) {
@@ -20,6 +20,6 @@ record FormerAsker(EventBus events) implements ReplyTo<Object> {
     }
 
     private void drop(Object reply) {
-        events.publish(new SystemEvent.DeadLetter("/asker", reply, "nobody waits for it any more"));
+        events.publish(new SystemEvent.DeadLetter("/asker", reply, "the asker is no longer waiting"));
     }
 }

@@ -20,16 +20,15 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The handlers that run at one moment, and who waits for whom.
+ * A snapshot of the running handlers and the asks on which they are blocked, for inspection.
  *
- * @param running who runs, and how
- * @param asks in which ask they wait, as far as they do
+ * @param running the running actors, with their threads and run times
+ * @param asks the ask on which an actor is blocked, by the actor's path
  */
 record Handlers(Map<Cell, Occupation> running, Map<String, Ask> asks) {
-    /** What is outside of a handler on its thread: nobody looks for a mistake there. */
+    /** The package of the stack frames that call a handler, which are of no interest to users. */
     private static final String OUTSIDE = "dev.casty.runtime.cell.";
 
-    /** Those of now. */
     static Handlers of(Dispatcher dispatcher) {
         var running = new LinkedHashMap<Cell, Occupation>();
         var asks = new LinkedHashMap<String, Ask>();
@@ -45,7 +44,7 @@ record Handlers(Map<Cell, Occupation> running, Map<String, Ask> asks) {
         return new Handlers(running, asks);
     }
 
-    /** Who waits for the future of an ask is found by what the thread waits for. */
+    /** An actor that is blocked on an ask's future is recognized by its thread's park blocker. */
     private static @Nullable Ask askOf(Cell cell, @Nullable Thread thread) {
         var ask = cell.waitsIn();
         return ask != null
@@ -59,7 +58,7 @@ record Handlers(Map<Cell, Occupation> running, Map<String, Ask> asks) {
         return running.keySet();
     }
 
-    /** All, the one that has run longest first. */
+    /** Returns all running handlers, the longest-running first. */
     List<RunningHandler> report() {
         return running.keySet().stream()
                 .map(this::reportOf)
@@ -68,7 +67,7 @@ record Handlers(Map<Cell, Occupation> running, Map<String, Ask> asks) {
                 .toList();
     }
 
-    /** That of one actor; null if none runs. */
+    /** Returns an actor's running handler, or null if it has none. */
     @Nullable
     RunningHandler reportOf(Cell cell) {
         var occupation = running.get(cell);
@@ -86,7 +85,7 @@ record Handlers(Map<Cell, Occupation> running, Map<String, Ask> asks) {
                 ask == null ? null : new Wait(ask.asked().path(), Wording.name(ask.message()), isInCircle(path)));
     }
 
-    /** Each waits for one at most, so whoever comes back to the beginning is in a circle. */
+    /** Each actor waits for at most one other, so a walk that returns to its start has found a cycle. */
     private boolean isInCircle(String path) {
         var seen = new HashSet<String>();
         var at = path;
@@ -100,7 +99,7 @@ record Handlers(Map<Cell, Occupation> running, Map<String, Ask> asks) {
         return at.equals(path);
     }
 
-    /** Who waits for an answer of this actor. */
+    /** Returns the handlers that are waiting for a reply from this actor. */
     List<RunningHandler> waitingFor(String path) {
         return report().stream()
                 .filter(each ->
@@ -108,7 +107,7 @@ record Handlers(Map<Cell, Occupation> running, Map<String, Ask> asks) {
                 .toList();
     }
 
-    /** Where the handler of an actor is in the program, the innermost call first. */
+    /** Returns the stack trace of an actor's handler, innermost frame first. */
     List<String> stackOf(Cell cell) {
         var occupation = running.get(cell);
         var thread = occupation == null ? null : occupation.thread();

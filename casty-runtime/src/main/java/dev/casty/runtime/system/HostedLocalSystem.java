@@ -34,7 +34,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** This machine's part of a larger system: what its {@link Host} does with the actors here. */
+/** The implementation of {@link HostedSystem}: a local system with the extra operations that a cluster node needs. */
 public final class HostedLocalSystem extends LocalSystem implements HostedSystem {
     private final Environment environment;
 
@@ -43,7 +43,7 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
         environment = environment();
     }
 
-    /** Starts it. Reminders begin when the host says so. */
+    /** Starts the system. The host starts its reminders separately. */
     public static HostedSystem start(SystemConfig config, Seams seams, Host host) {
         return new HostedLocalSystem(config, seams, host);
     }
@@ -90,7 +90,7 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
         return cellEnvironment().newWaker(woken, wake);
     }
 
-    // ---- what the host's targets send
+    // ---- sending for the host's targets
 
     @Override
     public void tell(Participant to, Object message) {
@@ -113,7 +113,7 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
         Asking.whenSafe(effect);
     }
 
-    // ---- what has arrived
+    // ---- incoming messages
 
     @Override
     public PendingAsk arrivedAsk(Object message, Participant asked, DistantAsker asker) {
@@ -127,7 +127,7 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
                 asked,
                 number,
                 environment.eventBus(),
-                // Not here: that may be the thread of a journal.
+                // Switch threads, because this may be a journal's thread.
                 (delivered, reply, failure) -> sender.execute(() -> {
                     if (failure instanceof AskException why) {
                         sender.undelivered(classified(delivered, () -> why));
@@ -148,7 +148,7 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
         new Burst().run(deliveries);
     }
 
-    // ---- time, threads, news
+    // ---- time, threads and events
 
     @Override
     public long nanoTime() {

@@ -19,14 +19,16 @@ import dev.casty.spi.Target;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The addresses of a system that is alone, which are in its journal only: an actor is written as its path, and means whoever has
- * that path when it is read and something is sent. One whose path the runtime has chosen does not outlive the run, nor does an asker; both are written with
- * a number, and an asker as {@code false} if nobody asked.
+ * Serializes actor refs and reply addresses in the journal of a system that is not in a cluster.
+ *
+ * <p>A named actor is written as its path, which resolves to the actor that has the path when a message is sent. Actors
+ * with a generated name, and callers that wait for a reply, don't outlive the process, so they are written with an id.
+ * A reply address without a caller is written as {@code false}.
  */
 final class LocalAddresses implements Addresses {
-    /** Of how many parts an actor's address is that a node of a cluster has written. */
+    /** The number of parts in an address that a cluster node has written. */
     private static final int PARTS_IN_CLUSTER = 5;
-    /** With what a cluster begins the names of singletons. */
+    /** The prefix that a cluster gives to the names of singletons. */
     private static final String SINGLETON = "$";
 
     private final Environment environment;
@@ -73,7 +75,7 @@ final class LocalAddresses implements Addresses {
         return new PathTarget(environment, path, type);
     }
 
-    /** The state was written by a node of a cluster: of its address, and what others know the actor by, nothing is left. */
+    /** Reads an address that a cluster node has written, and discards everything but the path. */
     private static String pathInCluster(Unpacker in) {
         for (int i = 1; i < PARTS_IN_CLUSTER; i++) {
             in.skip();
@@ -81,7 +83,10 @@ final class LocalAddresses implements Addresses {
         return withoutScope(in.unpackString());
     }
 
-    /** The path of an actor. If its name is that of a cluster's actor, with or without replicas, the states of both were copied from there. */
+    /**
+     * Converts the name of a clustered or replicated actor to a local path. Such names occur in states that were copied
+     * from a cluster, along with the states of the actors that they refer to.
+     */
     private static String withoutScope(String written) {
         if (written.startsWith("/")) {
             return written;

@@ -34,8 +34,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The system that {@link ActorSystem#create} gives: all of its actors on this machine. Here is what users do with it; its cells know it as
- * their {@link CellEnvironment}.
+ * The single-process actor system that {@link ActorSystem#create} returns. This class implements the public API; the
+ * services for its actors are in {@link CellEnvironment}.
  */
 public sealed class LocalSystem implements ActorSystem permits HostedLocalSystem {
     private final SystemConfig config;
@@ -60,20 +60,20 @@ public sealed class LocalSystem implements ActorSystem permits HostedLocalSystem
         environment = new CellEnvironment(this, config, seams, listeners, actors, journal, host);
     }
 
-    /** A system on this machine's threads and time. */
+    /** Starts a system on real threads and real time, with this many workers. */
     public static ActorSystem start(SystemConfig config) {
-        // Before there are threads: what can't begin leaves nothing behind.
+        // Do everything that can fail before starting any threads, so that a failure leaks nothing.
         MissingProvisions.check(config.name(), config.provisions());
         var journal = open(config);
         return new LocalSystem(config, Seams.ofThisMachine(config.name()), journal, null).awake();
     }
 
-    /** A system on these seams. */
+    /** Starts a system on the given platform. */
     public static LocalSystem start(SystemConfig config, Seams seams) {
         return new LocalSystem(config, seams, open(config), null).awake();
     }
 
-    /** Starts a system on these seams that runs scoped specs as local actors. */
+    /** Starts a system on the given platform that runs scoped specs as local actors. */
     public static LocalSystem start(SystemConfig config, Seams seams, ScopedSpecs scopedSpecs) {
         var system = new LocalSystem(config, seams, open(config), null);
         system.scopedSpecs = scopedSpecs;
@@ -85,7 +85,7 @@ public sealed class LocalSystem implements ActorSystem permits HostedLocalSystem
         return journal == null ? null : journal.open();
     }
 
-    /** Begins with reminders, when there is a system around it that can wake actors. */
+    /** Starts reminders. Separate from the constructor, because waking an actor needs a complete system. */
     private LocalSystem awake() {
         var waker = ownWaker();
         if (waker != null) {
@@ -94,7 +94,6 @@ public sealed class LocalSystem implements ActorSystem permits HostedLocalSystem
         return this;
     }
 
-    /** What its cells know of it. */
     public final Environment environment() {
         return environment;
     }
@@ -159,7 +158,7 @@ public sealed class LocalSystem implements ActorSystem permits HostedLocalSystem
         return seams.clock();
     }
 
-    // ---- being looked at
+    // ---- monitoring
 
     @Override
     public final Cancellable listen(SystemListener listener) {
@@ -199,7 +198,7 @@ public sealed class LocalSystem implements ActorSystem permits HostedLocalSystem
         return figures;
     }
 
-    // ---- its end
+    // ---- shutdown
 
     @Override
     public final void close() {
@@ -215,7 +214,7 @@ public sealed class LocalSystem implements ActorSystem permits HostedLocalSystem
         }
     }
 
-    /** Stops all actors, once they have handled what was sent to them before; for that they have so long. */
+    /** See {@link HostedSystem#stopActors}. */
     public final void stopActors(long handlingNanos) {
         stopWaking();
         environment.shutdown().stopActors(handlingNanos);
@@ -229,12 +228,12 @@ public sealed class LocalSystem implements ActorSystem permits HostedLocalSystem
         }
     }
 
-    /** The journal of this machine; null if it has none. */
+    /** Returns this system's own journal, or null if it has none. */
     public final @Nullable OpenJournal ownJournal() {
         return journal;
     }
 
-    /** What has actors of that journal woken; null if there is none. */
+    /** Returns the poller of this system's own journal, or null if it has none. */
     public final @Nullable Waker ownWaker() {
         return environment.waker();
     }

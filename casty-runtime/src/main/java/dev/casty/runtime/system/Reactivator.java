@@ -18,9 +18,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings actors back into memory for their reminders and deliveries. A top-level actor is created from its stored spec.
- * A child is its parent's to spawn, so the top-level ancestor is reactivated; if the child does not appear, a
- * placeholder completes its deliveries, and its reminders wait. See {@link Reactivation}. Any thread.
+ * Reactivates actors from the journal for their reminders and deliveries. A top-level actor is created from its stored
+ * spec. Only its parent can spawn a child, so the top-level ancestor is reactivated; if the child does not appear, a
+ * placeholder completes its deliveries, and its reminders wait. See {@link Reactivation}. Thread-safe.
  */
 final class Reactivator {
     /** A parent may take a while to spawn its child, and an application to spawn its actors. */

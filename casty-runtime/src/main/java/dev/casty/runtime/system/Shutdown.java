@@ -19,18 +19,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The end of a system: what was sent before it is handled, all actors are told to stop, handlers that take too long are interrupted, and
- * what still lives then is named in the log and left behind.
+ * Shuts an actor system down gracefully. It lets the actors drain their mailboxes, stops them, interrupts the handlers
+ * that exceed the timeout, and finally logs and abandons any actors that are still running.
  */
 final class Shutdown {
     private static final long IN_ORDER_NANOS = TimeUnit.SECONDS.toNanos(10);
-    /** How much of it remains at least for stopping, when they have handled what was sent before. */
+    /**
+     * The part of the timeout that is reserved for stopping after the drain; a tenth of the timeout if that is less.
+     */
     private static final long STOPPING_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final long HANDLING_NANOS = IN_ORDER_NANOS - STOPPING_NANOS;
-    /** What is handled may lead to more, from actor to actor. Some never come to rest: so many times the mail of all is handled. */
+    /** Handling a message can produce more messages, possibly forever, so the number of drain rounds is limited. */
     private static final int MAX_ROUNDS = 100;
-    /** After so many in a row that found nothing there is nothing: what one actor sends while another is looked at may be missed once. */
+    /**
+     * The consecutive empty rounds that end the drain. One round can miss a message sent to an actor it has already
+     * visited.
+     */
     private static final int EMPTY_ROUNDS = 2;
 
     private static final long INTERRUPTED_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -42,11 +47,11 @@ final class Shutdown {
     private final TopLevelActors actors;
     private final Listeners listeners;
     private final @Nullable OpenJournal journal;
-    /** Whether mail is handled first. A node of a cluster says by itself how long that may take, if others stay. */
+    /** Whether closing drains the mailboxes first. A cluster node does that itself, through {@link #stopActors}. */
     private final boolean handlesMail;
 
     private final AtomicBoolean closing = new AtomicBoolean();
-    /** Whether no new actors are taken: from then on, for what is handled before may need some. */
+    /** Set after the drain, whose handlers may still need to spawn actors. No actor can be spawned from then on. */
     private final AtomicBoolean stopping = new AtomicBoolean();
 
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -77,26 +82,26 @@ final class Shutdown {
         }
     }
 
-    /** Whether all actors are told to stop, so that none may begin. */
+    /** Whether all actors have been asked to stop, so that none may start. */
     boolean isStopping() {
         return stopping.get();
     }
 
-    /** Stops an actor that was spawned in the very moment in which the system was closed. */
+    /** Stops an actor whose spawn raced with the shutdown. */
     void stopIfClosing(Cell cell) {
         if (stopping.get()) {
             cell.requestStop();
         }
     }
 
-    /** Begins the end and leaves the rest to a thread of its own: for actors, who would wait for themselves. */
+    /** Starts the shutdown on another thread. For actors, which would otherwise wait for themselves. */
     void begin() {
         if (isFirst()) {
             seams.callbacks().execute(this::finish);
         }
     }
 
-    /** Ends the system and returns when it has ended. */
+    /** Shuts the system down, and blocks until that is complete. */
     void run() {
         if (isFirst()) {
             finish();
@@ -113,7 +118,7 @@ final class Shutdown {
         return first;
     }
 
-    /** Why the system can't serve, once it ends. */
+    /** Returns the health problem to report during and after the shutdown. */
     Optional<Health.Reason> reason() {
         var begun = since;
         if (begun == null) {
@@ -122,14 +127,14 @@ final class Shutdown {
         return Optional.of(
                 closed.get()
                         ? new Health.Reason(
-                                "the system '" + name + "' is closed, and serves nobody any more", begun, true)
+                                "the system '" + name + "' is closed", begun, true)
                         : new Health.Reason(
-                                "the system '" + name + "' is being closed: its actors handle what they have, and stop",
+                                "the system '" + name + "' is being closed: its actors handle their queued messages and stop",
                                 begun,
                                 false));
     }
 
-    /** Waits for whoever closes it already. An interrupt ends the wait. */
+    /** Waits for the shutdown that another thread has started. An interrupt ends the wait. */
     private void awaitClosed() {
         while (!closed.get() && !Thread.currentThread().isInterrupted()) {
             seams.dispatcher().park(CLOSED_CHECK_NANOS);
@@ -147,7 +152,7 @@ final class Shutdown {
         seams.dispatcher().shutdown();
     }
 
-    /** Stops all actors, once they have handled what was sent to them before; for that they have so long. */
+    /** Gives the actors up to {@code handlingNanos} to drain their mailboxes, then stops them. */
     void stopActors(long handlingNanos) {
         long began = seams.clock().nanoTime();
         long inOrder = Math.max(IN_ORDER_NANOS, handlingNanos + STOPPING_NANOS);
@@ -161,13 +166,13 @@ final class Shutdown {
         boolean interrupted = !awaitNoActors(began + inOrder - seams.clock().nanoTime());
         if (interrupted) {
             Log.LOG.warn(
-                    "{}: interrupting what has not stopped within {} s: {}",
+                    "{}: interrupting the actors that have not stopped within {} s: {}. Raise shutdownTimeout if they" + " need more time",
                     name,
                     TimeUnit.NANOSECONDS.toSeconds(inOrder),
                     living());
             seams.dispatcher().interruptRunning();
             if (!awaitNoActors(INTERRUPTED_NANOS)) {
-                Log.LOG.error("{}: closed, but these actors still live: {}", name, living());
+                Log.LOG.error("{}: closed, but these actors are still running despite the interrupt: {}", name, living());
             }
         }
         waiting = null;
@@ -195,18 +200,18 @@ final class Shutdown {
         }
     }
 
-    /** After the actors: each of them has waited for its own last change. */
+    /** Called after the actors have stopped, each of which has waited for its last write. */
     private void closeJournal() {
         if (journal != null) {
             try {
                 journal.close();
             } catch (RuntimeException e) {
-                Log.LOG.error("{}: its journal could not be closed in order; what was acknowledged is safe", name, e);
+                Log.LOG.error("{}: the journal could not be closed cleanly; all acknowledged changes are durable", name, e);
             }
         }
     }
 
-    /** Whether all stopped in this time. An interrupt of the closing thread ends the wait. */
+    /** Returns whether all actors stopped in time. An interrupt ends the wait. */
     private boolean awaitNoActors(long nanos) {
         var clock = seams.clock();
         long deadline = clock.nanoTime() + nanos;
@@ -215,28 +220,28 @@ final class Shutdown {
             if (left <= 0 || Thread.currentThread().isInterrupted()) {
                 return false;
             }
-            // Two actors that stop at once may each see the other one, and wake nobody: so not for long.
+            // Poll, because two actors that stop concurrently may each see the other and skip the wake-up.
             seams.dispatcher().park(Math.min(left, CLOSED_CHECK_NANOS));
         }
         return true;
     }
 
-    /** Called when a top-level actor has stopped and is forgotten. */
+    /** Called when a top-level actor has stopped and was removed from the registry. */
     void actorStopped() {
-        // Who closes the system does not wait for long at a time: it need not be seen in this very moment.
+        // A missed wake-up is harmless, because the closing thread polls.
         if (waiting != null && actors.isEmpty()) {
             wakeWaiting();
         }
     }
 
-    /** Those who keep the system from closing: first the handlers that still run. */
+    /** Lists the actors that hold up the shutdown, starting with the running handlers. */
     private String living() {
         var running = seams.dispatcher().running().stream().map(Task::toString);
         var topLevel = actors.all().stream().map(Cell::toString);
         return Stream.concat(running, topLevel).distinct().limit(MAX_NAMED).collect(Collectors.joining(", "));
     }
 
-    /** Made when there is something to log: to configure a logger takes longer than to start a system. */
+    /** A holder, because initializing a logger takes longer than starting a system. */
     private static final class Log {
         private static final Logger LOG = LoggerFactory.getLogger(Shutdown.class);
     }

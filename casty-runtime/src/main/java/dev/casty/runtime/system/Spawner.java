@@ -8,7 +8,7 @@ import dev.casty.runtime.cell.SpawnRules;
 import dev.casty.runtime.cell.TopLevelActors;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the actors that have no parent, or finds them by their names. Any thread. */
+/** Spawns top-level actors, or returns the existing actor with the requested name. Thread-safe. */
 final class Spawner {
     private final Environment environment;
     private final TopLevelActors actors;
@@ -20,7 +20,9 @@ final class Spawner {
         this.shutdown = shutdown;
     }
 
-    /** Returns the actor of this name, or a new one. The name is a whole path, or has been checked. */
+    /**
+     * Returns the actor with this name, spawning it if necessary. The name must be a full path, or already validated.
+     */
     Cell spawn(String name, ActorSpec<?> spec) {
         return spawn(name, spec, null);
     }
@@ -69,7 +71,7 @@ final class Spawner {
         return true;
     }
 
-    /** A new actor without a name. */
+    /** Spawns an actor with a generated name. */
     Cell spawn(ActorSpec<?> spec) {
         SpawnRules.checkSpec(spec, false, "/", environment);
         shutdown.checkOpen();

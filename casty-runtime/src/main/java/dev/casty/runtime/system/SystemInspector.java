@@ -34,9 +34,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Looks into the actors of this machine. */
+/** Implements the {@link Inspector} API for the actors and the journal of the local system. */
 final class SystemInspector implements Inspector {
-    /** So long an actor has to let itself be looked at; people wait for it. */
+    /** How long to wait for a busy actor to respond. Short, because a person is waiting for the result. */
     private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private static final Stored NOTHING = new Stored(0, List.of());
@@ -64,7 +64,7 @@ final class SystemInspector implements Inspector {
         return Handlers.of(seams.dispatcher());
     }
 
-    /** What there is of one class. */
+    /** The totals for one actor class. */
     private static final class Count {
         private long actors;
         private long waiting;
@@ -134,7 +134,7 @@ final class SystemInspector implements Inspector {
         var running = running();
         boolean answered = own != CellInspection.NONE;
         var handler = running.reportOf(actor);
-        // What it does without a message is most likely to let itself be looked at.
+        // An actor that has responded and is running without a message is most likely serving this inspection.
         boolean isHandling = handler != null && !(answered && handler.message().isEmpty());
         return new ActorReport(
                 CellInspection.summary(actor, isHandling),
@@ -185,7 +185,7 @@ final class SystemInspector implements Inspector {
         };
     }
 
-    /** What the journal has of an actor, though that may be at work with it. */
+    /** Reads an actor's stored state, which the actor may be writing concurrently. */
     private CompletableFuture<Stored> read(String path, @Nullable Cell actor) {
         if (environment.journal(path) != journal) {
             return environment.look(path);
@@ -196,7 +196,7 @@ final class SystemInspector implements Inspector {
         if (actor == null || journal instanceof FileLog) {
             return journal.readAsync(path);
         }
-        // Of any other journal only one thread at a time may ask for a key.
+        // Other journals allow only one thread at a time per key, so read on the actor's thread.
         var read = new CompletableFuture<Stored>();
         var late = seams.scheduler().schedule(TURN_NANOS, () -> read.complete(NOTHING));
         CellInspection.inTurn(actor, () -> {

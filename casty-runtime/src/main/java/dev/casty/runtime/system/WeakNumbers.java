@@ -8,22 +8,23 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who is in the states of durable actors and does not outlive the run, by the numbers as which they are written: so an actor that is restarted still knows them.
- * Numbers begin anywhere, and mean nobody in the next run. Any thread.
+ * Assigns ids to weakly held objects, so that a durable actor's state can refer to objects that exist only in this
+ * process, and still resolve them after the actor restarts. Ids start at a random value, so they resolve to nothing in
+ * another process. Thread-safe.
  *
- * @param <T> askers, say
+ * @param <T> the type of the objects, such as pending asks
  */
 final class WeakNumbers<T> {
     private static final int FIRST_SWEEP = 1024;
 
-    /** Weak, as {@link #numbers}: who waits holds his ask, and when he has his reply that must not stay here. */
+    /** Weak like {@link #numbers}: a waiting caller holds its ask, and a completed ask must not be retained here. */
     private final Map<Long, WeakReference<T>> byNumber = new HashMap<>();
 
     private final Map<T, Long> numbers = new WeakHashMap<>();
     private long nextNumber;
     private int nextSweep = FIRST_SWEEP;
 
-    /** The number of somebody; the same each time. */
+    /** Returns the object's id, assigning one on first use. */
     synchronized long number(T somebody, RandomGenerator random) {
         var known = numbers.get(somebody);
         if (known != null) {
@@ -39,7 +40,7 @@ final class WeakNumbers<T> {
         return number;
     }
 
-    /** Numbers of who is gone are looked for when there are twice as many. */
+    /** Removes the ids of collected objects whenever the map has doubled in size. */
     private void sweep() {
         if (byNumber.size() >= nextSweep) {
             byNumber.values().removeIf(each -> each.refersTo(null));
@@ -47,7 +48,7 @@ final class WeakNumbers<T> {
         }
     }
 
-    /** Who has this number; null if it is of another run, or nobody holds him any more. */
+    /** Returns the object with this id, or null if the id is from another process or the object was collected. */
     synchronized @Nullable T get(long number) {
         var known = byNumber.get(number);
         return known == null ? null : known.get();

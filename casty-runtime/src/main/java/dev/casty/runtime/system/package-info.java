@@ -1,4 +1,4 @@
-/** The actor system of one machine: its seams, its top-level actors, its end. */
+/** The actor system of one process. It spawns, reactivates and inspects top-level actors, and shuts them down. */
 @NullMarked
 package dev.casty.runtime.system;
 

@@ -7,7 +7,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Calls of listeners that nobody may wait for, such as a disk: made one at a time, in their order, on another thread. When too many wait, some are left out. */
+/**
+ * A bounded queue that calls listeners in order on another thread, so that they can't delay a source such as the
+ * journal. It drops notifications when it is full.
+ */
 final class Backlog {
     private static final int CAPACITY = 10_000;
 
@@ -35,7 +38,7 @@ final class Backlog {
         try {
             executor.execute(this::run);
         } catch (RejectedExecutionException closed) {
-            Log.LOG.debug("the system is closed: nobody tells its listeners any more");
+            Log.LOG.debug("Listeners are no longer notified, because the system is closed");
         }
     }
 
@@ -47,7 +50,7 @@ final class Backlog {
 
     private synchronized @Nullable Runnable next() {
         if (leftOut > 0) {
-            Log.LOG.warn("the listeners of a system are too slow, and have missed {} events", leftOut);
+            Log.LOG.warn("The system's listeners are too slow, and have missed {} events", leftOut);
             leftOut = 0;
         }
         var next = waiting.poll();
@@ -55,7 +58,7 @@ final class Backlog {
         return next;
     }
 
-    /** Made when there is something to log: to configure a logger takes longer than to start a system. */
+    /** A holder, because initializing a logger takes longer than starting a system. */
     private static final class Log {
         private static final Logger LOG = LoggerFactory.getLogger(Backlog.class);
     }

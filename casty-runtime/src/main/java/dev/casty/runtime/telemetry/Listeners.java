@@ -20,7 +20,10 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The listeners of one system: as a listener itself, it tells all of them, and throws nothing. */
+/**
+ * The registry of a system's listeners. It is itself a listener that forwards each event to all of them, and never
+ * throws.
+ */
 public final class Listeners implements SystemListener {
     private final Clock clock;
     private final @Nullable Scheduler scheduler;
@@ -29,17 +32,17 @@ public final class Listeners implements SystemListener {
     private final Tallies tallies = new Tallies();
     private volatile List<SystemListener> all = List.of();
     private volatile boolean logged;
-    /** Null while nobody wants to hear of messages: senders and actors look here for each of them. */
+    /** Null while there are no message listeners. Senders and actors read it for every message. */
     private volatile @Nullable MessageWatch messages;
 
     private boolean closed;
 
-    /** For one who has no system: all messages are told, and all at once. */
+    /** Creates a registry for use without a system. It doesn't sample, and notifies synchronously. */
     public Listeners(Clock clock, List<SystemListener> first) {
         this(clock, null, Runnable::run, first);
     }
 
-    /** These, and whoever is added. */
+    /** Creates a registry with initial listeners. Without a scheduler, messages are not sampled. */
     public Listeners(Clock clock, @Nullable Scheduler scheduler, Executor callbacks, List<SystemListener> first) {
         this.clock = clock;
         this.scheduler = scheduler;
@@ -47,27 +50,29 @@ public final class Listeners implements SystemListener {
         change(first);
     }
 
-    /** Who is told of messages; null if nobody is. Who asks for each message looks at {@link Attention} first. */
+    /** Returns the message listeners, or null if there are none. Hot paths check {@link Attention} first. */
     public @Nullable MessageWatch messages() {
         return messages;
     }
 
-    /** Where the current thread, which is this runner's if it has one, counts the messages that it handles; null if nobody wants to know. */
+    /**
+     * Returns the message counters for the current thread, given its runner, or null if there are no message listeners.
+     */
     public @Nullable Tally tally(@Nullable Runner runner) {
         return messages == null ? null : tallies.of(runner);
     }
 
-    /** Whether one of them logs events, so that nobody else needs to. */
+    /** Whether a listener logs events, in which case the runtime doesn't. */
     public boolean logTheirEvents() {
         return logged;
     }
 
-    /** How many messages there were since the first who listened to messages. */
+    /** Returns the counts of the messages that were handled while a message listener was registered. */
     public List<Figure> figures() {
         return tallies.figures();
     }
 
-    /** The system ends: what is told from now on is not counted on. */
+    /** Stops the sampler's timer when the system starts to shut down. */
     public void end() {
         var watch = messages;
         if (watch != null) {
@@ -75,13 +80,12 @@ public final class Listeners implements SystemListener {
         }
     }
 
-    /** The system has ended. No message is told any more, so that senders of other systems need not look whether one is. */
+    /** Stops reporting messages after shutdown, so that senders in other systems no longer pay for the check. */
     public synchronized void close() {
         closed = true;
         change(all);
     }
 
-    /** Adds a listener. */
     public synchronized Cancellable add(SystemListener listener) {
         var added = new Added(Objects.requireNonNull(listener, "listener"));
         change(Stream.concat(all.stream(), Stream.of(listener)).toList());
@@ -128,7 +132,7 @@ public final class Listeners implements SystemListener {
                 : null;
     }
 
-    /** Once: the same listener may have been added twice. */
+    /** Makes cancellation idempotent, which matters if the same listener was added twice. */
     private static final class Added {
         private final SystemListener listener;
         private boolean removed;

@@ -7,12 +7,15 @@ import dev.casty.telemetry.MessageListener;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Those who listen to messages at one time. Immutable: when others come or go there is another one. Throws nothing. */
+/**
+ * An immutable snapshot of the registered message listeners, which notifies them of each stage of a message. It never
+ * throws.
+ */
 public final class MessageWatch {
     private final MessageListener[] listeners;
     private final Clock clock;
     private final Complaints complaints;
-    /** Null if all messages are told. */
+    /** Null if every message is reported. */
     private final @Nullable Samples samples;
 
     MessageWatch(MessageListener[] listeners, Clock clock, Complaints complaints, @Nullable Samples samples) {
@@ -26,19 +29,20 @@ public final class MessageWatch {
         return clock.nanoTime();
     }
 
-    /** Whether a part of the messages is enough. */
     boolean isSampled() {
         return samples != null;
     }
 
-    /** It listens no more. */
+    /** Stops the sampler. */
     void end() {
         if (samples != null) {
             samples.end();
         }
     }
 
-    /** Somebody sends a message. What is to travel in its place; null if nobody is to hear of this one. */
+    /**
+     * Reports a send. Returns the wrapper to deliver in place of the message, or null if the message is not sampled.
+     */
     public @Nullable ObservedMessage sent(MessageInfo.Kind kind, ActorInfo receiver, Object message) {
         if (samples != null && !samples.take(receiver.actorClass())) {
             return null;
@@ -65,7 +69,10 @@ public final class MessageWatch {
         }
     }
 
-    /** A message has come from another node, with these texts. What is to travel in its place; null if nobody is to hear of it. */
+    /**
+     * Restores the listeners' contexts from the headers of a remote message. Returns the wrapper to deliver in place of
+     * the message, or null if the message is not sampled.
+     */
     public @Nullable ObservedMessage arrived(
             MessageInfo.Kind kind, ActorInfo receiver, Object message, Map<String, String> texts) {
         if (samples != null && !samples.take(receiver.actorClass())) {
@@ -89,7 +96,7 @@ public final class MessageWatch {
         }
     }
 
-    /** The contexts of all listeners as texts. */
+    /** Serializes the contexts of all listeners as headers. */
     Map<String, String> texts(@Nullable Object context) {
         if (context == null) {
             return Map.of();
@@ -127,7 +134,7 @@ public final class MessageWatch {
         }
     }
 
-    /** In the opposite order: who has bound something to the thread last takes it away first. */
+    /** Notifies in reverse order, so that listeners unwind their thread-bound state correctly. */
     void ended(ObservedMessage message, @Nullable Object running, @Nullable Throwable failure) {
         for (int i = listeners.length - 1; i >= 0; i--) {
             try {
@@ -148,7 +155,7 @@ public final class MessageWatch {
         }
     }
 
-    /** That of one of several listeners. */
+    /** Returns one listener's element of a combined context. */
     private static @Nullable Object partOf(@Nullable Object all, int listener) {
         return all instanceof Object[] each ? each[listener] : null;
     }

@@ -7,11 +7,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message of which listeners are told. It lies in the mailbox in the place of the message; an ask, a timer or a continuation has it inside. Whoever has the message
- * has this, one thread at a time; only the asker may have its answer while the handler still runs, and changes nothing here.
+ * A wrapper that carries a message together with its timestamps and listener contexts, such as a trace span. It
+ * replaces a plain message in the mailbox; an ask, a timer or a continuation holds it inside.
+ *
+ * <p>It is confined to the thread that has the message. The exception is the caller of an ask, which may get its reply
+ * while the handler is still running, and doesn't write the handler's fields.
  */
 public final class ObservedMessage extends Envelope implements MessageInfo {
-    /** Those who have heard of it being sent, and nobody else: a context is given back to the one whose it is. */
+    /** The listeners at the time of sending, so that each context goes back to the listener that created it. */
     private final MessageWatch watch;
 
     private final Kind kind;
@@ -34,14 +37,14 @@ public final class ObservedMessage extends Envelope implements MessageInfo {
         arrivedAt = sentAt;
     }
 
-    /** What is inside, if the element is observed; else the element itself. */
+    /** Returns the wrapped message, or the element itself if it is not a wrapper. */
     public static Object plain(Object element) {
         return element instanceof ObservedMessage observed ? observed.message : element;
     }
 
     /**
-     * What is to travel in the place of a message that follows from an element, such as another attempt to deliver it: it gets the same context. The message itself
-     * if nobody has heard of the element.
+     * Wraps a follow-up message, such as a retry, with the context of the original element. Returns the message
+     * unchanged if the element was not observed.
      */
     public static Object after(@Nullable Object element, ActorInfo receiver, Object message) {
         if (!(element instanceof ObservedMessage first)) {
@@ -52,12 +55,12 @@ public final class ObservedMessage extends Envelope implements MessageInfo {
         return observed;
     }
 
-    /** What travels with an element to another node. */
+    /** Returns the headers that accompany an element to another node. */
     public static Map<String, String> textsOf(Object element) {
         return element instanceof ObservedMessage observed ? observed.watch.texts(observed.context) : Map.of();
     }
 
-    /** Since when it waits. */
+    /** Returns the time at which the message was enqueued. */
     public long arrivedAt() {
         return arrivedAt;
     }
@@ -66,20 +69,20 @@ public final class ObservedMessage extends Envelope implements MessageInfo {
         context = taken;
     }
 
-    // ---- its way
+    // ---- lifecycle
 
-    /** It comes into the mailbox only now. */
+    /** Records that the message is being enqueued now, later than it was sent. */
     public void arrives() {
         arrivedAt = watch.nanoTime();
     }
 
-    /** As {@link #arrives()}, of a continuation, which knows only now with what it goes on. */
+    /** Like {@link #arrives()}, for a continuation, whose message is not known until now. */
     public void arrives(Object result) {
         message = result;
         arrives();
     }
 
-    /** Its handler begins. What this returns is for {@link #ended}. */
+    /** Reports the start of the handler. Pass the result to {@link #ended}. */
     public @Nullable Object begun() {
         handled = -1;
         waited = watch.nanoTime() - arrivedAt;
@@ -88,19 +91,19 @@ public final class ObservedMessage extends Envelope implements MessageInfo {
         return running;
     }
 
-    /** Its handler has ended. */
+    /** Reports the end of the handler. */
     public void ended(@Nullable Object running, @Nullable Throwable failure) {
         handled = watch.nanoTime() - begunAt;
         watch.ended(this, running, failure);
     }
 
-    /** Its asker has an outcome: a reply, or a failure. */
+    /** Reports that the caller has received a reply or a failure. */
     public void answered(@Nullable Object with, @Nullable Throwable failure) {
         reply = with;
         watch.answered(this, context, watch.nanoTime() - sentAt, failure);
     }
 
-    // ---- as listeners see it
+    // ---- MessageInfo
 
     @Override
     public Kind kind() {

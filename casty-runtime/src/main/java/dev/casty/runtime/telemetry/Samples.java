@@ -5,11 +5,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the messages of which listeners are told that are content with some: to the actors of each class so many in each period, the first ones. So
- * of what is rare all are told, and a flood costs next to nothing. Senders race for the last ones, which does no harm.
+ * Selects the messages to report to listeners that accept sampling: the first few per actor class in each period. Rare
+ * messages are therefore all reported, and a flood costs almost nothing. Senders race for the last samples, which is
+ * harmless.
  */
 final class Samples {
-    /** How often there are new ones, and how many then: 10,000 a second of each class. */
+    /** Together with the quota, this allows 10,000 samples per second for each actor class. */
     private static final long PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private static final int IN_A_PERIOD = 500;
@@ -25,10 +26,10 @@ final class Samples {
         }
     };
 
-    /** Shares by the last digits of their classes' hashes, as far as there is room: found in a part of the time. Without order between threads: a share is shared anyway. */
+    /** A cache in front of the class value, indexed by the low bits of the class's hash. Races are benign. */
     private final @Nullable Share[] nearby = new Share[64];
 
-    /** Of the actors of one class. */
+    /** The samples left for one actor class. */
     private static final class Share {
         private final Class<?> actor;
         private int period;
@@ -69,7 +70,7 @@ final class Samples {
         ended = true;
     }
 
-    /** Whether to tell of a message to an actor of this class. */
+    /** Returns whether to report a message to an actor of this class. */
     boolean take(Class<?> actor) {
         var share = shareOf(actor);
         int now = period;

@@ -10,12 +10,15 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Counts the messages that the actors of a system handle: each worker for itself, up to a limit. */
+/**
+ * Counts the messages that a system's actors handle, for the {@code casty.messages} meter. Each worker counts in its
+ * own table, up to a limit.
+ */
 final class Tallies {
     private static final Measure HANDLED =
             Measure.count("casty.messages", "messages", "Messages that actors have begun to handle.");
 
-    /** Workers whose handlers block are many, and come and go: those beyond it share one. */
+    /** Blocking handlers create many short-lived workers. Those beyond this limit share one table. */
     private static final int MAX_OWN = 64;
 
     private final List<Own> own = new ArrayList<>();
@@ -29,7 +32,7 @@ final class Tallies {
         }
     }
 
-    /** That of the current thread, which is this runner's if it has one. */
+    /** Returns the table for the current thread, given its runner if it has one. */
     Tally of(@Nullable Runner runner) {
         if (runner == null) {
             return common;
@@ -58,7 +61,7 @@ final class Tallies {
         return common;
     }
 
-    /** How many messages there were, by the classes of actors and messages. Any thread. */
+    /** Returns the totals by actor class and message class. Thread-safe. */
     synchronized List<Figure> figures() {
         var sums = new HashMap<Map<String, String>, Double>();
         own.forEach(each -> addTo(sums, each));

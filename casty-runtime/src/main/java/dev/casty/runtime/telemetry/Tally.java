@@ -6,8 +6,9 @@ import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How many messages of each class actors of each class have begun, on one thread. That thread counts with a plain addition, because an atomic one takes as
- * long as a quarter of a message; others read what is about right, and what is exact once the thread has told them that it is done.
+ * One thread's counts of handled messages, by actor class and message class. The owner increments without atomics,
+ * which would cost a quarter of a message's handling time. Other threads read approximate values, which are exact once
+ * they have synchronized with the owner.
  */
 public class Tally {
     private static final int FIRST_SIZE = 16;
@@ -17,13 +18,16 @@ public class Tally {
 
     private int size;
 
-    /** The slot that was counted last, and mostly is the next one, too. No reference: to store one in an old object costs a fence. */
+    /**
+     * The most recently used slot, which is usually also the next. An index, because storing a reference costs a GC
+     * barrier.
+     */
     private int last;
 
-    /** One pair of classes. */
+    /** The counter for one pair of actor class and message class. */
     public static final class Line {
         private static final VarHandle COUNT = MethodHandles.arrayElementVarHandle(long[].class);
-        /** Whatever lies before and after is in other cache lines: senders on other cores may read that for each message. */
+        /** Padding against false sharing with data that senders on other cores read for every message. */
         private static final int MIDDLE = 8;
 
         private final ActorType<?, ?> actor;
@@ -47,24 +51,23 @@ public class Tally {
             return (long) COUNT.getOpaque(count, MIDDLE);
         }
 
-        /** Whether it counts messages of this class. */
+        /** Whether this counter is for this message class. */
         public boolean isOf(Class<?> type) {
             return message == type;
         }
 
-        /** One more. On the thread that has got it from {@link Tally#add}. */
+        /** Call it only on the thread that got this counter from {@link Tally#add}. */
         public void increment() {
             COUNT.setOpaque(count, MIDDLE, count[MIDDLE] + 1);
         }
     }
 
-    /** For those of one thread. */
     Tally() {}
 
     /**
-     * An actor begins with a message. By its type, which is at hand: to ask that for its class is a call that is not inlined where there are many.
+     * Counts a message. Takes the actor's type, because getting its class is a megamorphic call.
      *
-     * @return where to count the next one, if it is the same; null if that is to come here, too
+     * @return the counter to increment directly for further messages of the same kind, or null if that isn't allowed
      */
     public @Nullable Line add(ActorType<?, ?> actor, Class<?> message) {
         var line = lines[last];
@@ -115,13 +118,13 @@ public class Tally {
         return line;
     }
 
-    /** What was counted so far; null where there is nothing. Any thread. */
+    /** Returns the table's slots, of which the empty ones are null. Thread-safe. */
     @Nullable
     Line[] lines() {
         return lines;
     }
 
-    /** One for all threads that have none of their own. */
+    /** The table that all threads without their own share. */
     static final class Common extends Tally {
         @Override
         public synchronized @Nullable Line add(ActorType<?, ?> actor, Class<?> message) {

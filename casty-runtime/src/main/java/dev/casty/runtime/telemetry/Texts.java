@@ -3,10 +3,13 @@ package dev.casty.runtime.telemetry;
 import java.util.HashMap;
 import java.util.Map;
 
-/** What listeners write for another node. It travels with each message, so what is too much is left out. */
+/**
+ * Collects the headers, such as a trace context, that listeners attach to a message for another node. They are sent
+ * with every message, so headers beyond the limits are dropped.
+ */
 final class Texts {
     static final int MAX_TEXTS = 16;
-    /** As W3C allows for baggage, the longest of those that are known. */
+    /** The W3C limit for baggage, which is the longest known header. */
     static final int MAX_LENGTH = 8192;
 
     private final Map<String, String> all = new HashMap<>();

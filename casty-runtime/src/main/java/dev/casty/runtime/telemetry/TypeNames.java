@@ -2,9 +2,9 @@ package dev.casty.runtime.telemetry;
 
 import dev.casty.runtime.mailbox.Envelope;
 
-/** The names of classes without their packages, made once for each. */
+/** A cache of class names without their packages. */
 final class TypeNames extends ClassValue<String> {
-    /** How listeners know what an actor goes on with: the only envelope that is not named after what is in it. */
+    /** The name of a continuation, which is the only envelope that isn't named after its content. */
     static final String CONTINUATION = "pipeToSelf";
 
     private static final TypeNames ALL = new TypeNames();

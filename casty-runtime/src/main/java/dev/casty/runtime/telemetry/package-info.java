@@ -1,6 +1,6 @@
 /**
- * Who listens to a system, and what is told to whom. While nobody listens to messages there is no {@link dev.casty.runtime.telemetry.MessageWatch}, and messages
- * travel as they are.
+ * Notifies a system's listeners of events and messages, and counts messages. While there are no message listeners there
+ * is no {@link dev.casty.runtime.telemetry.MessageWatch}, and messages are not wrapped.
  */
 @NullMarked
 package dev.casty.runtime.telemetry;

@@ -3,18 +3,23 @@ package dev.casty.runtime.time;
 import java.time.Instant;
 import java.time.InstantSource;
 
-/** A source of monotonic time. Wall-clock time plays no part in anything that waits; as an {@link InstantSource} it is for users. */
+/**
+ * The runtime's source of monotonic and wall-clock time. All waiting uses monotonic time; the {@link InstantSource}
+ * view is for users.
+ */
 @FunctionalInterface
 public interface Clock extends InstantSource {
-    /** Nanoseconds since some fixed point; compare by subtraction. */
+    /** Returns the nanoseconds since an arbitrary origin. Compare values by subtraction. */
     long nanoTime();
 
-    /** What time people would say it is, in milliseconds since 1970: to tell what was later, never to wait. It may jump. */
+    /**
+     * Returns the wall-clock time in epoch milliseconds. It may jump, so use it for timestamps and never for waiting.
+     */
     default long wallMillis() {
         return System.currentTimeMillis();
     }
 
-    /** The same time, as exact as it is known. A clock of its own overrides both. */
+    /** Returns the wall-clock time at full precision. Override it together with {@link #wallMillis}. */
     @Override
     default Instant instant() {
         return Instant.now();

@@ -13,17 +13,17 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The time-outs of a running system: millions a second, of which hardly any comes to pass. A timer for each would cost more
- * than the ask that it guards.
+ * Tracks ask timeouts cheaply by sweeping them periodically. There can be millions per second and hardly any expires,
+ * so a timer for each would cost more than the ask that it guards.
  *
- * <p>What may expire lies in a slot of a {@link Block}, and its slot is cleared when it is settled: an atomic addition, and
- * two plain writes. Nobody reads a clock. Every {@value #SWEEP_MILLIS} ms one thread sweeps: it takes away all blocks, and
- * what is still in them is given a deadline, counted from now, and moves to a queue ordered by these. So what lives longer
- * than a sweep expires up to two sweeps late and never early. What is settled later than that leaves the queue with the
- * next tidying, within {@value #TIDY_SWEEPS} sweeps. While there is nothing that could expire nobody sweeps.
+ * <p>An entry takes a slot in a {@link Block}, and the slot is cleared when the entry is settled. That costs one atomic
+ * addition and two plain writes, and no clock read. Every {@value #SWEEP_MILLIS} ms, a sweep takes all blocks, gives
+ * the remaining entries a deadline counted from that moment, and moves them to a priority queue. An entry therefore
+ * expires up to two sweeps late, but never early. Entries that are settled in the queue are purged within
+ * {@value #TIDY_SWEEPS} sweeps. Sweeping stops while there are no entries.
  */
 final class Deadlines {
-    /** Less than this is left to a timer: two sweeps late would be too late. */
+    /** Shorter timeouts use a timer, because a delay of two sweeps would be too large for them. */
     static final long SHORTEST_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final long SWEEP_MILLIS = 20;
@@ -35,7 +35,7 @@ final class Deadlines {
     private final AtomicReference<Block> current = new AtomicReference<>(new Block(null));
     private final AtomicBoolean sweeping = new AtomicBoolean();
 
-    // Only the sweeping thread's:
+    // This field and the following ones are confined to the sweeping thread.
     private final PriorityQueue<Due> dues = new PriorityQueue<>(Comparator.comparingLong(Due::time));
     private final List<Block> unfinished = new ArrayList<>();
     private int sweeps;
@@ -46,9 +46,9 @@ final class Deadlines {
     }
 
     /**
-     * What has a deadline.
+     * An entry with its deadline.
      *
-     * @param time when it expires; compares right as long as all are within half of the range
+     * @param time the deadline; comparable as long as all deadlines are within half of the range
      */
     private record Due(long time, Block block, int index, Expiring expiring) {
         boolean isSettled() {
@@ -56,7 +56,7 @@ final class Deadlines {
         }
     }
 
-    /** Keeps something until it is settled or expires. Any thread. */
+    /** Tracks an entry until it is settled or expires. Thread-safe. */
     void add(Expiring expiring) {
         while (true) {
             var block = current.get();
@@ -68,7 +68,7 @@ final class Deadlines {
             }
             current.compareAndSet(block, new Block(block));
         }
-        // After the claim: who ends the sweeping looks for claims after saying so.
+        // Check after claiming, because the sweeper checks for claims after clearing this flag.
         if (!sweeping.get() && sweeping.compareAndSet(false, true)) {
             scheduleSweep();
         }
@@ -107,12 +107,12 @@ final class Deadlines {
                 unfinished.add(block);
             }
         }
-        // Not before: what was added a moment ago must not have begun earlier.
+        // Read the clock only now, so that a just-added entry can't get a start time before its addition.
         long now = clock.nanoTime();
         unfinished.removeIf(block -> moveAll(block, now));
     }
 
-    /** False if somebody has claimed a slot and not filled it yet. */
+    /** Returns false if a slot has been claimed but not yet filled. */
     private boolean moveAll(Block block, long now) {
         while (block.moved < block.closedAt) {
             var expiring = block.get(block.moved);
@@ -136,11 +136,11 @@ final class Deadlines {
         }
     }
 
-    /** Slots that are filled one after the other and cleared in any order. */
+    /** An array of slots that are filled in sequence and cleared in any order. */
     private static final class Block implements Expiring.Place {
         private static final VarHandle SLOT = MethodHandles.arrayElementVarHandle(Expiring[].class);
 
-        /** Stands where something was settled: null is a slot that was claimed and not filled yet. */
+        /** Marks a settled slot, because null means claimed but not yet filled. */
         static final Expiring SETTLED = new Expiring() {
             @Override
             public long nanosToExpire() {
@@ -161,7 +161,7 @@ final class Deadlines {
         private final @Nullable Expiring[] slots = new Expiring[SIZE];
         private final AtomicInteger claimed = new AtomicInteger();
         private @Nullable Block previous;
-        /** How many slots are filled or will be; and how many of them the sweeping thread has seen to. */
+        /** The number of slots that were claimed before the block was closed. */
         private int closedAt;
 
         private int moved;
@@ -170,7 +170,7 @@ final class Deadlines {
             this.previous = previous;
         }
 
-        /** A slot for the caller alone; none if it is not below {@link #SIZE}. */
+        /** Claims a slot. An index of {@link #SIZE} or more means that the block is full or closed. */
         int claim() {
             return claimed.getAndIncrement();
         }
@@ -193,7 +193,7 @@ final class Deadlines {
             SLOT.setOpaque(slots, index, SETTLED);
         }
 
-        /** Lets nobody claim any more. */
+        /** Prevents further claims. */
         void close() {
             closedAt = Math.min(SIZE, claimed.getAndAdd(SIZE));
         }

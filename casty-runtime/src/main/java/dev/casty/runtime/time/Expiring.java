@@ -1,26 +1,27 @@
 package dev.casty.runtime.time;
 
-/** Something that is given up when its time is over. Mostly it is settled long before. */
+/** An operation with a timeout, such as an ask. It usually completes long before it would expire. */
 public interface Expiring {
-    /** How long it has, from the moment in which it was handed to {@link Scheduler#expire}. */
+    /** Returns the timeout, counted from the call of {@link Scheduler#expire}. */
     long nanosToExpire();
 
     /**
-     * Where the scheduler keeps it: to be told when it is settled. Called once, before {@link Scheduler#expire} returns.
+     * Receives the slot to clear when the operation completes. Called once, before {@link Scheduler#expire} returns.
      *
      * @param index less than {@link Place#SIZE}
      */
     void keptAt(Place place, int index);
 
-    /** Its time is over. Called on a thread of the scheduler's, at most once: must be short and must not block. */
+    /**
+     * Called at most once, on the scheduler's thread, when the timeout has passed. Must be short and must not block.
+     */
     void expire();
 
-    /** A place in which a scheduler keeps what may expire. */
+    /** The slots in which a scheduler tracks timeouts. */
     interface Place {
-        /** How many it has room for. */
         int SIZE = 256;
 
-        /** Forgets what is kept there. Called any number of times, by any thread. */
+        /** Cancels the timeout in a slot. Thread-safe and idempotent. */
         void leave(int index);
     }
 }

@@ -2,23 +2,23 @@ package dev.casty.runtime.time;
 
 import dev.casty.Cancellable;
 
-/** Runs things later. */
+/** Runs delayed tasks and tracks timeouts. */
 public interface Scheduler {
     /**
-     * Runs {@code task} once, after {@code delayNanos}, on a thread of the scheduler's: the task must be short and must
-     * not block. Zero and less mean at once, still on that thread.
+     * Runs {@code task} once, after {@code delayNanos}, on the scheduler's thread. The task must be short and must not
+     * block. With a delay of zero or less it runs as soon as possible, still on that thread.
      */
     Cancellable schedule(long delayNanos, Runnable task);
 
     /**
-     * Lets something expire when its time is over, and never before. An implementation may be late, by no more than a
-     * twentieth of that time, if that makes it cheap to settle before.
+     * Expires an operation when its timeout has passed, and never earlier. An implementation may be up to 5% late if
+     * that makes cancellation cheaper.
      */
     default void expire(Expiring expiring) {
         var scheduled = schedule(expiring.nanosToExpire(), expiring::expire);
         expiring.keptAt(index -> scheduled.cancel(), 0);
     }
 
-    /** Ends with the last task that is still to come: those who wait for a reply that never comes must be told. */
+    /** Shuts down after the pending tasks have run, so that callers of unanswered asks still get their timeouts. */
     void shutdown();
 }

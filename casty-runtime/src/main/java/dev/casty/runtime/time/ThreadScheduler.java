@@ -10,21 +10,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The scheduler of a running system: one platform thread, so that timers fire on time while every core is busy with
- * handlers.
+ * The production scheduler. It uses one platform thread, so that timers fire on time even while handlers occupy every
+ * core.
  */
 public final class ThreadScheduler implements Scheduler {
     private final ScheduledThreadPoolExecutor executor;
     private final Deadlines deadlines = new Deadlines(System::nanoTime, this);
 
-    /** A scheduler whose thread is named after the system. */
+    /** Creates a scheduler whose thread is named after the system. */
     public ThreadScheduler(String system) {
         executor = new ScheduledThreadPoolExecutor(
                 1, Thread.ofPlatform().daemon().name(system + "-timer").factory());
-        // Most time-outs are cancelled long before they are due: an ask's reply comes first.
+        // Most timeouts are cancelled long before they are due, because the reply arrives first.
         executor.setRemoveOnCancelPolicy(true);
-        // After shutdown the actors have no timers any more, but whoever asked one still has to be told of the
-        // time-out.
+        // Actors have no timers after shutdown, but pending asks must still time out.
         executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(true);
     }
 
@@ -56,8 +55,8 @@ public final class ThreadScheduler implements Scheduler {
         try {
             task.run();
         } catch (Throwable e) {
-            // The executor would keep it in a future at which nobody looks.
-            Log.LOG.error("a timer's task failed; this is a bug in Casty", e);
+            // The executor would otherwise hide the exception in a future that is never read.
+            Log.LOG.error("A timer's task failed; this is a bug in Casty", e);
         }
     }
 
@@ -66,7 +65,7 @@ public final class ThreadScheduler implements Scheduler {
         executor.shutdown();
     }
 
-    /** Made when there is something to log: to configure a logger takes longer than to start a system. */
+    /** A holder, because initializing a logger takes longer than starting a system. */
     private static final class Log {
         private static final Logger LOG = LoggerFactory.getLogger(ThreadScheduler.class);
     }

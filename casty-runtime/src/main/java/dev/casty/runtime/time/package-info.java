@@ -1,7 +1,4 @@
-/**
- * Time, behind a seam: what a clock says and what happens later. Production uses the machine's; a simulation moves time
- * itself.
- */
+/** The clock and scheduler abstractions. Production uses real time, and a simulation substitutes virtual time. */
 @NullMarked
 package dev.casty.runtime.time;
 
