@@ -130,8 +130,7 @@ public final class ActorSpec<R extends ActorRef> {
      */
     public ActorSpec<R> passivateAfter(Duration time) {
         if (!Objects.requireNonNull(time, "time").isPositive()) {
-            throw new IllegalArgumentException(
-                    "passivateAfter must be positive, but was " + time);
+            throw new IllegalArgumentException("passivateAfter must be positive, but was " + time);
         }
         return new ActorSpec<>(plan, factory, arguments, scope, time);
     }

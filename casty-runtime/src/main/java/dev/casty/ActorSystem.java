@@ -130,9 +130,9 @@ public interface ActorSystem extends AutoCloseable {
      * already queued, and any that they send each other as a result. They are then stopped, children before parents,
      * and the journal is closed. Any remaining or later message becomes a dead letter.
      *
-     * <p>If the actors have not stopped after 10 s, running handlers are interrupted. After another 5 s, this method
-     * logs the actors that are still running and stops waiting for them. A cluster node first hands its replicated
-     * actors over to other nodes, which takes additional time.
+     * <p>If the actors have not stopped within the {@linkplain Builder#shutdownTimeout shutdown timeout}, running
+     * handlers are interrupted. After another 5 s, this method logs the actors that are still running and stops waiting
+     * for them. A cluster node first hands its replicated actors over to other nodes, which takes additional time.
      *
      * <p>A second call waits for the same shutdown to complete. If one of this system's actors calls this method, it
      * starts the shutdown and returns immediately.
@@ -144,6 +144,8 @@ public interface ActorSystem extends AutoCloseable {
     final class Builder {
         private String name = "casty";
         private Duration askTimeout = Duration.ofSeconds(5);
+        private int workers = SystemConfig.defaultWorkers();
+        private Duration shutdownTimeout = SystemConfig.DEFAULT_SHUTDOWN_TIMEOUT;
         private @Nullable Journal journal;
         private final List<SystemListener> listeners = new ArrayList<>();
         private Provisions provisions = Provisions.none();
@@ -173,6 +175,35 @@ public interface ActorSystem extends AutoCloseable {
                 throw new IllegalArgumentException("askTimeout must be positive, but was " + askTimeout);
             }
             this.askTimeout = askTimeout;
+            return this;
+        }
+
+        /**
+         * Sets the number of workers, the virtual threads that run actors; one per available processor by default. Use
+         * fewer to leave processors to the rest of the application. More workers than processors add no parallelism.
+         *
+         * <p>This is not a limit on concurrent handlers: a worker whose handler blocks is replaced, and so are all
+         * workers if long computations keep other actors waiting.
+         *
+         * @throws IllegalArgumentException if {@code workers} is not between 1 and 1,024
+         * @since 0.1.0
+         */
+        public Builder workers(int workers) {
+            this.workers = SystemConfig.checkWorkers(workers);
+            return this;
+        }
+
+        /**
+         * Sets how long {@link ActorSystem#close} lets the actors handle their queued messages and stop before it
+         * interrupts running handlers; 10 s by default. The last tenth of this time, but at most 1 s, is reserved for
+         * stopping, so messages that are still queued by then become dead letters. After the interrupt, {@code close}
+         * waits for up to 5 s more.
+         *
+         * @throws IllegalArgumentException if {@code shutdownTimeout} is not positive
+         * @since 0.1.0
+         */
+        public Builder shutdownTimeout(Duration shutdownTimeout) {
+            this.shutdownTimeout = SystemConfig.checkShutdownTimeout(shutdownTimeout);
             return this;
         }
 
@@ -250,8 +281,15 @@ public interface ActorSystem extends AutoCloseable {
          *     message names the actors and their missing dependencies
          */
         public ActorSystem build() {
-            return LocalSystem.start(new SystemConfig(
-                    name, askTimeout, journal, List.copyOf(listeners), provisions, holdsBackgroundWork));
+            var config = new SystemConfig(
+                    name,
+                    askTimeout,
+                    journal,
+                    List.copyOf(listeners),
+                    provisions,
+                    holdsBackgroundWork,
+                    shutdownTimeout);
+            return LocalSystem.start(config, workers);
         }
     }
 }

@@ -11,8 +11,31 @@ package dev.casty;
 public final class AskCycleException extends AskException {
     private static final long serialVersionUID = 1;
 
+    /** Negated, so that an exception that was serialized without this field gives the safe answer. */
+    private final boolean unprocessed;
+
     /** Creates an exception whose message lists the actors in the cycle. */
     public AskCycleException(String message) {
+        this(message, true);
+    }
+
+    /**
+     * Creates an exception with the given result for {@link #mayHaveBeenProcessed}, which is otherwise {@code true}.
+     *
+     * @since 0.1.0
+     */
+    public AskCycleException(String message, boolean mayHaveBeenProcessed) {
         super(message, null);
+        unprocessed = !mayHaveBeenProcessed;
+    }
+
+    /**
+     * Returns {@code false} if the cycle is within one system, and {@code true} if it spans several nodes.
+     *
+     * @since 0.1.0
+     */
+    @Override
+    public boolean mayHaveBeenProcessed() {
+        return !unprocessed;
     }
 }

@@ -3,8 +3,8 @@ package dev.casty;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The base class of the exceptions with which an ask can fail. Each subclass documents whether a retry is safe. Casty
- * never retries a failed ask itself.
+ * The base class of the exceptions with which an ask can fail. Casty never retries a failed ask itself;
+ * {@link #mayHaveBeenProcessed} tells whether it is safe for the caller to do so.
  */
 public abstract class AskException extends RuntimeException {
     private static final long serialVersionUID = 1;
@@ -12,5 +12,21 @@ public abstract class AskException extends RuntimeException {
     /** Creates an exception with a message and an optional cause. */
     protected AskException(String message, @Nullable Throwable cause) {
         super(message, cause);
+    }
+
+    /**
+     * Returns whether a handler may have run for the message, or may still do so. If this is {@code false}, the runtime
+     * knows that the message had no effect, so a retry can't repeat any work. If it is {@code true}, retry only if the
+     * operation is idempotent.
+     *
+     * <p>The answer is {@code true} whenever the runtime can't be sure, and a handler that only
+     * {@linkplain ActorContext#stash stashed} the message counts as having run. It doesn't tell whether a retry would
+     * succeed. It applies to the ask that failed with this exception; if the cause is another {@code AskException},
+     * don't use the cause's answer.
+     *
+     * @since 0.1.0
+     */
+    public boolean mayHaveBeenProcessed() {
+        return true;
     }
 }

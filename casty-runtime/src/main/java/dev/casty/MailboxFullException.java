@@ -15,4 +15,14 @@ public final class MailboxFullException extends AskException {
     public MailboxFullException(String message) {
         super(message, null);
     }
+
+    /**
+     * Returns {@code false}, because the message did not reach a handler.
+     *
+     * @since 0.1.0
+     */
+    @Override
+    public boolean mayHaveBeenProcessed() {
+        return false;
+    }
 }

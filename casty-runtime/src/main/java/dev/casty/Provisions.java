@@ -207,7 +207,9 @@ public final class Provisions {
                 .orElseGet(() -> ", and this system has none: build it with provide(" + type.getSimpleName()
                         + ".class, " + (requirement.name().isEmpty() ? "" : "\"" + requirement.name() + "\", ")
                         + "...)");
-        return requirement + advice + (near.isEmpty() ? "" : "; matching values are provided as " + String.join(", ", near));
+        return requirement
+                + advice
+                + (near.isEmpty() ? "" : "; matching values are provided as " + String.join(", ", near));
     }
 
     @Override

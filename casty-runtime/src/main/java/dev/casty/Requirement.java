@@ -36,7 +36,9 @@ public record Requirement<T>(String actor, String parameter, Type type, String n
             case Class<?> plain -> plain;
             case ParameterizedType generic -> raw(generic.getRawType());
             case GenericArrayType array -> raw(array.getGenericComponentType()).arrayType();
-            default -> throw new IllegalArgumentException("type must be a class, a parameterized type or an array type, but was " + type);
+            default ->
+                throw new IllegalArgumentException(
+                        "type must be a class, a parameterized type or an array type, but was " + type);
         };
     }
 

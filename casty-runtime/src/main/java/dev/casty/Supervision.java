@@ -57,8 +57,8 @@ public record Supervision(
             throw new IllegalArgumentException("initialBackoff must not be negative, but was " + initialBackoff);
         }
         if (Objects.requireNonNull(maxBackoff, "max").compareTo(initialBackoff) < 0) {
-            throw new IllegalArgumentException(
-                    "maxBackoff must be at least initialBackoff, but was " + maxBackoff + ", which is less than " + initialBackoff);
+            throw new IllegalArgumentException("maxBackoff must be at least initialBackoff, but was " + maxBackoff
+                    + ", which is less than " + initialBackoff);
         }
         if (!(multiplier >= 1.0) || Double.isInfinite(multiplier)) {
             throw new IllegalArgumentException("multiplier must be finite and at least 1, but was " + multiplier);

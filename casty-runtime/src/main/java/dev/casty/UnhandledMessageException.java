@@ -1,14 +1,39 @@
 package dev.casty;
 
 /**
- * Thrown when an ask fails because the actor's current behavior has no handler for the message. The message was not
- * handled, so a retry is safe, but it succeeds only after the actor has changed its behavior.
+ * Thrown when an ask fails because the actor's current behavior has no handler for the message. A retry succeeds only
+ * after the actor has changed its behavior. A handler of an earlier behavior may have run and stashed the message; see
+ * {@link #mayHaveBeenProcessed}.
  */
 public final class UnhandledMessageException extends AskException {
     private static final long serialVersionUID = 1;
 
+    /** Negated, so that an exception that was serialized without this field gives the safe answer. */
+    private final boolean unprocessed;
+
     /** Creates an exception whose message names the actor, its behavior and the message type. */
     public UnhandledMessageException(String message) {
+        this(message, true);
+    }
+
+    /**
+     * Creates an exception with the given result for {@link #mayHaveBeenProcessed}, which is otherwise {@code true}.
+     *
+     * @since 0.1.0
+     */
+    public UnhandledMessageException(String message, boolean mayHaveBeenProcessed) {
         super(message, null);
+        unprocessed = !mayHaveBeenProcessed;
+    }
+
+    /**
+     * Returns {@code false} unless a handler of an earlier behavior had stashed the message, or the actor is on another
+     * node, which doesn't report that.
+     *
+     * @since 0.1.0
+     */
+    @Override
+    public boolean mayHaveBeenProcessed() {
+        return !unprocessed;
     }
 }

@@ -96,7 +96,8 @@ public final class UnionRef {
                 return member;
             }
         }
-        throw new IllegalArgumentException("no member of " + this + " accepts a " + message.getClass().getName() + "; add an actor that does with .or(ref)");
+        throw new IllegalArgumentException("no member of " + this + " accepts a "
+                + message.getClass().getName() + "; add an actor that does with .or(ref)");
     }
 
     @Override

@@ -1,9 +1,11 @@
 package dev.casty.runtime.ask;
 
 import dev.casty.ActorFailedException;
+import dev.casty.ActorStoppedException;
 import dev.casty.AskException;
 import dev.casty.ReplyTo;
 import dev.casty.SystemEvent;
+import dev.casty.UnhandledMessageException;
 import dev.casty.runtime.event.EventBus;
 import dev.casty.runtime.host.Effect;
 import dev.casty.runtime.host.Failure;
@@ -63,6 +65,8 @@ public abstract class Ask extends Envelope implements PendingAsk, Effect {
     private final Participant asked;
     private volatile @Nullable Object outcome;
     private volatile boolean deferred;
+    /** Written by the handler, which happens before any failure that the stashed ask can later get. */
+    private boolean stashed;
     /**
      * The handler's reply while it waits for the journal. Storing it in an {@link Answer}, like other replies, would
      * cost the journal's thread one more cache miss per ask.
@@ -207,7 +211,7 @@ public abstract class Ask extends Envelope implements PendingAsk, Effect {
     protected final @Nullable Object result() {
         var result = Objects.requireNonNull(outcome, "outcome");
         if (result instanceof Failure failure) {
-            throw asSeen(failure.toException());
+            throw asSeen(exceptionOf(failure));
         }
         return result == NULL ? null : result;
     }
@@ -251,7 +255,32 @@ public abstract class Ask extends Envelope implements PendingAsk, Effect {
 
     /** Returns the failure, or null if there is a reply. The ask must be done. */
     final @Nullable Throwable failure() {
-        return outcome instanceof Failure failure ? failure.toException() : null;
+        return outcome instanceof Failure failure ? exceptionOf(failure) : null;
+    }
+
+    /** Records that a handler has run and stashed this ask, so that no failure may claim it to be unprocessed. */
+    public final void markStashed() {
+        stashed = true;
+    }
+
+    private AskException exceptionOf(Failure failure) {
+        var exception = failure.toException();
+        if (!stashed || exception.mayHaveBeenProcessed()) {
+            return exception;
+        }
+        var text = String.valueOf(exception.getMessage());
+        return switch (exception) {
+            case ActorStoppedException stopped -> new ActorStoppedException(text, stopped.getCause(), true);
+            case UnhandledMessageException unhandled -> new UnhandledMessageException(text, true);
+            // The ask was rejected while following its actor to another node. The other types mean "unprocessed" on
+            // every node, so they must be wrapped, except for a delivery, whose sender retries depending on the type.
+            default ->
+                delivery() != null
+                        ? exception
+                        : new ActorFailedException(
+                                asked.path() + " stashed " + Wording.name(message()) + ", which was then rejected",
+                                exception);
+        };
     }
 
     /** Whether the ask failed after its handler had returned. */

@@ -80,7 +80,8 @@ public final class BlockingAsk extends TimedAsk implements BooleanSupplier {
     }
 
     static String timedOut(Ask ask, Duration timeout) {
-        return ask.asked().path() + " did not answer " + Wording.name(ask.message()) + " within " + timeout.toMillis() + " ms. It may still be handling this message or an earlier one; use a longer timeout, or askAsync";
+        return ask.asked().path() + " did not answer " + Wording.name(ask.message()) + " within " + timeout.toMillis()
+                + " ms. It may still be handling this message or an earlier one; use a longer timeout, or askAsync";
     }
 
     static long saturatedNanos(Duration timeout) {

@@ -89,7 +89,10 @@ public final class FutureAsk extends TimedAsk implements BooleanSupplier, Runnab
     }
 
     private String neverSent() {
-        return asked().path() + " was not sent " + Wording.name(message()) + " within " + timeout.toMillis() + " ms: a durable actor sends its asks only when its handler returns, or blocks in ask(...) or in" + " join() or get() of the ask's future. Instead of waiting in another way, such as with" + " CompletableFuture.allOf(...), join the futures one by one, or use ctx.pipeToSelf(...)";
+        return asked().path() + " was not sent " + Wording.name(message()) + " within " + timeout.toMillis()
+                + " ms: a durable actor sends its asks only when its handler returns, or blocks in ask(...) or in"
+                + " join() or get() of the ask's future. Instead of waiting in another way, such as with"
+                + " CompletableFuture.allOf(...), join the futures one by one, or use ctx.pipeToSelf(...)";
     }
 
     /** Returns the future, which completes with the reply or an {@link AskException}. */

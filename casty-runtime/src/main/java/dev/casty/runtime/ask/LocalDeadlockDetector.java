@@ -29,7 +29,7 @@ public final class LocalDeadlockDetector {
     public static void check(Participant asker, BlockingAsk ask) {
         var circle = walk(asker, ask);
         if (!circle.isEmpty() && circle.equals(walk(asker, ask))) {
-            throw new AskCycleException(describe(asker, circle));
+            throw new AskCycleException(describe(asker, circle), false);
         }
     }
 
@@ -51,7 +51,7 @@ public final class LocalDeadlockDetector {
     }
 
     private static String describe(Participant asker, List<PendingAsk> circle) {
-        var text = new StringBuilder("deadlock, because these actors wait for each other: ").append(asker.path());
+        var text = new StringBuilder("deadlock in a cycle of actors that wait for each other: ").append(asker.path());
         for (var ask : circle) {
             text.append(" asks ")
                     .append(ask.asked().path())
@@ -59,7 +59,8 @@ public final class LocalDeadlockDetector {
                     .append(Wording.name(ask.message()))
                     .append(')');
         }
-        return text.append(". Break the cycle: have one of them use send instead of ask, or askAsync with" + " ctx.pipeToSelf")
+        return text.append(". Break the cycle: have one of them use send instead of ask, or askAsync with"
+                        + " ctx.pipeToSelf")
                 .toString();
     }
 }

@@ -14,10 +14,7 @@ import java.util.concurrent.TimeUnit;
 final class Affinity {
     /** Roughly the cost of waking a thread. A steal that yields less work than this was wasted. */
     private static final long WORTH_NANOS = TimeUnit.MICROSECONDS.toNanos(50);
-    /**
-     * Measured rates of wasted steals: 1 in 50 for pairs of actors, 1 in 5 for all-to-all, and nearly all for
-     * all-to-one.
-     */
+    /** Measured wasted steals: 1 in 50 for pairs of actors, 1 in 5 for all-to-all, nearly all for all-to-one. */
     private static final int VAIN_TAKINGS = 10;
     /** The number of wasted steals that ends a new trial. */
     private static final int TRIALS = 2;

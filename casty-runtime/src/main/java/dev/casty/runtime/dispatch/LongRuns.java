@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -44,9 +43,7 @@ final class LongRuns {
         this.workers = workers;
     }
 
-    /**
-     * A worker's activity when it was first seen. Holds the message's identity hash, so as not to retain the message.
-     */
+    /** A worker's activity when first seen. Holds the message's identity hash, so as not to retain the message. */
     private static final class Sighting {
         private final long run;
         private final int message;
@@ -96,8 +93,11 @@ final class LongRuns {
         sightings = running;
         if (unnamed > 0) {
             int more = unnamed;
-            news.add(() -> Log.LOG.warn(
-                    "{} more handlers have run for {} s each", more, TimeUnit.NANOSECONDS.toSeconds(NAMED_NANOS)));
+            news.add(() -> LoggerFactory.getLogger(LongRuns.class)
+                    .warn(
+                            "{} more handlers have run for {} s each",
+                            more,
+                            TimeUnit.NANOSECONDS.toSeconds(NAMED_NANOS)));
         }
         tellNews();
         return !running.isEmpty();
@@ -149,16 +149,13 @@ final class LongRuns {
                 ? "a hook or its constructor"
                 : message.getClass().getName();
         var since = Instant.now().minus(time).truncatedTo(ChronoUnit.SECONDS);
-        news.add(() -> Log.LOG.warn(
-                "{} has been busy with {} since {}, for {} s. Other actors are not affected. To see what it is doing, take" + " a thread dump and find the thread that is named after it",
-                who,
-                what,
-                since,
-                time.toSeconds()));
-    }
-
-    /** A holder, because initializing a logger takes longer than starting a system. */
-    private static final class Log {
-        private static final Logger LOG = LoggerFactory.getLogger(LongRuns.class);
+        news.add(() -> LoggerFactory.getLogger(LongRuns.class)
+                .warn(
+                        "{} has been busy with {} since {}, for {} s. Other actors are not affected. To see what it is"
+                                + " doing, take a thread dump and find the thread that is named after it",
+                        who,
+                        what,
+                        since,
+                        time.toSeconds()));
     }
 }

@@ -8,7 +8,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -50,7 +49,7 @@ final class Monitor implements Runnable {
     private final long[] lastRuns;
     private final Relief relief;
     private final LongRuns longRuns;
-    /** Who was replaced since the last tick, by the sentinel too; and who before that. */
+    /** The workers replaced since the last tick, including by the sentinel. They are rechecked one tick later. */
     private final Queue<Worker> replacedLately = new ConcurrentLinkedQueue<>();
 
     private List<Worker> replacedBefore = List.of();
@@ -69,10 +68,12 @@ final class Monitor implements Runnable {
 
     void start() {
         if (Runtime.version().feature() < RELEASE_WITHOUT_PINNING) {
-            Log.LOG.info(
-                    "On JDK {}, a handler that blocks inside synchronized pins a platform thread. JDK {} and later" + " don't have this limitation",
-                    Runtime.version().feature(),
-                    RELEASE_WITHOUT_PINNING);
+            LoggerFactory.getLogger(Monitor.class)
+                    .info(
+                            "On JDK {}, a handler that blocks inside synchronized pins a platform thread. JDK {} and"
+                                    + " later don't have this limitation",
+                            Runtime.version().feature(),
+                            RELEASE_WITHOUT_PINNING);
         }
         thread.start();
     }
@@ -227,10 +228,5 @@ final class Monitor implements Runnable {
     /** Whether this value of a worker's run counter means that it is running a task. */
     static boolean isRun(long runs) {
         return (runs & 1) == 1;
-    }
-
-    /** A holder, because initializing a logger takes longer than starting a system. */
-    private static final class Log {
-        private static final Logger LOG = LoggerFactory.getLogger(Monitor.class);
     }
 }

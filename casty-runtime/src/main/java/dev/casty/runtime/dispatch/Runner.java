@@ -54,10 +54,7 @@ public abstract class Runner {
         attachment = left;
     }
 
-    /**
-     * Takes the reusable buffer, which is probably still in the CPU cache, or returns null. Call it on the runner's
-     * thread.
-     */
+    /** Takes the reusable buffer, which is probably in the CPU cache, or returns null. For the runner's thread. */
     public final @Nullable ByteBuf takeBuffer() {
         var left = buffer;
         buffer = null;
@@ -106,9 +103,7 @@ public abstract class Runner {
         OUTSIDE[place] = 0;
     }
 
-    /**
-     * Like {@link #bind}, for a thread that belongs to this runner for life. It must call {@link #leave} when it ends.
-     */
+    /** Like {@link #bind}, for a thread that has this runner for life. It must call {@link #leave} at its end. */
     protected final void settle() {
         bind();
         var own = Thread.currentThread();

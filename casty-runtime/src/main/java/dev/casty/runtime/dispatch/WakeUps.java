@@ -86,9 +86,7 @@ final class WakeUps {
         return searching.get() == 1;
     }
 
-    /**
-     * Ends a search, usually because it found a task. Passes the wake-up on, because producers relied on this searcher.
-     */
+    /** Ends a search, usually with a task. Passes the wake-up on, because producers relied on this searcher. */
     void endSearch() {
         if (searching.decrementAndGet() == 0 && hasWork.getAsBoolean()) {
             signal();

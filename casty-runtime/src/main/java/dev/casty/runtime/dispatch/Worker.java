@@ -5,7 +5,6 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -40,9 +39,7 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
 
     /** The number of consecutive hand-offs after which the local queue gets a turn. */
     private static final int MAX_HAND_OFFS = 64;
-    /**
-     * The shared queue has priority once per this many tasks. A prime, as in Go, to avoid resonating with workloads.
-     */
+    /** The shared queue has priority once per this many tasks. A prime, as in Go, to avoid resonance. */
     private static final int SHARED_FIRST = 61;
     /** The number of polls before an idle worker parks: about 10 microseconds, which is less than a wake-up costs. */
     private static final int SPINS = 200;
@@ -57,6 +54,7 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
     private final RunQueue queue = new RunQueue();
     /** A separate object, because thieves write to it, which must not invalidate this worker's cache lines. */
     private final Affinity affinity = new Affinity();
+
     private final Patience patience = new Patience(MOST_IN_VAIN);
     /** The worker's most recent steal. */
     private @Nullable Loot loot;
@@ -190,7 +188,8 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
         try {
             thread.getUncaughtExceptionHandler().uncaughtException(thread, error);
         } catch (Throwable e) {
-            Log.LOG.error("The uncaught exception handler threw an exception; the worker continues", e);
+            LoggerFactory.getLogger(Worker.class)
+                    .error("The uncaught exception handler threw an exception; the worker continues", e);
         }
     }
 
@@ -267,9 +266,7 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
         return task == null ? pool.steal(this, position + 1) : task;
     }
 
-    /**
-     * Makes a task this worker's next, and moves the previous next task to the queue. Call it on the worker's thread.
-     */
+    /** Makes a task this worker's next, and queues the previous next task. Call it on the worker's thread. */
     void handOff(Task task) {
         if (state != ACTIVE) {
             pool.share(task);
@@ -490,10 +487,5 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
 
     WorkerPool pool() {
         return pool;
-    }
-
-    /** A holder, because initializing a logger takes longer than starting a system. */
-    private static final class Log {
-        private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
     }
 }

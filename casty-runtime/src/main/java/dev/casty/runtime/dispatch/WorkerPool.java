@@ -3,12 +3,12 @@ package dev.casty.runtime.dispatch;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,15 +39,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WorkerPool implements Dispatcher {
     private static final int BATCH = 64;
-    /**
-     * The number of spins before a waiting platform thread parks: a few microseconds, less than parking and waking
-     * cost.
-     */
+    /** Spins before a waiting platform thread parks: a few microseconds, less than parking and waking cost. */
     private static final int WAITING_SPINS = 500;
-    /**
-     * The number of yields before a waiting virtual thread parks. One of the threads it yields to may produce the
-     * reply.
-     */
+    /** Yields before a waiting virtual thread parks. One of the threads it yields to may produce the reply. */
     private static final int WAITING_YIELDS = 4;
     /** The closed pool whose remaining tasks the current thread is running. */
     private static final ThreadLocal<@Nullable WorkerPool> CLEARED = new ThreadLocal<>();
@@ -73,9 +67,7 @@ public final class WorkerPool implements Dispatcher {
         monitor.start();
     }
 
-    /**
-     * Sets the position before the state, so that a thread that sees an active worker can find it to wake it or steal.
-     */
+    /** Sets the position before the state, so that an active worker can always be found for waking or stealing. */
     private void activate(Worker worker, int position) {
         worker.take(position);
         active.set(position, worker);
@@ -301,10 +293,7 @@ public final class WorkerPool implements Dispatcher {
         return done.getAsBoolean();
     }
 
-    /**
-     * A spinning virtual thread withholds its carrier from the actors it waits for; hundreds of them would stall the
-     * pool.
-     */
+    /** A spinning virtual thread keeps its carrier from the actors it waits for; hundreds would stall the pool. */
     @SuppressWarnings("ThreadPriorityCheck") // the yield is only an optimization
     private static void letOthersRun(BooleanSupplier done) {
         for (int yields = 0; yields < WAITING_YIELDS && !done.getAsBoolean(); yields++) {
@@ -355,18 +344,7 @@ public final class WorkerPool implements Dispatcher {
 
     @Override
     public List<Task> running() {
-        return tasksOf(any -> true);
-    }
-
-    private List<Task> tasksOf(Predicate<Worker> which) {
-        var tasks = new ArrayList<Task>();
-        for (var worker : threads.all()) {
-            var task = worker.task();
-            if (task != null && !(task instanceof Callbacks) && which.test(worker)) {
-                tasks.add(task);
-            }
-        }
-        return tasks;
+        return occupations().stream().map(Occupation::task).toList();
     }
 
     @Override
@@ -383,11 +361,14 @@ public final class WorkerPool implements Dispatcher {
 
     @Override
     public List<Task> exiting() {
-        return tasksOf(WorkerPool::hasCalledExit);
+        return occupations().stream()
+                .filter(WorkerPool::hasCalledExit)
+                .map(Occupation::task)
+                .toList();
     }
 
-    private static boolean hasCalledExit(Worker worker) {
-        return Arrays.stream(worker.thread().getStackTrace())
+    private static boolean hasCalledExit(Occupation running) {
+        return Arrays.stream(Objects.requireNonNull(running.thread()).getStackTrace())
                 .anyMatch(each -> each.getClassName().equals(Runtime.class.getName())
                         && each.getMethodName().equals("exit"));
     }

@@ -12,7 +12,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -81,11 +80,12 @@ public final class EventBus implements Events {
         try {
             log.log(event);
         } catch (RuntimeException | Error e) {
-            Log.LOG.warn(
-                    "{} of {} could not be logged: a {} was thrown",
-                    event.getClass().getSimpleName(),
-                    event.path(),
-                    e.getClass().getName());
+            LoggerFactory.getLogger(EventBus.class)
+                    .warn(
+                            "{} of {} could not be logged: a {} was thrown",
+                            event.getClass().getSimpleName(),
+                            event.path(),
+                            e.getClass().getName());
         }
     }
 
@@ -98,10 +98,5 @@ public final class EventBus implements Events {
             subscription.cancel();
             subscriptions.remove(subscription);
         };
-    }
-
-    /** A holder, because initializing a logger takes longer than starting a system. */
-    private static final class Log {
-        private static final Logger LOG = LoggerFactory.getLogger(EventBus.class);
     }
 }

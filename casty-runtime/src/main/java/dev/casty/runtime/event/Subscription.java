@@ -1,99 +1,46 @@
 package dev.casty.runtime.event;
 
 import dev.casty.SystemEvent;
-import java.util.ArrayDeque;
+import dev.casty.runtime.telemetry.Backlog;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * An event subscriber with its bounded queue of pending events. One thread at a time drains the queue on the executor,
- * so a slow subscriber loses its own events but delays nothing else.
- */
+/** An event subscriber with its own bounded queue, so that a slow subscriber loses events but delays nothing else. */
 final class Subscription<E extends SystemEvent> {
-    private static final int CAPACITY = 10_000;
-
     private final Class<E> type;
     private final Consumer<? super E> subscriber;
-    private final Executor executor;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final ArrayDeque<E> waiting = new ArrayDeque<>();
-    private long dropped;
-    private boolean draining;
+    private final Backlog queue;
     private volatile boolean cancelled;
 
     Subscription(Class<E> type, Consumer<? super E> subscriber, Executor executor) {
         this.type = type;
         this.subscriber = subscriber;
-        this.executor = executor;
+        queue = new Backlog(
+                executor,
+                dropped -> LoggerFactory.getLogger(Subscription.class)
+                        .warn("A subscriber of {} is too slow and lost {} events", type.getSimpleName(), dropped));
     }
 
     void offer(SystemEvent event) {
-        if (cancelled || !type.isInstance(event) || !enqueue(type.cast(event))) {
-            return;
-        }
-        try {
-            executor.execute(this::drain);
-        } catch (RejectedExecutionException closed) {
-            Log.LOG.debug("A subscriber of {} is no longer notified, because the system is closed", type.getSimpleName());
+        if (!cancelled && type.isInstance(event)) {
+            queue.add(() -> deliver(type.cast(event)));
         }
     }
 
-    /** Returns whether the caller must start a drain. */
-    private boolean enqueue(E event) {
-        lock.lock();
+    private void deliver(E event) {
         try {
-            if (waiting.size() >= CAPACITY) {
-                dropped++;
-                return false;
+            if (!cancelled) {
+                subscriber.accept(event);
             }
-            waiting.addLast(event);
-            boolean start = !draining;
-            draining = true;
-            return start;
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private void drain() {
-        for (var event = next(); event != null; event = next()) {
-            try {
-                if (!cancelled) {
-                    subscriber.accept(event);
-                }
-            } catch (Throwable e) {
-                // Catch errors too, because the subscriber would get no further events if this loop ended.
-                Log.LOG.warn("A subscriber of {} threw an exception; it stays subscribed", type.getSimpleName(), e);
-            }
-        }
-    }
-
-    private @Nullable E next() {
-        lock.lock();
-        try {
-            if (dropped > 0) {
-                Log.LOG.warn("A subscriber of {} is too slow and lost {} events", type.getSimpleName(), dropped);
-                dropped = 0;
-            }
-            var event = waiting.pollFirst();
-            draining = event != null;
-            return event;
-        } finally {
-            lock.unlock();
+        } catch (Throwable e) {
+            // Catch errors too, or the queue would stop and the subscriber would get no further events.
+            LoggerFactory.getLogger(Subscription.class)
+                    .warn("A subscriber of {} threw an exception; it stays subscribed", type.getSimpleName(), e);
         }
     }
 
     void cancel() {
         cancelled = true;
-    }
-
-    /** A holder, because initializing a logger takes longer than starting a system. */
-    private static final class Log {
-        private static final Logger LOG = LoggerFactory.getLogger(Subscription.class);
     }
 }

@@ -11,9 +11,7 @@ public interface DistantAsker {
     /** Runs a task asynchronously on a thread that may run user code and block on backpressure. Thread-safe. */
     void execute(Runnable task);
 
-    /**
-     * Sends the reply, or an acknowledgement if it is null. Call it only on a thread that may run user code and block.
-     */
+    /** Sends the reply; null is an acknowledgement. Call it only on a thread that may run user code and block. */
     void answered(PendingAsk ask, @Nullable Object reply);
 
     /** Sends the failure of an ask. Same threading rule as {@link #answered}. */

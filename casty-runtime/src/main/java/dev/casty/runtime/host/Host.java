@@ -18,9 +18,7 @@ public interface Host {
     /** Returns the encoding of local and remote refs in the state of the durable actor at this path. Thread-safe. */
     Addresses addressesInState(String path);
 
-    /**
-     * Returns the target for the refs of an actor whose path the host assigned, which all its refs share. Thread-safe.
-     */
+    /** Returns the target that all refs share for an actor whose path the host assigned. Thread-safe. */
     Target targetOf(HostedActor actor);
 
     /** Called on any thread when a top-level actor has stopped. */
@@ -42,36 +40,21 @@ public interface Host {
         return CompletableFuture.completedFuture(new Stored(0, List.of()));
     }
 
-    /**
-     * Whether the actor at this path, even a stateless one, may act only while its journal confirms this node's
-     * ownership.
-     */
+    /** Whether this actor, even if stateless, may act only while its journal confirms this node's ownership. */
     boolean isOwned(String path);
 
-    /**
-     * Converts an exception to the form in which a remote caller would get it, so that local callers get the same.
-     * Thread-safe.
-     */
+    /** Converts an exception to the form that a remote caller would get, for a local caller. Thread-safe. */
     AskException asSeenAnywhere(Participant asked, AskException why);
 
-    /**
-     * Called on any thread when a key in this node's journal is due that belongs to the host and not to a local actor.
-     */
+    /** Called on any thread for a due key in this node's journal that is the host's and not a local actor's. */
     void wake(String key);
 
-    /**
-     * Called on an actor's thread when another node has taken over its state. The actor is idle until it is retired.
-     */
+    /** Called on an actor's thread when another node has taken over its state. The actor idles until retired. */
     void lost(HostedActor actor);
 
-    /**
-     * Called on the thread of a reactivated actor that has no instance, when it has finished its bookkeeping and can be
-     * retired.
-     */
+    /** Called on the thread of a reactivated actor without an instance, when it is done and can be retired. */
     void release(HostedActor actor);
 
-    /**
-     * Called on an actor's thread when it is about to replace its state with a tombstone, before its reply is released.
-     */
+    /** Called on an actor's thread before it replaces its state with a tombstone and releases its reply. */
     void leavesTombstone(HostedActor actor);
 }

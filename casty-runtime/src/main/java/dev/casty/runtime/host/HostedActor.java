@@ -81,9 +81,7 @@ public interface HostedActor extends Target, Participant, Watchable {
      */
     void turnAway();
 
-    /**
-     * Stops the actor, and forwards its unhandled and future messages. Its changes are made durable first, if possible.
-     */
+    /** Stops the actor, and forwards its unhandled and future messages. Commits its changes first, if possible. */
     void retire(ForwardingAddress successor);
 
     /**

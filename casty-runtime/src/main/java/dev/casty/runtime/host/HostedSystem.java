@@ -108,9 +108,7 @@ public interface HostedSystem extends ActorSystem {
     /** Returns the monotonic time, which is meaningful only as a difference. */
     long nanoTime();
 
-    /**
-     * Returns the wall-clock time in epoch milliseconds. It may jump, so use it for timestamps and never for waiting.
-     */
+    /** Returns the wall-clock time in epoch milliseconds. It may jump, so never use it for waiting. */
     long wallMillis();
 
     /** Blocks the current thread until {@link #unpark}, an interrupt or the timeout. May also return spuriously. */

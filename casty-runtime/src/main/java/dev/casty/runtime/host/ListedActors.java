@@ -62,9 +62,7 @@ final class ListedActors {
         }
     }
 
-    /**
-     * Returns all types that can be enumerated. A jar without directory entries, or a native image, may contain more.
-     */
+    /** Returns all types that can be enumerated. A jar without directory entries or a native image may have more. */
     List<ActorType<?, ?>> all() {
         return in(FOLDER);
     }
@@ -202,11 +200,14 @@ final class ListedActors {
                             .orElse("its generated class " + each + " is not: compile it again");
         }
         if (!CLASS_NAME.matcher(stableName).matches() || !isHere(stableName)) {
-            return "there is no actor class " + stableName + " on this node: deploy the application that contains it here too, or keep its former name" + " with @StableName";
+            return "there is no actor class " + stableName
+                    + " on this node: deploy the application that contains it here too, or keep its former name"
+                    + " with @StableName";
         }
         return "the class " + stableName + " is on the class path, but not listed as an actor: "
                 + (isHere(stableName.replace('$', '_') + "Dispatch")
-                        ? "keep the files in " + FOLDER + " when packaging its jar, and don't put" + " @SuppressWarnings(\"CASTY-0209\") on the version that must be found"
+                        ? "keep the files in " + FOLDER + " when packaging its jar, and don't put"
+                                + " @SuppressWarnings(\"CASTY-0209\") on the version that must be found"
                         : "compile it as an @Actor, with casty-processor among the annotation processors");
     }
 

@@ -5,7 +5,6 @@ import dev.casty.Requirement;
 import dev.casty.spi.ActorType;
 import java.util.List;
 import java.util.Optional;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -22,15 +21,17 @@ public final class MissingProvisions {
         if (missing.isEmpty()) {
             return;
         }
-        var text = "In the system '" + system + "' " + (missing.size() == 1 ? "an actor class lacks" : "actor classes lack") + " @Provided dependencies:\n  " + String.join("\n  ", missing);
+        var text = "In the system '" + system + "' "
+                + (missing.size() == 1 ? "an actor class lacks" : "actor classes lack") + " @Provided dependencies:\n  "
+                + String.join("\n  ", missing);
         if (given.isRequired()) {
             throw new IllegalStateException(text);
         }
         if (given.isEmpty()) {
             // Nothing is provided at all, which is typical of a test of other actors.
-            Log.LOG.info(text);
+            LoggerFactory.getLogger(MissingProvisions.class).info(text);
         } else {
-            Log.LOG.warn(text);
+            LoggerFactory.getLogger(MissingProvisions.class).warn(text);
         }
     }
 
@@ -50,10 +51,5 @@ public final class MissingProvisions {
             return given.flaw(requirement);
         }
         return flaws.stream().allMatch(Optional::isPresent) ? flaws.getFirst() : Optional.empty();
-    }
-
-    /** A holder, so that the logger is initialized only if there is something to log. */
-    private static final class Log {
-        private static final Logger LOG = LoggerFactory.getLogger(MissingProvisions.class);
     }
 }

@@ -21,8 +21,13 @@ public record Seams(
         Clock clock, Scheduler scheduler, Dispatcher dispatcher, Executor callbacks, RandomGenerator random) {
     /** Returns the production platform, with one worker per processor. */
     public static Seams ofThisMachine(String system) {
-        var workers = new WorkerPool(system, Runtime.getRuntime().availableProcessors());
-        return new Seams(System::nanoTime, new ThreadScheduler(system), workers, workers::call, new SharedRandom());
+        return ofThisMachine(system, SystemConfig.defaultWorkers());
+    }
+
+    /** Returns the production platform, with this many workers. */
+    public static Seams ofThisMachine(String system, int workers) {
+        var pool = new WorkerPool(system, workers);
+        return new Seams(System::nanoTime, new ThreadScheduler(system), pool, pool::call, new SharedRandom());
     }
 
     /** Whether this is the production platform and not a simulation. */

@@ -50,7 +50,9 @@ public record SentArguments(byte[] bytes) {
                 .map(each -> each.type().substring(each.type().lastIndexOf('.') + 1) + " " + each.name())
                 .collect(Collectors.joining(", "));
         var passed = parameters.stream().map(each -> each.name() + ", ").collect(Collectors.joining());
-        return "nodes of another version create a " + type + " with (" + declared + "), but every constructor in this" + " version needs more arguments. Keep a matching constructor until those nodes are gone, as in " + type + "(" + declared + ") { this(" + passed + "...); }, or make the new parameter an Optional";
+        return "nodes of another version create a " + type + " with (" + declared + "), but every constructor in this"
+                + " version needs more arguments. Keep a matching constructor until those nodes are gone, as in " + type
+                + "(" + declared + ") { this(" + passed + "...); }, or make the new parameter an Optional";
     }
 
     private byte[] arranged(Constructor sent, Constructor here) {

@@ -5,6 +5,7 @@ import dev.casty.journal.Journal;
 import dev.casty.telemetry.SystemListener;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +24,24 @@ public record SystemConfig(
         @Nullable Journal journal,
         List<SystemListener> listeners,
         Provisions provisions,
-        boolean holdsBackgroundWork) {
+        boolean holdsBackgroundWork,
+        Duration shutdownTimeout) {
+    public static final Duration DEFAULT_SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
+
+    /** The monitor visits every worker once per millisecond. */
+    private static final int MAX_WORKERS = 1024;
+
+    /** Creates settings with the default shutdown timeout. */
+    public SystemConfig(
+            String name,
+            Duration askTimeout,
+            @Nullable Journal journal,
+            List<SystemListener> listeners,
+            Provisions provisions,
+            boolean holdsBackgroundWork) {
+        this(name, askTimeout, journal, listeners, provisions, holdsBackgroundWork, DEFAULT_SHUTDOWN_TIMEOUT);
+    }
+
     /** Creates settings that start background work immediately. */
     public SystemConfig(
             String name,
@@ -37,5 +55,26 @@ public record SystemConfig(
     /** Creates settings without listeners or dependencies. */
     public SystemConfig(String name, Duration askTimeout, @Nullable Journal journal) {
         this(name, askTimeout, journal, List.of(), Provisions.none());
+    }
+
+    /** Returns the default number of workers, which is one per available processor. */
+    public static int defaultWorkers() {
+        return Math.min(Runtime.getRuntime().availableProcessors(), MAX_WORKERS);
+    }
+
+    /** Returns the argument if it is a valid number of workers, and otherwise throws. */
+    public static int checkWorkers(int workers) {
+        if (workers < 1 || workers > MAX_WORKERS) {
+            throw new IllegalArgumentException("workers must be between 1 and " + MAX_WORKERS + ", but was " + workers);
+        }
+        return workers;
+    }
+
+    /** Returns the argument if it is a valid shutdown timeout, and otherwise throws. */
+    public static Duration checkShutdownTimeout(Duration shutdownTimeout) {
+        if (!Objects.requireNonNull(shutdownTimeout, "shutdownTimeout").isPositive()) {
+            throw new IllegalArgumentException("shutdownTimeout must be positive, but was " + shutdownTimeout);
+        }
+        return shutdownTimeout;
     }
 }

@@ -12,7 +12,6 @@ import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -83,7 +82,8 @@ public final class TypeIndex {
                 }
                 found.add(services.next());
             } catch (ServiceConfigurationError gone) {
-                Log.LOG.warn("Skipping a list of actors that can't be read: {}", gone.getMessage());
+                LoggerFactory.getLogger(TypeIndex.class)
+                        .warn("Skipping a list of actors that can't be read: {}", gone.getMessage());
             }
         }
     }
@@ -92,10 +92,12 @@ public final class TypeIndex {
         try {
             types.all().forEach(this::add);
         } catch (LinkageError gone) {
-            Log.LOG.warn(
-                    "Skipping the list of actors {}, because it names a class that no longer exists. Rebuild the" + " application from scratch",
-                    types.getClass().getName(),
-                    gone);
+            LoggerFactory.getLogger(TypeIndex.class)
+                    .warn(
+                            "Skipping the list of actors {}, because it names a class that no longer exists. Rebuild"
+                                    + " the application from scratch",
+                            types.getClass().getName(),
+                            gone);
         }
     }
 
@@ -105,7 +107,10 @@ public final class TypeIndex {
         if (other != null && other.actorClass() != type.actorClass()) {
             ambiguous.putIfAbsent(
                     name,
-                    "the actor classes " + other.actorClass().getName() + " and " + type.actorClass().getName() + " are both called \"" + name + "\" in serialized form: give one of them another name with @StableName, or remove the" + " unused class from the application");
+                    "the actor classes " + other.actorClass().getName() + " and "
+                            + type.actorClass().getName() + " are both called \"" + name
+                            + "\" in serialized form: give one of them another name with @StableName, or remove the"
+                            + " unused class from the application");
         }
     }
 
@@ -150,10 +155,5 @@ public final class TypeIndex {
     /** Returns the types found so far, by stable name. */
     public Map<String, ActorType<?, ?>> all() {
         return Map.copyOf(byName);
-    }
-
-    /** A holder, so that the logger is initialized only if there is something to log. */
-    private static final class Log {
-        private static final Logger LOG = LoggerFactory.getLogger(TypeIndex.class);
     }
 }

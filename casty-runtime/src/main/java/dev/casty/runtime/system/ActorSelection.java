@@ -15,10 +15,7 @@ import java.util.Set;
  * Collects one page of the actors that match an inspection query. It retains only the rows up to the end of that page.
  */
 final class ActorSelection implements ActorTree.Visitor {
-    /**
-     * Unnamed actors come last, in an arbitrary but stable order, because generating their names would use memory
-     * permanently.
-     */
+    /** Unnamed actors come last, in a stable order, because generating their names would use memory permanently. */
     private static final Comparator<Row> BY_PATH = Comparator.comparing(
                     (Row row) -> !row.actor().isNamed())
             .thenComparing(Row::parent)

@@ -18,6 +18,7 @@ import dev.casty.runtime.host.Host;
 import dev.casty.runtime.host.Participant;
 import dev.casty.runtime.host.Seams;
 import dev.casty.runtime.host.SystemConfig;
+import dev.casty.runtime.host.TypeIndex;
 import dev.casty.runtime.host.WakeControl;
 import dev.casty.runtime.host.Waker;
 import dev.casty.runtime.telemetry.Listeners;
@@ -80,7 +81,7 @@ final class CellEnvironment implements Environment {
         this.host = host;
         dispatcher = seams.dispatcher();
         events = new EventBus(config.name(), seams.clock(), seams.callbacks(), listeners);
-        shutdown = new Shutdown(config.name(), seams, actors, listeners, journal, host == null);
+        shutdown = new Shutdown(config, seams, actors, listeners, journal, host == null);
         addresses = new LocalAddresses(this);
         spawner = new Spawner(this, actors, shutdown);
         var control = new WakeControl(
@@ -294,7 +295,8 @@ final class CellEnvironment implements Environment {
     @Override
     public void lost(Cell cell) {
         if (host == null) {
-            throw new IllegalStateException("only an actor on a cluster node can lose its state to another owner: " + cell.path());
+            throw new IllegalStateException(
+                    "only an actor on a cluster node can lose its state to another owner: " + cell.path());
         }
         host.lost(cell);
     }
@@ -316,8 +318,7 @@ final class CellEnvironment implements Environment {
         return host == null ? why : host.asSeenAnywhere(asked, why);
     }
 
-    /** Returns the actor type with a stable name, or throws a {@code CodecException}. */
-    ActorType<?, ?> type(String stableName) {
-        return addresses.type(stableName);
+    TypeIndex types() {
+        return addresses.types();
     }
 }

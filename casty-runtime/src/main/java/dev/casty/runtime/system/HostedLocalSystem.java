@@ -9,7 +9,6 @@ import dev.casty.runtime.ask.ArrivedAsk;
 import dev.casty.runtime.ask.DeliveredMessage;
 import dev.casty.runtime.cell.Asking;
 import dev.casty.runtime.cell.Cell;
-import dev.casty.runtime.cell.Environment;
 import dev.casty.runtime.cell.PathTarget;
 import dev.casty.runtime.cell.Reactivation;
 import dev.casty.runtime.cell.SpawnRules;
@@ -36,11 +35,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The implementation of {@link HostedSystem}: a local system with the extra operations that a cluster node needs. */
 public final class HostedLocalSystem extends LocalSystem implements HostedSystem {
-    private final Environment environment;
+    private final CellEnvironment environment;
 
     private HostedLocalSystem(SystemConfig config, Seams seams, Host host) {
         super(config, seams, open(config), host);
-        environment = environment();
+        environment = cellEnvironment();
     }
 
     /** Starts the system. The host starts its reminders separately. */
@@ -52,12 +51,12 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
 
     @Override
     public Cell spawn(String path, ActorSpec<?> spec) {
-        return spawner().spawn(path, spec);
+        return environment.spawner().spawn(path, spec);
     }
 
     @Override
     public Cell reactivate(String path, ActorSpec<?> spec) {
-        return spawner().reactivate(path, Reactivation.of(spec, Reactivation.WithoutState.START));
+        return environment.spawner().reactivate(path, Reactivation.of(spec, Reactivation.WithoutState.START));
     }
 
     @Override
@@ -87,7 +86,7 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
 
     @Override
     public Waker waker(OpenJournal woken, Consumer<String> wake) {
-        return cellEnvironment().newWaker(woken, wake);
+        return environment.newWaker(woken, wake);
     }
 
     // ---- sending for the host's targets

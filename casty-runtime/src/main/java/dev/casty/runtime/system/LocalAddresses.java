@@ -108,22 +108,16 @@ final class LocalAddresses implements Addresses {
         if (in.unpackArrayHeader() != 2) {
             throw new CodecException("expected an actor's type and its path");
         }
-        var type = type(in.unpackString());
+        var type = types().require(in.unpackString());
         return type.ref(unpackActor(in, type));
     }
 
-    /**
-     * Returns the actor type with a stable name.
-     *
-     * @throws CodecException if the program has no such class, or several
-     */
-    synchronized ActorType<?, ?> type(String stableName) {
-        var known = types;
-        if (known == null) {
-            known = TypeIndex.load();
-            types = known;
+    /** Returns the application's actor types, which are loaded on first use. */
+    synchronized TypeIndex types() {
+        if (types == null) {
+            types = TypeIndex.load();
         }
-        return known.require(stableName);
+        return types;
     }
 
     @Override

@@ -61,11 +61,11 @@ public sealed class LocalSystem implements ActorSystem permits HostedLocalSystem
     }
 
     /** Starts a system on real threads and real time, with this many workers. */
-    public static ActorSystem start(SystemConfig config) {
+    public static ActorSystem start(SystemConfig config, int workers) {
         // Do everything that can fail before starting any threads, so that a failure leaks nothing.
         MissingProvisions.check(config.name(), config.provisions());
         var journal = open(config);
-        return new LocalSystem(config, Seams.ofThisMachine(config.name()), journal, null).awake();
+        return new LocalSystem(config, Seams.ofThisMachine(config.name(), workers), journal, null).awake();
     }
 
     /** Starts a system on the given platform. */
@@ -102,10 +102,6 @@ public sealed class LocalSystem implements ActorSystem permits HostedLocalSystem
         return environment;
     }
 
-    final Spawner spawner() {
-        return environment.spawner();
-    }
-
     @Override
     public final String name() {
         return config.name();
@@ -114,12 +110,12 @@ public sealed class LocalSystem implements ActorSystem permits HostedLocalSystem
     @Override
     public final <R extends ActorRef> R actor(String name, ActorSpec<R> spec) {
         SpawnRules.checkName(name);
-        return spawner().spawn(name, toLocal(spec, true)).refFor(spec);
+        return environment.spawner().spawn(name, toLocal(spec, true)).refFor(spec);
     }
 
     @Override
     public final <R extends ActorRef> R actor(ActorSpec<R> spec) {
-        return spawner().spawn(toLocal(spec, false)).refFor(spec);
+        return environment.spawner().spawn(toLocal(spec, false)).refFor(spec);
     }
 
     private ActorSpec<?> toLocal(ActorSpec<?> spec, boolean isNamed) {

@@ -6,7 +6,6 @@ import dev.casty.runtime.cell.Cell;
 import dev.casty.runtime.cell.Reactivation;
 import dev.casty.runtime.cell.TopLevelActors;
 import dev.casty.runtime.durable.StateParts;
-import dev.casty.runtime.host.TypeIndex;
 import dev.casty.runtime.host.WakeControl;
 import dev.casty.runtime.host.WrittenSpec;
 import dev.casty.runtime.insight.StoredState;
@@ -29,7 +28,6 @@ final class Reactivator {
     private final CellEnvironment environment;
     private final TopLevelActors actors;
     private final WakeControl control;
-    private @Nullable TypeIndex types;
 
     Reactivator(CellEnvironment environment, TopLevelActors actors, WakeControl control) {
         this.environment = environment;
@@ -164,7 +162,7 @@ final class Reactivator {
         return spawn(
                 path,
                 () -> Reactivation.of(
-                        WrittenSpec.read(recipe, types(), environment.surroundings(path)),
+                        WrittenSpec.read(recipe, environment.types(), environment.surroundings(path)),
                         forDescendant
                                 ? Reactivation.WithoutState.START_UNLESS_DELETED
                                 : Reactivation.WithoutState.STAY_DORMANT));
@@ -202,13 +200,6 @@ final class Reactivator {
     private ActorType<?, ?> typeOf(Stored stored) {
         var state = new StoredState();
         stored.entries().forEach(each -> state.add(each.payload()));
-        return types().require(state.type());
-    }
-
-    private synchronized TypeIndex types() {
-        if (types == null) {
-            types = TypeIndex.load();
-        }
-        return types;
+        return environment.types().require(state.type());
     }
 }

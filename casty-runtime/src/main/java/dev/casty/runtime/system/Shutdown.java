@@ -7,6 +7,7 @@ import dev.casty.runtime.cell.Drain;
 import dev.casty.runtime.cell.TopLevelActors;
 import dev.casty.runtime.dispatch.Task;
 import dev.casty.runtime.host.Seams;
+import dev.casty.runtime.host.SystemConfig;
 import dev.casty.runtime.telemetry.Listeners;
 import java.time.Instant;
 import java.util.Optional;
@@ -23,19 +24,11 @@ import org.slf4j.LoggerFactory;
  * that exceed the timeout, and finally logs and abandons any actors that are still running.
  */
 final class Shutdown {
-    private static final long IN_ORDER_NANOS = TimeUnit.SECONDS.toNanos(10);
-    /**
-     * The part of the timeout that is reserved for stopping after the drain; a tenth of the timeout if that is less.
-     */
-    private static final long STOPPING_NANOS = TimeUnit.SECONDS.toNanos(1);
-
-    private static final long HANDLING_NANOS = IN_ORDER_NANOS - STOPPING_NANOS;
+    /** The last tenth of the timeout is reserved for stopping the actors after the drain, up to this limit. */
+    private static final long MAX_STOPPING_NANOS = TimeUnit.SECONDS.toNanos(1);
     /** Handling a message can produce more messages, possibly forever, so the number of drain rounds is limited. */
     private static final int MAX_ROUNDS = 100;
-    /**
-     * The consecutive empty rounds that end the drain. One round can miss a message sent to an actor it has already
-     * visited.
-     */
+    /** The consecutive empty rounds that end the drain. One round can miss a message to an already visited actor. */
     private static final int EMPTY_ROUNDS = 2;
 
     private static final long INTERRUPTED_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -43,6 +36,8 @@ final class Shutdown {
     private static final int MAX_NAMED = 20;
 
     private final String name;
+    private final long timeoutNanos;
+    private final long stoppingNanos;
     private final Seams seams;
     private final TopLevelActors actors;
     private final Listeners listeners;
@@ -61,13 +56,16 @@ final class Shutdown {
     private volatile @Nullable Thread waiting;
 
     Shutdown(
-            String name,
+            SystemConfig config,
             Seams seams,
             TopLevelActors actors,
             Listeners listeners,
             @Nullable OpenJournal journal,
             boolean handlesMail) {
-        this.name = name;
+        name = config.name();
+        // Half of the range, so that deadlines still compare correctly.
+        timeoutNanos = Math.min(TimeUnit.NANOSECONDS.convert(config.shutdownTimeout()), Long.MAX_VALUE / 2);
+        stoppingNanos = Math.min(timeoutNanos / 10, MAX_STOPPING_NANOS);
         this.seams = seams;
         this.actors = actors;
         this.listeners = listeners;
@@ -126,10 +124,10 @@ final class Shutdown {
         }
         return Optional.of(
                 closed.get()
-                        ? new Health.Reason(
-                                "the system '" + name + "' is closed", begun, true)
+                        ? new Health.Reason("the system '" + name + "' is closed", begun, true)
                         : new Health.Reason(
-                                "the system '" + name + "' is being closed: its actors handle their queued messages and stop",
+                                "the system '" + name
+                                        + "' is being closed: its actors handle their queued messages and stop",
                                 begun,
                                 false));
     }
@@ -143,7 +141,7 @@ final class Shutdown {
 
     private void finish() {
         if (!stopping.get()) {
-            stopActors(handlesMail ? HANDLING_NANOS : 0);
+            stopActors(handlesMail ? timeoutNanos - stoppingNanos : 0);
         }
         closeJournal();
         listeners.close();
@@ -155,7 +153,7 @@ final class Shutdown {
     /** Gives the actors up to {@code handlingNanos} to drain their mailboxes, then stops them. */
     void stopActors(long handlingNanos) {
         long began = seams.clock().nanoTime();
-        long inOrder = Math.max(IN_ORDER_NANOS, handlingNanos + STOPPING_NANOS);
+        long limitNanos = Math.max(timeoutNanos, handlingNanos + stoppingNanos);
         waiting = Thread.currentThread();
         if (handlingNanos > 0) {
             handleMail(began + handlingNanos);
@@ -163,16 +161,17 @@ final class Shutdown {
         stopping.set(true);
         actors.forgetSleepers();
         actors.all().forEach(Cell::requestStop);
-        boolean interrupted = !awaitNoActors(began + inOrder - seams.clock().nanoTime());
+        boolean interrupted = !awaitNoActors(began + limitNanos - seams.clock().nanoTime());
         if (interrupted) {
-            Log.LOG.warn(
-                    "{}: interrupting the actors that have not stopped within {} s: {}. Raise shutdownTimeout if they" + " need more time",
-                    name,
-                    TimeUnit.NANOSECONDS.toSeconds(inOrder),
-                    living());
+            log().warn(
+                            "{}: interrupting the actors that have not stopped within {} ms: {}. Raise shutdownTimeout"
+                                    + " if they need more time",
+                            name,
+                            TimeUnit.NANOSECONDS.toMillis(limitNanos),
+                            living());
             seams.dispatcher().interruptRunning();
             if (!awaitNoActors(INTERRUPTED_NANOS)) {
-                Log.LOG.error("{}: closed, but these actors are still running despite the interrupt: {}", name, living());
+                log().error("{}: closed, but these actors are still running despite the interrupt: {}", name, living());
             }
         }
         waiting = null;
@@ -206,7 +205,10 @@ final class Shutdown {
             try {
                 journal.close();
             } catch (RuntimeException e) {
-                Log.LOG.error("{}: the journal could not be closed cleanly; all acknowledged changes are durable", name, e);
+                log().error(
+                                "{}: the journal could not be closed cleanly; all acknowledged changes are durable",
+                                name,
+                                e);
             }
         }
     }
@@ -241,8 +243,8 @@ final class Shutdown {
         return Stream.concat(running, topLevel).distinct().limit(MAX_NAMED).collect(Collectors.joining(", "));
     }
 
-    /** A holder, because initializing a logger takes longer than starting a system. */
-    private static final class Log {
-        private static final Logger LOG = LoggerFactory.getLogger(Shutdown.class);
+    /** Not a constant, because initializing a logger takes longer than starting a system. */
+    private static Logger log() {
+        return LoggerFactory.getLogger(Shutdown.class);
     }
 }

@@ -20,9 +20,7 @@ final class Spawner {
         this.shutdown = shutdown;
     }
 
-    /**
-     * Returns the actor with this name, spawning it if necessary. The name must be a full path, or already validated.
-     */
+    /** Returns the actor with this name, spawning it if necessary. The name must be validated, or a full path. */
     Cell spawn(String name, ActorSpec<?> spec) {
         return spawn(name, spec, null);
     }

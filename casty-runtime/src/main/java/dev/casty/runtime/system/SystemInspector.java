@@ -166,7 +166,7 @@ final class SystemInspector implements Inspector {
 
     private @Nullable Set<String> sensitiveNames(String storedType) {
         try {
-            return environment.type(storedType).sensitive();
+            return environment.types().require(storedType).sensitive();
         } catch (CodecException unknownClass) {
             return null;
         }

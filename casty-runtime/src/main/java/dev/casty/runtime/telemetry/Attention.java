@@ -33,9 +33,7 @@ public final class Attention {
         return number != ALL;
     }
 
-    /**
-     * Call this after the listeners have changed, so that a sender that sees the old listeners also has an old epoch.
-     */
+    /** Call this after changing the listeners, so that a sender that sees the old ones also has an old epoch. */
     static synchronized void change(int moreWatches, int moreUnsampled) {
         watches += moreWatches;
         unsampled += moreUnsampled;

@@ -3,63 +3,77 @@ package dev.casty.runtime.telemetry;
 import java.util.ArrayDeque;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A bounded queue that calls listeners in order on another thread, so that they can't delay a source such as the
- * journal. It drops notifications when it is full.
+ * A bounded queue that runs notifications in order on an executor, so that a slow listener or subscriber can't delay
+ * their source. It drops notifications when it is full. Thread-safe.
  */
-final class Backlog {
+public final class Backlog {
     private static final int CAPACITY = 10_000;
 
     private final Executor executor;
+    private final LongConsumer onDropped;
+    private final ReentrantLock lock = new ReentrantLock();
     private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
     private boolean running;
     private long leftOut;
 
-    Backlog(Executor executor) {
+    /** Creates a queue that reports the number of dropped notifications to {@code onDropped}, on the executor. */
+    public Backlog(Executor executor, LongConsumer onDropped) {
         this.executor = executor;
+        this.onDropped = onDropped;
     }
 
-    void add(Runnable call) {
-        synchronized (this) {
+    /** Adds a notification, which must not throw. */
+    public void add(Runnable notification) {
+        try {
+            if (enqueue(notification)) {
+                executor.execute(this::drain);
+            }
+        } catch (RejectedExecutionException closed) {
+            LoggerFactory.getLogger(Backlog.class).debug("A notification was dropped, because the system is closed");
+        }
+    }
+
+    /** Returns whether the caller must start a drain. */
+    private boolean enqueue(Runnable notification) {
+        lock.lock();
+        try {
             if (waiting.size() >= CAPACITY) {
                 leftOut++;
-                return;
+                return false;
             }
-            waiting.add(call);
-            if (running) {
-                return;
-            }
+            waiting.add(notification);
+            boolean start = !running;
             running = true;
+            return start;
+        } finally {
+            lock.unlock();
         }
+    }
+
+    private void drain() {
+        for (var notification = next(); notification != null; notification = next()) {
+            notification.run();
+        }
+    }
+
+    private @Nullable Runnable next() {
+        lock.lock();
         try {
-            executor.execute(this::run);
-        } catch (RejectedExecutionException closed) {
-            Log.LOG.debug("Listeners are no longer notified, because the system is closed");
+            if (leftOut > 0) {
+                onDropped.accept(leftOut);
+                leftOut = 0;
+            }
+            var next = waiting.poll();
+            running = next != null;
+            return next;
+        } finally {
+            lock.unlock();
         }
-    }
-
-    private void run() {
-        for (var call = next(); call != null; call = next()) {
-            call.run();
-        }
-    }
-
-    private synchronized @Nullable Runnable next() {
-        if (leftOut > 0) {
-            Log.LOG.warn("The system's listeners are too slow, and have missed {} events", leftOut);
-            leftOut = 0;
-        }
-        var next = waiting.poll();
-        running = next != null;
-        return next;
-    }
-
-    /** A holder, because initializing a logger takes longer than starting a system. */
-    private static final class Log {
-        private static final Logger LOG = LoggerFactory.getLogger(Backlog.class);
     }
 }

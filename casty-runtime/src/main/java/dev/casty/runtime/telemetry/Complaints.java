@@ -20,7 +20,8 @@ final class Complaints {
         }
         try {
             Log.LOG.warn(
-                    "Listener {} threw an exception; actors are not affected. Further listener failures will not be" + " logged for 10 s",
+                    "Listener {} threw an exception; actors are not affected. Further listener failures will not be"
+                            + " logged for 10 s",
                     listener.getClass().getName(),
                     thrown);
         } catch (RuntimeException | Error e) {

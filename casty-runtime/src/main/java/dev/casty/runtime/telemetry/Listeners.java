@@ -19,6 +19,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * The registry of a system's listeners. It is itself a listener that forwards each event to all of them, and never
@@ -46,7 +47,10 @@ public final class Listeners implements SystemListener {
     public Listeners(Clock clock, @Nullable Scheduler scheduler, Executor callbacks, List<SystemListener> first) {
         this.clock = clock;
         this.scheduler = scheduler;
-        backlog = new Backlog(callbacks);
+        backlog = new Backlog(
+                callbacks,
+                dropped -> LoggerFactory.getLogger(Listeners.class)
+                        .warn("The system's listeners are too slow, and have missed {} events", dropped));
         change(first);
     }
 
@@ -55,9 +59,7 @@ public final class Listeners implements SystemListener {
         return messages;
     }
 
-    /**
-     * Returns the message counters for the current thread, given its runner, or null if there are no message listeners.
-     */
+    /** Returns the current thread's message counters, given its runner, or null without message listeners. */
     public @Nullable Tally tally(@Nullable Runner runner) {
         return messages == null ? null : tallies.of(runner);
     }

@@ -40,9 +40,7 @@ public final class MessageWatch {
         }
     }
 
-    /**
-     * Reports a send. Returns the wrapper to deliver in place of the message, or null if the message is not sampled.
-     */
+    /** Reports a send. Returns the wrapper to deliver in place of the message, or null if it is not sampled. */
     public @Nullable ObservedMessage sent(MessageInfo.Kind kind, ActorInfo receiver, Object message) {
         if (samples != null && !samples.take(receiver.actorClass())) {
             return null;

@@ -18,10 +18,7 @@ public class Tally {
 
     private int size;
 
-    /**
-     * The most recently used slot, which is usually also the next. An index, because storing a reference costs a GC
-     * barrier.
-     */
+    /** The last slot used, and usually also the next. An index, because storing a reference costs a GC barrier. */
     private int last;
 
     /** The counter for one pair of actor class and message class. */

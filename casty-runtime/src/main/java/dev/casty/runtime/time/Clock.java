@@ -12,9 +12,7 @@ public interface Clock extends InstantSource {
     /** Returns the nanoseconds since an arbitrary origin. Compare values by subtraction. */
     long nanoTime();
 
-    /**
-     * Returns the wall-clock time in epoch milliseconds. It may jump, so use it for timestamps and never for waiting.
-     */
+    /** Returns the wall-clock time in epoch milliseconds. It may jump, so never use it for waiting. */
     default long wallMillis() {
         return System.currentTimeMillis();
     }

@@ -12,9 +12,7 @@ public interface Expiring {
      */
     void keptAt(Place place, int index);
 
-    /**
-     * Called at most once, on the scheduler's thread, when the timeout has passed. Must be short and must not block.
-     */
+    /** Called at most once, on the scheduler's thread, after the timeout. Must be short and must not block. */
     void expire();
 
     /** The slots in which a scheduler tracks timeouts. */

@@ -6,7 +6,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -56,17 +55,12 @@ public final class ThreadScheduler implements Scheduler {
             task.run();
         } catch (Throwable e) {
             // The executor would otherwise hide the exception in a future that is never read.
-            Log.LOG.error("A timer's task failed; this is a bug in Casty", e);
+            LoggerFactory.getLogger(ThreadScheduler.class).error("A timer's task failed; this is a bug in Casty", e);
         }
     }
 
     @Override
     public void shutdown() {
         executor.shutdown();
-    }
-
-    /** A holder, because initializing a logger takes longer than starting a system. */
-    private static final class Log {
-        private static final Logger LOG = LoggerFactory.getLogger(ThreadScheduler.class);
     }
 }
