@@ -7,6 +7,7 @@ import dev.casty.ActorFailedException;
 import dev.casty.ActorStoppedException;
 import dev.casty.AskInterruptedException;
 import dev.casty.AskTimeoutException;
+import dev.casty.MailboxFullException;
 import dev.casty.SystemEvent;
 import dev.casty.depth.Depth;
 import dev.casty.runtime.event.EventBus;
@@ -63,7 +64,7 @@ class BlockingAskTest {
     }
 
     @Test
-    void theFirstOutcomeCountsAndALaterReplyIsADeadLetter() {
+    void theFirstOutcomeWinsAndALaterReplyIsADeadLetter() {
         ask.send("first");
         ask.send("second");
 
@@ -74,7 +75,7 @@ class BlockingAskTest {
     }
 
     @Test
-    void wakingForNoReasonEndsNoWait() {
+    void aSpuriousWakeUpDoesNotEndTheWait() {
         var wakeUps = new AtomicInteger();
         dispatcher.onPark(nanos -> {
             assertThat(nanos).isPositive().isLessThanOrEqualTo(SECOND.toNanos());
@@ -89,7 +90,7 @@ class BlockingAskTest {
     }
 
     @Test
-    void whenTheTimeIsOverTheAskerLeavesAndTheReplyIsADeadLetter() {
+    void aTimeoutEndsTheWaitAndALaterReplyIsADeadLetter() {
         dispatcher.onPark(nanos -> time.advance(Duration.ofNanos(nanos)));
 
         assertThatExceptionOfType(AskTimeoutException.class)
@@ -104,7 +105,7 @@ class BlockingAskTest {
     }
 
     @Test
-    void aReplyThatComesWithTheLastMomentCounts() {
+    void aReplyAtTheDeadlineWins() {
         dispatcher.onPark(nanos -> {
             time.advance(SECOND);
             ask.complete("reply");
@@ -114,7 +115,7 @@ class BlockingAskTest {
     }
 
     @Test
-    void anAskMayWaitForEver() {
+    void theLongestTimeoutDoesNotOverflow() {
         var patient =
                 new BlockingAsk("question", new FakeActor("/a"), new FakeSystem(events, dispatcher, time), LONGEST);
         dispatcher.onPark(nanos -> {
@@ -126,7 +127,7 @@ class BlockingAskTest {
     }
 
     @Test
-    void aVirtualThreadWaitsWithoutALimitUntilItIsWokenAtTheDeadline() throws InterruptedException {
+    void aVirtualThreadParksUntimedAndIsUnparkedAtTheDeadline() throws InterruptedException {
         dispatcher.onPark(nanos -> {
             assertThat(nanos).isEqualTo(Long.MAX_VALUE);
             assertThat(dispatcher.unparked()).isEmpty();
@@ -142,7 +143,7 @@ class BlockingAskTest {
     }
 
     @Test
-    void nobodyWakesAVirtualThreadThatHasItsReply() throws InterruptedException {
+    void aReplyCancelsAVirtualThreadsTimeout() throws InterruptedException {
         var asked = new AtomicReference<BlockingAsk>();
         dispatcher.onPark(nanos -> {
             assertThat(time.pending()).isOne();
@@ -157,7 +158,7 @@ class BlockingAskTest {
         assertThat(time.pending()).isZero();
     }
 
-    /** What the wait of a virtual thread comes to: the reply, or what was thrown. */
+    /** Runs an ask on a virtual thread, and returns the reply or the exception. */
     private Object onVirtualThread(Function<BlockingAsk, Object> wait) throws InterruptedException {
         var outcome = new AtomicReference<Object>();
         Thread.ofVirtual()
@@ -185,7 +186,7 @@ class BlockingAskTest {
     }
 
     @Test
-    void aReplyThatComesWithAnInterruptCountsAndKeepsTheFlag() {
+    void aReplyThatRacesWithAnInterruptWinsAndKeepsTheFlag() {
         dispatcher.onPark(nanos -> {
             Thread.currentThread().interrupt();
             ask.complete("reply");
@@ -206,6 +207,31 @@ class BlockingAskTest {
     }
 
     @Test
+    void theFailureOfAStashedAskKeepsItsTypeButMayHaveBeenProcessed() {
+        var cause = new IllegalStateException("last failure");
+        ask.markStashed();
+        ask.fail(() -> new ActorStoppedException("stopped", cause, false));
+
+        assertThatExceptionOfType(ActorStoppedException.class)
+                .isThrownBy(() -> ask.await())
+                .withMessage("stopped")
+                .withCause(cause)
+                .matches(ActorStoppedException::mayHaveBeenProcessed);
+    }
+
+    @Test
+    void aRejectionOfAStashedAskIsWrapped() {
+        var full = new MailboxFullException("full");
+        ask.markStashed();
+        ask.fail(() -> full);
+
+        assertThatExceptionOfType(ActorFailedException.class)
+                .isThrownBy(() -> ask.await())
+                .withCause(full)
+                .matches(ActorFailedException::mayHaveBeenProcessed);
+    }
+
+    @Test
     void aReplierMayFailTheAskWithACause() {
         var cause = new IllegalStateException("no");
         ask.fail(cause);
@@ -217,7 +243,7 @@ class BlockingAskTest {
     }
 
     @Test
-    void ofAReplyAndATimeOutOneWinsWhateverTheOrder() {
+    void exactlyOneOfAReplyAndATimeoutWins() {
         Lincheck.runConcurrentTest(Depth.scaled(100), BlockingAskTest::raceReplyAndTimeOut);
     }
 

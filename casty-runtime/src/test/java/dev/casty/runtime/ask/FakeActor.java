@@ -3,7 +3,7 @@ package dev.casty.runtime.ask;
 import dev.casty.runtime.host.Participant;
 import org.jspecify.annotations.Nullable;
 
-/** Somebody who is asked, and may wait. */
+/** A receiver of asks that can itself be blocked on an ask. */
 final class FakeActor implements Participant {
     private final String path;
     private @Nullable BlockingAsk waitsIn;

@@ -8,15 +8,15 @@ import dev.casty.runtime.time.Clock;
 import dev.casty.runtime.time.Scheduler;
 import java.util.concurrent.Executor;
 
-/** The asker's side, with what a test has put there. */
+/** The caller's system, assembled from test doubles. */
 record FakeSystem(Dispatcher dispatcher, ManualTime time, EventBus eventBus, Executor callbacks)
         implements AskerSystem {
-    /** For asks whose future somebody has. */
+    /** For asks that return a future. */
     FakeSystem(EventBus eventBus, Executor callbacks) {
         this(new ManualDispatcher(), new ManualTime(), eventBus, callbacks);
     }
 
-    /** For asks whose thread waits. */
+    /** For blocking asks. */
     FakeSystem(EventBus eventBus, Dispatcher dispatcher, ManualTime time) {
         this(dispatcher, time, eventBus, Runnable::run);
     }

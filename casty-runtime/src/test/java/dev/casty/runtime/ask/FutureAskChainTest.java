@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Where callbacks run that are chained to the future of an ask. */
+/** Checks on which thread the callbacks of an ask's future run. */
 class FutureAskChainTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
 
@@ -90,7 +90,7 @@ class FutureAskChainTest {
     // ---- nothing is chained
 
     @Test
-    void withNothingChainedTheFutureIsCompletedAtOnceByWhoeverBringsTheReply() {
+    void withoutCallbacksAReplyCompletesTheFutureInline() {
         ask.complete("reply");
 
         assertThat(ask.future()).isCompletedWithValue("reply");
@@ -98,7 +98,7 @@ class FutureAskChainTest {
     }
 
     @Test
-    void withNothingChainedAFailureIsThereAtOnceToo() {
+    void withoutCallbacksAFailureCompletesTheFutureInline() {
         ask.fail(() -> new ActorStoppedException("stopped", null));
 
         assertThatExceptionOfType(CompletionException.class)
@@ -108,7 +108,7 @@ class FutureAskChainTest {
     }
 
     @Test
-    void lookingAtTheFutureChainsNothing() {
+    void pollingTheFutureDoesNotCountAsACallback() {
         assertThat(ask.future().isDone()).isFalse();
         assertThat(ask.future().getNow("absent")).isEqualTo("absent");
         assertThat(ask.future().isCancelled()).isFalse();
@@ -124,7 +124,7 @@ class FutureAskChainTest {
 
     @ParameterizedTest
     @EnumSource
-    void whatIsChainedBeforeTheReplyRunsOnTheExecutor(Chain chain) {
+    void aCallbackChainedBeforeTheReplyRunsOnTheExecutor(Chain chain) {
         chain(chain);
 
         ask.complete("reply");
@@ -139,7 +139,7 @@ class FutureAskChainTest {
 
     @ParameterizedTest
     @EnumSource(names = {"HANDLE", "WHEN_COMPLETE"})
-    void whatIsChainedBeforeAFailureRunsOnTheExecutor(Chain chain) {
+    void aCallbackChainedBeforeAFailureRunsOnTheExecutor(Chain chain) {
         chain(chain);
 
         ask.fail(() -> new ActorStoppedException("stopped", null));
@@ -151,7 +151,7 @@ class FutureAskChainTest {
 
     @ParameterizedTest
     @EnumSource(names = {"HANDLE", "WHEN_COMPLETE"})
-    void whatIsChainedBeforeTheTimeOutRunsOnTheExecutor(Chain chain) {
+    void aCallbackChainedBeforeTheTimeoutRunsOnTheExecutor(Chain chain) {
         chain(chain);
 
         time.advance(SECOND);
@@ -162,7 +162,7 @@ class FutureAskChainTest {
     }
 
     @Test
-    void aUsersOwnTimeOutOfTheFutureChainsSomething() {
+    void orTimeoutCountsAsACallback() {
         var same = ask.future().orTimeout(1, TimeUnit.HOURS);
 
         assertThat(same).isSameAs(ask.future());
@@ -172,12 +172,12 @@ class FutureAskChainTest {
         assertThat(same).isCompletedWithValue("reply");
     }
 
-    /** What is decided before a stage is chained can't be missed by whoever brings the reply meanwhile. */
+    /** The ask is marked before the stage is chained, so a concurrent reply can't miss the callback. */
     @ParameterizedTest
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
             names = {"ALL_OF", "ANY_OF"})
-    void afterAnyChainingWhoeverWantsToGoOnWithoutACallbackIsRefused(Chain chain) {
+    void anInlineListenerIsRejectedAfterAnyChaining(Chain chain) {
         chain(chain);
 
         assertThat(((FutureAsk.Reply) ask.future()).continueWith((reply, failure) -> {}))
@@ -185,7 +185,7 @@ class FutureAskChainTest {
     }
 
     @Test
-    void handingTheFutureOutAsAnotherStageIsEnoughForTheExecutor() {
+    void toCompletableFutureCountsAsACallback() {
         var unused = ask.future().toCompletableFuture();
 
         ask.complete("reply");
@@ -198,7 +198,7 @@ class FutureAskChainTest {
 
     @ParameterizedTest
     @EnumSource
-    void whatIsChainedAfterTheReplyRunsWhereItIsChainedAndTheReplyIsNoDeadLetter(Chain chain) {
+    void aCallbackChainedAfterTheReplyRunsOnTheCallingThread(Chain chain) {
         ask.complete("reply");
 
         chain(chain);
@@ -210,7 +210,7 @@ class FutureAskChainTest {
 
     @ParameterizedTest
     @EnumSource(names = {"HANDLE", "WHEN_COMPLETE"})
-    void whatIsChainedAfterAFailureRunsWhereItIsChained(Chain chain) {
+    void aCallbackChainedAfterAFailureRunsOnTheCallingThread(Chain chain) {
         ask.fail(() -> new ActorStoppedException("stopped", null));
 
         chain(chain);
@@ -219,7 +219,7 @@ class FutureAskChainTest {
     }
 
     @Test
-    void whatIsChainedBetweenTheReplyAndTheExecutorsTurnRunsWhereItIsChained() {
+    void aCallbackChainedBeforeTheExecutorRunsUsesTheCallingThread() {
         ask.future().thenRun(() -> called.add("before"));
         ask.complete("reply");
 
@@ -232,7 +232,7 @@ class FutureAskChainTest {
     }
 
     @Test
-    void aCancelledFutureIsOneLikeAnyOther() {
+    void aCancelledFutureBehavesLikeAnyOther() {
         ask.future().cancel(false);
         var seen = new AtomicReference<Throwable>();
 
@@ -245,10 +245,10 @@ class FutureAskChainTest {
     }
 
     @Test
-    void whatIsChainedBetweenTheTwoStepsOfACancellationSeesIt() {
+    void aCallbackChainedDuringCancellationSeesIt() {
         var other = new FutureAsk("question", new FakeActor("/a"), new FakeSystem(events, callbacks::add));
         var seen = new AtomicReference<Throwable>();
-        // The place is left when the ask is abandoned already and its future is not cancelled yet.
+        // The timeout is cancelled after the ask is abandoned, but before its future is cancelled.
         other.keptAt(index -> other.future().whenComplete((reply, failure) -> seen.set(failure)), 0);
 
         assertThat(other.future().cancel(false)).isTrue();
@@ -258,7 +258,7 @@ class FutureAskChainTest {
     }
 
     @Test
-    void aReplyIsADeadLetterOnceHoweverOftenTheUserLooks() {
+    void aLateReplyBecomesExactlyOneDeadLetter() {
         ask.future().complete("the user's");
         ask.complete("the actor's");
         callbacks.remove().run();
@@ -271,7 +271,7 @@ class FutureAskChainTest {
     }
 
     @Test
-    void overwritingTheReplyAfterwardsMakesItNoDeadLetter() {
+    void overwritingTheReplyDoesNotMakeItADeadLetter() {
         ask.complete("the actor's");
 
         ask.future().obtrudeValue("the user's");

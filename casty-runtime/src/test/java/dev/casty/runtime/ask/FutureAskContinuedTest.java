@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Somebody who goes on with the outcome of an ask without a callback: told once, whatever the outcome is. */
+/** An inline listener of an ask is notified exactly once, whatever the outcome. */
 class FutureAskContinuedTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
 
@@ -55,7 +55,7 @@ class FutureAskContinuedTest {
     }
 
     @Test
-    void aReplyIsToldAtOnceWithoutTheExecutor() {
+    void aReplyIsReportedWithoutTheExecutor() {
         ask.complete("reply");
 
         onlyToldOf("reply");
@@ -64,14 +64,14 @@ class FutureAskContinuedTest {
     }
 
     @Test
-    void aReplyOfNullIsOne() {
+    void nullIsAReply() {
         ask.complete(null);
 
         onlyToldOf("null");
     }
 
     @Test
-    void aFailureIsToldAtOnceWithoutTheExecutor() {
+    void aFailureIsReportedWithoutTheExecutor() {
         ask.fail(() -> new ActorStoppedException("stopped", null));
 
         onlyToldOfA(ActorStoppedException.class);
@@ -80,7 +80,7 @@ class FutureAskContinuedTest {
     }
 
     @Test
-    void theTimeOutIsTold() {
+    void aTimeoutIsReported() {
         time.advance(SECOND);
         runCallbacks();
 
@@ -91,7 +91,7 @@ class FutureAskContinuedTest {
     }
 
     @Test
-    void aSecondIsRefusedAndTheFirstIsStillTold() {
+    void aSecondListenerIsRejectedAndTheFirstIsStillNotified() {
         var second = new Told();
 
         assertThat(future.continueWith(second)).isFalse();
@@ -102,14 +102,14 @@ class FutureAskContinuedTest {
     }
 
     @Test
-    void afterTheOutcomeOneIsRefused() {
+    void aListenerIsRejectedAfterTheOutcome() {
         ask.complete("reply");
 
         assertThat(future.continueWith(new Told())).isFalse();
     }
 
     @Test
-    void betweenTheTimeOutAndTheExecutorsTurnOneIsRefused() {
+    void aListenerIsRejectedBetweenTheTimeoutAndItsCompletion() {
         time.advance(SECOND);
         assertThat(future.isDone()).isFalse();
 
@@ -117,17 +117,17 @@ class FutureAskContinuedTest {
     }
 
     @Test
-    void whereSomethingIsChainedOneIsRefused() {
+    void aListenerIsRejectedIfThereIsACallback() {
         var other = new FutureAsk("question", new FakeActor("/a"), new FakeSystem(events, callbacks::add));
         var unused = other.future().thenApply(reply -> reply);
 
         assertThat(((FutureAsk.Reply) other.future()).continueWith(new Told())).isFalse();
     }
 
-    // ---- the user has the future in hand, too
+    // ---- user code also holds the future
 
     @Test
-    void whenSomethingIsChainedAfterwardsBothAreToldOnTheExecutor() {
+    void aLaterCallbackMovesBothNotificationsToTheExecutor() {
         var seen = new ArrayList<Object>();
         future.thenAccept(seen::add);
 
@@ -141,7 +141,7 @@ class FutureAskContinuedTest {
     }
 
     @Test
-    void whenSomethingIsChainedAfterwardsAFailureIsToldOnce() {
+    void aFailureIsReportedOnceDespiteALaterCallback() {
         var unused = future.copy();
 
         ask.fail(() -> new ActorStoppedException("stopped", null));
@@ -151,7 +151,7 @@ class FutureAskContinuedTest {
     }
 
     @Test
-    void chainingAfterTheReplyTellsNobodyAgain() {
+    void chainingAfterTheReplyDoesNotNotifyAgain() {
         ask.complete("reply");
 
         future.thenRun(() -> {});
@@ -161,7 +161,7 @@ class FutureAskContinuedTest {
     }
 
     @Test
-    void completingTheFutureIsTold() {
+    void completingTheFutureNotifiesTheListener() {
         assertThat(future.complete("the user's")).isTrue();
 
         onlyToldOf("the user's");
@@ -170,7 +170,7 @@ class FutureAskContinuedTest {
     }
 
     @Test
-    void failingTheFutureIsTold() {
+    void failingTheFutureNotifiesTheListener() {
         assertThat(future.completeExceptionally(new IllegalStateException("the user's")))
                 .isTrue();
 
@@ -180,7 +180,7 @@ class FutureAskContinuedTest {
     }
 
     @Test
-    void completingTheFutureElsewhereIsTold() {
+    void completeAsyncNotifiesTheListener() {
         future.completeAsync(() -> "the user's", Runnable::run);
 
         onlyToldOf("the user's");
@@ -189,7 +189,7 @@ class FutureAskContinuedTest {
     }
 
     @Test
-    void cancellingTheFutureIsTold() {
+    void cancellingTheFutureNotifiesTheListener() {
         assertThat(future.cancel(true)).isTrue();
 
         onlyToldOfA(CancellationException.class);
@@ -198,7 +198,7 @@ class FutureAskContinuedTest {
     }
 
     @Test
-    void obtrudingAValueIsTold() {
+    void obtrudingAValueNotifiesTheListener() {
         future.obtrudeValue("the user's");
 
         onlyToldOf("the user's");
@@ -207,7 +207,7 @@ class FutureAskContinuedTest {
     }
 
     @Test
-    void obtrudingAnExceptionIsTold() {
+    void obtrudingAnExceptionNotifiesTheListener() {
         future.obtrudeException(new IllegalStateException("the user's"));
 
         onlyToldOfA(IllegalStateException.class);
@@ -216,7 +216,7 @@ class FutureAskContinuedTest {
     }
 
     @Test
-    void obtrudingAfterTheReplyTellsNobodyAgain() {
+    void obtrudingAfterTheReplyDoesNotNotifyAgain() {
         ask.complete("reply");
 
         future.obtrudeValue("the user's");

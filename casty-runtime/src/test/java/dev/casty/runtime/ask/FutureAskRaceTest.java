@@ -27,7 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A reply that comes in the very moment in which the user does something with the future. */
+/** Races between a reply and user operations on the future. */
 @Timeout(600)
 class FutureAskRaceTest {
     private static final int ROUNDS = 6_000;
@@ -50,7 +50,7 @@ class FutureAskRaceTest {
     // ---- chaining
 
     @Test
-    void aCallbackNeverRunsOnTheThreadThatBringsTheReply() throws Exception {
+    void aCallbackNeverRunsOnTheReplyingThread() throws Exception {
         var completer = race(
                 (future, round) -> {
                     switch (round % 4) {
@@ -70,7 +70,7 @@ class FutureAskRaceTest {
     }
 
     @Test
-    void whoGoesOnIsToldOnceThoughSomethingIsChainedInThatMoment() throws Exception {
+    void anInlineListenerIsNotifiedOnceDespiteConcurrentChaining() throws Exception {
         race((future, round) -> future.thenRun(() -> {}), true);
 
         await().atMost(Duration.ofMinutes(1)).until(() -> calls.get() >= ROUNDS);
@@ -80,7 +80,7 @@ class FutureAskRaceTest {
     }
 
     @Test
-    void ofAReplyAndTheUsersOwnValueOneIsSeenAndTheReplyIsNeverLostSilently() throws Exception {
+    void aReplyThatLosesToAManualCompletionBecomesADeadLetter() throws Exception {
         var usersOwn = new AtomicInteger();
         race(
                 (future, round) -> {
@@ -97,14 +97,14 @@ class FutureAskRaceTest {
     }
 
     @Test
-    void ofAReplyAndACancellationOneIsSeenAndTheReplyIsNeverLostSilently() throws Exception {
+    void aReplyThatLosesToACancellationBecomesADeadLetter() throws Exception {
         var cancelled = new AtomicInteger();
         race(
                 (future, round) -> {
                     if (future.cancel(false)) {
                         cancelled.incrementAndGet();
                     }
-                    // As useful as ever, whatever it holds.
+                    // Must work whichever side has won.
                     var unused = future.toCompletableFuture();
                 },
                 true);
@@ -116,7 +116,7 @@ class FutureAskRaceTest {
     }
 
     @Test
-    void aFutureIsUsefulInTheMomentInWhichAnotherThreadCancelsIt() throws Exception {
+    void aCallbackChainedDuringAConcurrentCancellationRuns() throws Exception {
         var futures = futures();
         var chainer = new FutureTask<@Nullable Void>(() ->
                 futures.go((ask, round) -> ask.future().whenComplete((reply, failure) -> calls.incrementAndGet())));
@@ -169,7 +169,7 @@ class FutureAskRaceTest {
     }
 
     @Test
-    void aThreadThatWaitsIsToldWithoutTheExecutor() throws Exception {
+    void aWaitingThreadIsWokenWithoutTheExecutor() throws Exception {
         var executed = new AtomicInteger();
         for (boolean joins : new boolean[] {true, false}) {
             var ask = new FutureAsk("question", new FakeActor("/a"), new FakeSystem(events, task -> {
@@ -187,7 +187,7 @@ class FutureAskRaceTest {
     }
 
     @Test
-    void aThreadThatWaitsReturnsThoughSomethingIsChainedMeanwhile() throws Exception {
+    void aWaitingThreadReturnsDespiteALaterCallback() throws Exception {
         var ask = ask();
         var waiter = waiting(() -> ask.future().join());
         ask.future().thenRun(this::called);
@@ -200,7 +200,7 @@ class FutureAskRaceTest {
     }
 
     @Test
-    void aThreadThatWaitsReturnsWhenTheUserCompletesTheFutureHimself() throws Exception {
+    void aWaitingThreadReturnsWhenTheFutureIsCompletedManually() throws Exception {
         var ask = ask();
         var waiter = waiting(() -> ask.future().join());
 
@@ -210,7 +210,7 @@ class FutureAskRaceTest {
     }
 
     @Test
-    void anInterruptEndsAGetAndNoJoin() throws Exception {
+    void anInterruptEndsGetButNotJoin() throws Exception {
         var ask = ask();
         var getter = new FutureTask<@Nullable Object>(() -> ask.future().get());
         var getting = start(getter);
@@ -234,7 +234,7 @@ class FutureAskRaceTest {
         return task;
     }
 
-    /** Starts a thread, and returns it when it waits. */
+    /** Starts a thread, and returns it once it is blocked. */
     private static Thread start(FutureTask<@Nullable Object> task) {
         var thread = Thread.ofPlatform().start(task);
         await().atMost(Duration.ofMinutes(1))
@@ -243,7 +243,7 @@ class FutureAskRaceTest {
         return thread;
     }
 
-    // ---- means
+    // ---- helpers
 
     private void called() {
         callers.addIfAbsent(Thread.currentThread());
@@ -254,7 +254,7 @@ class FutureAskRaceTest {
         callbacks.submit(() -> {}).get(1, TimeUnit.MINUTES);
     }
 
-    /** Lets another thread reply while this one does something with the future; returns that thread. */
+    /** Replies on another thread while this thread uses the future. Returns the replying thread. */
     private Thread race(BiConsumer<CompletableFuture<@Nullable Object>, Integer> user, boolean continued)
             throws Exception {
         events.subscribe(SystemEvent.DeadLetter.class, letter -> deadLetters.add(letter.message()));
@@ -281,7 +281,7 @@ class FutureAskRaceTest {
         return new Rounds(asks, new CyclicBarrier(2));
     }
 
-    /** What one of two threads does in a round. */
+    /** One thread's action in a round. */
     private interface Move {
         void make(FutureAsk ask, int round) throws Exception;
     }

@@ -50,7 +50,7 @@ class FutureAskTest {
     }
 
     @Test
-    void anOutcomeEndsTheTimer() {
+    void anOutcomeCancelsTheTimer() {
         ask.complete("reply");
 
         assertThat(time.pending()).isZero();
@@ -65,7 +65,7 @@ class FutureAskTest {
     }
 
     @Test
-    void theTimeOutFailsTheFutureAndALateReplyIsADeadLetter() {
+    void aTimeoutFailsTheFutureAndALateReplyIsADeadLetter() {
         time.advance(SECOND);
         assertThat(ask.future()).isNotDone();
         runCallbacks();
@@ -79,7 +79,7 @@ class FutureAskTest {
     }
 
     @Test
-    void aReplyAtTheLastMomentLeavesNothingToTheTimeOut() {
+    void aTimeoutAfterTheReplyDoesNothing() {
         ask.complete("reply");
         time.advance(SECOND);
         runCallbacks();
@@ -113,7 +113,7 @@ class FutureAskTest {
     }
 
     @Test
-    void cancellingWhatIsChainedToItStopsNoWait() {
+    void cancellingADependentStageDoesNotCancelTheAsk() {
         var chained = ask.future().thenApply(reply -> reply);
 
         chained.cancel(true);
@@ -132,7 +132,7 @@ class FutureAskTest {
     }
 
     @Test
-    void withoutAnExecutorTheFutureIsCompletedAllTheSame() {
+    void theFutureCompletesEvenIfTheExecutorRejectsTasks() {
         var orphan = new FutureAsk("question", new FakeActor("/a"), new FakeSystem(events, task -> {
             throw new RejectedExecutionException("closed");
         }));

@@ -21,14 +21,15 @@ class LocalDeadlockDetectorTest {
     private final FakeActor c = new FakeActor("/c");
 
     @Test
-    void whoAsksItselfClosesACircle() {
+    void anActorThatAsksItselfIsACycle() {
         assertThatExceptionOfType(AskCycleException.class)
                 .isThrownBy(() -> asks(a, a))
-                .withMessageStartingWith("a circle of actors that wait for each other: /a asks /a (String).");
+                .withMessageStartingWith("deadlock in a cycle of actors that wait for each other: /a asks /a (String).")
+                .matches(cycle -> !cycle.mayHaveBeenProcessed());
     }
 
     @Test
-    void twoThatAskEachOtherCloseACircle() {
+    void twoActorsThatAskEachOtherAreACycle() {
         asks(a, b);
 
         assertThatExceptionOfType(AskCycleException.class)
@@ -37,7 +38,7 @@ class LocalDeadlockDetectorTest {
     }
 
     @Test
-    void threeInACircleAreFoundWhoeverClosesIt() {
+    void aCycleOfThreeIsDetected() {
         asks(a, b);
         asks(b, c);
 
@@ -47,7 +48,7 @@ class LocalDeadlockDetectorTest {
     }
 
     @Test
-    void aLongCircleIsFoundAndALongChainIsNone() {
+    void aLongCycleIsDetectedAndALongChainIsNot() {
         var actors =
                 IntStream.range(0, 5_000).mapToObj(i -> new FakeActor("/" + i)).toList();
         for (int i = 0; i + 1 < actors.size(); i++) {
@@ -59,14 +60,14 @@ class LocalDeadlockDetectorTest {
     }
 
     @Test
-    void manyMayWaitForOne() {
+    void severalActorsMayWaitForTheSameActor() {
         asks(a, c);
 
         assertThatCode(() -> asks(b, c)).doesNotThrowAnyException();
     }
 
     @Test
-    void whoWaitsBesideACircleOfOthersIsNoPartOfIt() {
+    void waitingForAMemberOfAnotherCycleIsNotReported() {
         a.waitIn(ask(b));
         b.waitIn(ask(a));
 
@@ -74,7 +75,7 @@ class LocalDeadlockDetectorTest {
     }
 
     @Test
-    void anAskThatIsAnsweredLaterHoldsUpNobody() {
+    void aDeferredAskIsNotAnEdge() {
         var first = asks(a, b);
         first.defer();
 
@@ -82,7 +83,7 @@ class LocalDeadlockDetectorTest {
     }
 
     @Test
-    void anAskThatIsDoneHoldsUpNobody() {
+    void aCompletedAskIsNotAnEdge() {
         asks(a, b).complete("reply");
         assertThatCode(() -> asks(b, a)).doesNotThrowAnyException();
 
@@ -91,7 +92,7 @@ class LocalDeadlockDetectorTest {
     }
 
     @Test
-    void anAskWhoseAskerHasLeftHoldsUpNobody() {
+    void anAbandonedAskIsNotAnEdge() {
         assertThat(asks(a, b).abandon()).isTrue();
 
         assertThatCode(() -> asks(b, a)).doesNotThrowAnyException();

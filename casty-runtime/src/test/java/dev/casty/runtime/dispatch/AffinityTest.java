@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class AffinityTest {
     private final Affinity affinity = new Affinity();
 
-    /** Takes tasks that last no time at all: taken in the future, so that a slow machine makes no difference. */
+    /** Records a wasted steal. Its time lies in the future, so that a slow machine makes no difference. */
     static void takeInVain(Affinity affinity) {
         new Loot(affinity, System.nanoTime() + TimeUnit.HOURS.toNanos(1)).usedUp();
     }
@@ -19,7 +19,7 @@ class AffinityTest {
     }
 
     @Test
-    void whoseTasksAreTakenInVainTenTimesInARowIsLeftAlone() {
+    void stealingPausesAfterTenWastedStealsInARow() {
         for (int takings = 0; takings < 9; takings++) {
             takeInVain(affinity);
         }
@@ -29,7 +29,7 @@ class AffinityTest {
     }
 
     @Test
-    void whoseTasksLastNowAndThenIsNot() {
+    void anOccasionalUsefulStealKeepsStealingEnabled() {
         for (int takings = 0; takings < 1_000; takings++) {
             if (takings % 9 == 0) {
                 takeWhatLasts(affinity);
@@ -40,7 +40,7 @@ class AffinityTest {
     }
 
     @Test
-    void aTrialShowsSoonWhetherItIsTheSameAgain() {
+    void aTrialPausesStealingAgainAfterTwoWastedSteals() {
         for (int takings = 0; takings < 10; takings++) {
             takeInVain(affinity);
         }

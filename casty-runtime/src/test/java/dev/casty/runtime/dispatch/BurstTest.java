@@ -18,7 +18,7 @@ class BurstTest {
     }
 
     @Test
-    void whoIsWokenInABurstWakesAtItsEnd() {
+    void wakeUpsAreDeferredUntilTheBatchEnds() {
         burst.run(() -> {
             wake("first");
             wake("second");
@@ -29,7 +29,7 @@ class BurstTest {
     }
 
     @Test
-    void outsideOfABurstHeWakesAtOnce() {
+    void aWakeUpOutsideABatchRunsImmediately() {
         burst.run(() -> {});
         wake("first");
 
@@ -37,7 +37,7 @@ class BurstTest {
     }
 
     @Test
-    void whoMustNotWaitIsWokenWithAllBeforeHim() {
+    void flushingRunsTheWakeUpsDeferredSoFar() {
         burst.run(() -> {
             wake("first");
             Burst.wakeNow();
@@ -48,7 +48,7 @@ class BurstTest {
     }
 
     @Test
-    void whoIsWokenMayWakeOthers() {
+    void aWakeUpMayAddFurtherWakeUps() {
         burst.run(() -> {
             Burst.wake(() -> {
                 said.add("first");
@@ -63,7 +63,7 @@ class BurstTest {
     }
 
     @Test
-    void aBurstThatFailsLetsNobodySleep() {
+    void aBatchThatThrowsStillRunsItsWakeUps() {
         assertThatThrownBy(() -> burst.run(() -> {
                     wake("first");
                     throw new IllegalStateException("thrown on purpose");
@@ -76,7 +76,7 @@ class BurstTest {
     }
 
     @Test
-    void tasksOfAPoolRunOnceItHasEnded() throws InterruptedException {
+    void tasksSubmittedInABatchRunAfterItEnds() throws InterruptedException {
         var pool = new WorkerPool("burst", 1);
         var ran = new CountDownLatch(1);
         try {

@@ -8,7 +8,7 @@ import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Param;
 import org.junit.jupiter.api.Test;
 
-/** Every interleaving, up to a bound, of who adds and those who run. Public because Lincheck makes instances. */
+/** Model-checks bounded interleavings of the producer and the consumers. Public because Lincheck instantiates it. */
 @Param(name = "value", gen = IntGen.class, conf = "1:9")
 public class CallbacksModelTest {
     private static final int NONE = 0;
@@ -31,7 +31,7 @@ public class CallbacksModelTest {
     }
 
     @Test
-    void eachThatWasAddedIsTakenOnceAndNoneIsAddedBehindTheLast() {
+    void everyCallbackIsTakenOnceAndNoneIsAddedAfterClosing() {
         new ModelCheckingOptions()
                 .iterations(5)
                 .invocationsPerIteration(Depth.scaled(300))
@@ -41,7 +41,7 @@ public class CallbacksModelTest {
                 .check(CallbacksModelTest.class);
     }
 
-    /** What they must look like from outside: a queue that takes no more once somebody has found it empty. */
+    /** The sequential specification: a queue that closes when a poll finds it empty. */
     public static class Closing {
         private static final int ROOM = 4;
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Callbacks that one task leaves behind, such as those of the replies that an actor gives in a turn. */
+/** Callbacks that one task submits together, such as those for the replies of one actor's turn. */
 @Timeout(600)
 class CallbacksTest {
     private final WorkerPool pool = new WorkerPool("callbacks", 2);
@@ -34,7 +34,7 @@ class CallbacksTest {
     }
 
     @Test
-    void eachRunsOnceAlsoWhenTheyAreMany() throws InterruptedException {
+    void everyCallbackRunsOnceAcrossSeveralBatches() throws InterruptedException {
         var numbers = IntStream.range(0, 3 * Callbacks.MOST).boxed().toList();
 
         callTogether(numbers.stream().<Runnable>map(each -> () -> ran.add(each)).toArray(Runnable[]::new));
@@ -47,7 +47,7 @@ class CallbacksTest {
     }
 
     @Test
-    void oneThatWaitsHoldsUpNoOther() throws InterruptedException {
+    void aBlockedCallbackDoesNotDelayTheOthers() throws InterruptedException {
         var second = new CountDownLatch(1);
 
         callTogether(
@@ -64,7 +64,7 @@ class CallbacksTest {
     }
 
     @Test
-    void oneThatComputesHoldsUpNoOther() throws InterruptedException {
+    void aComputingCallbackDoesNotDelayTheOthers() throws InterruptedException {
         var second = new CountDownLatch(1);
 
         callTogether(
@@ -83,7 +83,7 @@ class CallbacksTest {
     }
 
     @Test
-    void oneThatFailsOrLeavesItsThreadInterruptedHarmsNoOther() throws InterruptedException {
+    void aCallbackThatThrowsOrInterruptsItsThreadDoesNotAffectTheOthers() throws InterruptedException {
         callTogether(
                 () -> {
                     throw new IllegalStateException("expected by " + getClass().getSimpleName());

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class HeldRunsTest {
     private final HeldRuns held = new HeldRuns();
-    /** Begun and ended runs of a worker: odd while one goes on. */
+    /** A worker's run counter, which is odd during a run. */
     private final AtomicLong runs = new AtomicLong(1);
 
     private void tick(int times) {
@@ -17,7 +17,7 @@ class HeldRunsTest {
     }
 
     @Test
-    void runsAreTakenForShortUntilOneWasLong() {
+    void runsArePredictedShortUntilOneWasLong() {
         held.follow(runs::get);
 
         tick(HeldRuns.LONG_TICKS - 1);
@@ -28,7 +28,7 @@ class HeldRunsTest {
     }
 
     @Test
-    void whoLooksLateCountsTheTimeThatHasPassed() {
+    void aLateTickCountsTheElapsedTime() {
         held.follow(runs::get);
 
         held.tick(HeldRuns.LONG_TICKS);
@@ -37,7 +37,7 @@ class HeldRunsTest {
     }
 
     @Test
-    void afterAShortOneTheyAreTakenForShortAgain() {
+    void aShortRunResetsThePrediction() {
         held.follow(runs::get);
         tick(HeldRuns.LONG_TICKS);
         runs.set(3);
@@ -52,7 +52,7 @@ class HeldRunsTest {
     }
 
     @Test
-    void aWorkerThatRunsNothingSaysNothing() {
+    void aWorkerBetweenRunsIsNotTracked() {
         runs.set(2);
         held.follow(runs::get);
 

@@ -21,7 +21,7 @@ class LongRunsTest {
     private final WorkerPool pool = new WorkerPool("long", 1);
     private final Handling handling = new Handling();
 
-    /** Waits in its handler until it may end. */
+    /** A task that blocks in its handler until the test releases it. */
     private static final class Handling implements Task {
         private final SynchronousQueue<Worker> begun = new SynchronousQueue<>();
         private final CountDownLatch mayEnd = new CountDownLatch(1);
@@ -59,7 +59,7 @@ class LongRunsTest {
         handling.mayEnd.countDown();
     }
 
-    /** Who runs the task; the pool's own monitor looks at it no more. */
+    /** Starts the task and returns its worker. Stops the pool's own monitor, so that it doesn't interfere. */
     private Worker begin() throws InterruptedException {
         pool.execute(handling);
         var worker = handling.begun.take();
@@ -68,7 +68,7 @@ class LongRunsTest {
     }
 
     @Test
-    void aThreadBearsTheNameOfAHandlerThatRunsForLongUntilItEnds() throws InterruptedException {
+    void aThreadIsNamedAfterASlowHandlerUntilItEnds() throws InterruptedException {
         var worker = begin();
         var own = worker.thread().getName();
         var runs = new LongRuns(List.of(worker));
@@ -85,7 +85,7 @@ class LongRunsTest {
     }
 
     @Test
-    void aTaskIsToldEachSecondThatItsHandlerStillRuns() throws InterruptedException {
+    void aSlowTaskIsNotifiedEverySecond() throws InterruptedException {
         var runs = new LongRuns(List.of(begin()));
 
         for (int halves = 0; halves <= 6; halves++) {
@@ -96,7 +96,7 @@ class LongRunsTest {
     }
 
     @Test
-    void manyShortMessagesAreNoLongOne() throws InterruptedException {
+    void manyShortMessagesDoNotCountAsASlowHandler() throws InterruptedException {
         var worker = begin();
         var own = worker.thread().getName();
         var runs = new LongRuns(List.of(worker));

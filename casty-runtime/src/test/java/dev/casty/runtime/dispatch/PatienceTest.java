@@ -8,7 +8,7 @@ class PatienceTest {
     private final Patience patience = new Patience(3);
 
     @Test
-    void itEndsWhenNothingCameSoOftenAndIsBackWhenSomethingDoes() {
+    void spinningStopsAfterRepeatedMissesAndResumesAfterAHit() {
         patience.note(false);
         patience.note(false);
         assertThat(patience.isWorthIt()).isTrue();
@@ -21,7 +21,7 @@ class PatienceTest {
     }
 
     @Test
-    void nowAndThenItIsTriedAgain() {
+    void spinningIsRetriedPeriodically() {
         int tried = 0;
         for (int i = 0; i < 320; i++) {
             tried += patience.isWorthIt() ? 1 : 0;

@@ -14,11 +14,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Handlers that hold all cores which virtual threads may have. */
+/** Handlers that occupy all carrier threads. */
 @Timeout(120)
 class ReliefTest {
     private static final int HOLDING = 4 * Runtime.getRuntime().availableProcessors();
-    /** Far more than it takes, and less than the handlers that are in the way. */
+    /** Far longer than compensation takes, but shorter than the blocking handlers run. */
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final WorkerPool pool =
@@ -38,9 +38,9 @@ class ReliefTest {
         assertRuns();
     }
 
-    /** The worker that is woken gets no core, and the others sleep on. */
+    /** The woken worker gets no carrier, and the others stay parked. */
     @Test
-    void tasksRunWhileVirtualThreadsOfTheUsersHoldAllCores() throws InterruptedException {
+    void tasksRunWhileTheApplicationsVirtualThreadsOccupyAllCarriers() throws InterruptedException {
         assertRuns();
         await().atMost(PATIENCE).until(pool::isIdle);
         holdAllCoresOfVirtualThreads(stop);
@@ -48,9 +48,9 @@ class ReliefTest {
         assertRuns();
     }
 
-    /** It sleeps after a tenth of a second without work. */
+    /** The monitor parks after 100 ms without work. */
     @Test
-    void tasksThatComeWhenTheMonitorIsAboutToSleepRun() throws InterruptedException {
+    void tasksThatArriveAsTheMonitorParksStillRun() throws InterruptedException {
         for (int millis = 95; millis < 125; millis += Depth.stride() == 1 ? 1 : 4) {
             assertRuns();
             await().atMost(PATIENCE).until(pool::isIdle);
@@ -78,7 +78,7 @@ class ReliefTest {
     }
 
     @Test
-    void tasksRunWhileMoreReadFromProgramsThanThereAreCores() throws InterruptedException, IOException {
+    void tasksRunWhileProcessReadsOccupyAllCarriers() throws InterruptedException, IOException {
         var programs = new Process[HOLDING];
         var begun = new CountDownLatch(HOLDING);
         try {
@@ -121,7 +121,7 @@ class ReliefTest {
     }
 
     @Test
-    void virtualThreadsHaveThePlacesAgainWhenCoresAreFree() throws InterruptedException {
+    void thePoolReturnsToVirtualThreadsWhenCarriersAreFree() throws InterruptedException {
         holdAllCores();
         assertRuns();
         assertThat(pool.threads().isStarved()).isTrue();

@@ -8,7 +8,7 @@ import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Param;
 import org.junit.jupiter.api.Test;
 
-/** Every interleaving, up to a bound, of the owner and thieves. Public because Lincheck makes instances. */
+/** Model-checks bounded interleavings of the owner and thieves. Public because Lincheck instantiates it. */
 @Param(name = "value", gen = IntGen.class, conf = "1:9")
 public class RunQueueModelTest {
     private static final int NONE = 0;
@@ -41,7 +41,7 @@ public class RunQueueModelTest {
                 .check(RunQueueModelTest.class);
     }
 
-    /** What the ring must look like from outside. */
+    /** The sequential specification. */
     public static class Fifo {
         private final ArrayDeque<Integer> tasks = new ArrayDeque<>();
 

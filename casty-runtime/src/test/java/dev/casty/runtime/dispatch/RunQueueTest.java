@@ -19,7 +19,7 @@ class RunQueueTest {
     }
 
     @Test
-    void aFullRingRefusesAndTakesAgainWhenThereIsRoom() {
+    void aFullRingRejectsTasksUntilOneIsRemoved() {
         for (int i = 0; i < RunQueue.CAPACITY; i++) {
             assertThat(queue.offer(new Numbered(i))).isTrue();
         }
@@ -36,7 +36,7 @@ class RunQueueTest {
     }
 
     @Test
-    void everyTaskIsTakenOnceWhileThievesRobTheOwner() throws InterruptedException {
+    void everyTaskIsTakenOnceDespiteConcurrentStealing() throws InterruptedException {
         var taken = new AtomicIntegerArray(TASKS);
         var thieves = new ArrayList<Thread>();
         for (int i = 0; i < THIEVES; i++) {
@@ -51,7 +51,7 @@ class RunQueueTest {
             }
         }
         while (takeOne(taken)) {
-            // the rest
+            // drain the rest
         }
         thieves.forEach(Thread::interrupt);
         for (var thief : thieves) {

@@ -9,7 +9,10 @@ import java.util.concurrent.locks.LockSupport;
 import org.jetbrains.lincheck.Lincheck;
 import org.junit.jupiter.api.Test;
 
-/** Interleavings of two threads that add a task each with workers that sleep when there is none. If one sleeps for ever, Lincheck says how that came about. */
+/**
+ * Model-checks two producers of one task each against workers that park when idle. If a wake-up is lost, Lincheck
+ * reports the interleaving.
+ */
 class WakeUpsModelTest {
     private static final int INVOCATIONS = Depth.scaled(200);
 
@@ -32,7 +35,7 @@ class WakeUpsModelTest {
         wakeUps.signal();
     }
 
-    /** A worker that ends after so many tasks. */
+    /** A worker that ends after a given number of tasks. */
     private final class Drowsy implements WakeUps.Sleeper {
         private final AtomicBoolean idle = new AtomicBoolean();
         private final Thread thread;

@@ -15,9 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Looks for lost wake-ups: many short rounds in which tasks resubmit themselves, wait, compute and yield by chance, and
- * which begin when the pool has come to rest, so that every round goes through falling asleep and waking up. A task that
- * nobody runs ends the round's patience. {@code -Dcasty.seed} repeats one.
+ * Searches for lost wake-ups in many short rounds, whose tasks randomly resubmit themselves, block, compute and yield.
+ * Each round starts on an idle pool, so it exercises parking and waking. A lost task makes its round time out.
+ * {@code -Dcasty.seed} repeats a run.
  */
 @Timeout(600)
 class WorkerPoolStressTest {
@@ -26,7 +26,7 @@ class WorkerPoolStressTest {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     @Test
-    void noTaskIsForgottenWhateverTasksDo() throws InterruptedException {
+    void noTaskIsLostWhateverTasksDo() throws InterruptedException {
         var random = new SplittableRandom(SEED);
         var pool = new WorkerPool("stress", 2);
         long end = System.nanoTime() + TIME.toNanos();
@@ -38,7 +38,7 @@ class WorkerPoolStressTest {
                 round.begin();
                 steps += round.await(rounds);
                 if (random.nextInt(4) == 0) {
-                    LockSupport.parkNanos(random.nextInt(3_000_000)); // the workers fall asleep, or are about to
+                    LockSupport.parkNanos(random.nextInt(3_000_000)); // let the workers park, or almost
                 }
             }
         } finally {
@@ -47,7 +47,7 @@ class WorkerPoolStressTest {
         System.out.printf("seed %d: %,d rounds, %,d steps%n", SEED, rounds, steps);
     }
 
-    /** Some tasks with some steps each. */
+    /** A random number of tasks, each with a random number of steps. */
     private static final class Round {
         private final WorkerPool pool;
         private final SplittableRandom random;
@@ -79,7 +79,7 @@ class WorkerPoolStressTest {
         }
     }
 
-    /** A task with steps to go; like an actor it is never submitted twice at a time. */
+    /** A task with remaining steps. Like an actor, it is never submitted twice at the same time. */
     private static final class Wanderer implements Task {
         private final Round round;
         private final SplittableRandom random;
@@ -111,7 +111,8 @@ class WorkerPoolStressTest {
             switch (random.nextInt(20)) {
                 case 0 -> round.pool.park(random.nextInt(200_000));
                 case 1 -> LockSupport.parkNanos(random.nextInt(100_000));
-                case 2 -> LockSupport.parkNanos(1_000_000 + random.nextInt(2_000_000)); // long enough to be seen
+                // long enough for the monitor to notice
+                case 2 -> LockSupport.parkNanos(1_000_000 + random.nextInt(2_000_000));
                 case 3 -> Thread.yield();
                 case 4 -> compute(random.nextInt(50_000));
                 case 5 -> compute(random.nextInt(20) == 0 ? 3_000_000 : 0);

@@ -34,7 +34,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class WorkerPoolTest {
     private static final int WORKERS = 2;
     private static final int SEARCHES = Depth.scaled(5_000);
-    /** What should take a millisecond or two; a busy machine has this much, which is less than most handlers here wait. */
+    /**
+     * The limit for operations that normally take a millisecond or two. It is shorter than most handlers here block.
+     */
     private static final Duration SOON = Duration.ofSeconds(20);
 
     private String name;
@@ -52,17 +54,17 @@ class WorkerPoolTest {
         pool.shutdown();
     }
 
-    // ---- who waits
+    // ---- waiting
 
-    /** One that only looked would keep its core from who is to answer. */
+    /** A spinning virtual thread would withhold its carrier from the actor that has to reply. */
     @Test
-    void aVirtualThreadLooksOnlyAFewTimesBeforeItSleeps() throws InterruptedException {
+    void aVirtualThreadPollsOnlyAFewTimesBeforeItParks() throws InterruptedException {
         var most = new AtomicInteger();
         Thread.ofVirtual()
                 .start(() -> {
                     for (int i = 0; i < 1_000; i++) {
                         var looks = new AtomicInteger();
-                        // Somebody searches now, or has found it by the next time.
+                        // Ensures that a worker is searching, in this iteration or the next.
                         pool.execute(() -> {});
                         pool.awaitShortly(() -> looks.incrementAndGet() < 0);
                         most.accumulateAndGet(looks.get(), Math::max);
@@ -73,7 +75,7 @@ class WorkerPoolTest {
         assertThat(most.get()).isBetween(2, 10);
     }
 
-    // ---- every task once
+    // ---- every task runs once
 
     @Test
     void everyTaskFromOutsideRunsOnce() throws InterruptedException {
@@ -116,7 +118,7 @@ class WorkerPoolTest {
         }
     }
 
-    /** A task that submits two more, one to go next and one to wait, until the numbers run out. */
+    /** A task that submits two more, one handed off and one queued, until the numbers run out. */
     private final class Tree implements Task {
         private final int number;
         private final AtomicIntegerArray runs;
@@ -146,7 +148,7 @@ class WorkerPoolTest {
     }
 
     @Test
-    void aTaskThatThrowsEndsNoWorker() {
+    void aTaskThatThrowsDoesNotKillItsWorker() {
         for (int i = 0; i < 2 * WORKERS; i++) {
             pool.execute(() -> {
                 Thread.currentThread().setUncaughtExceptionHandler((thread, error) -> {
@@ -160,9 +162,9 @@ class WorkerPoolTest {
         assertRunsSoon();
     }
 
-    /** A program in an executable jar finds its services only there. */
+    /** An application in an executable jar finds its services only through that class loader. */
     @Test
-    void tasksHaveTheClassLoaderOfTheThreadThatMadeThePoolWhateverOthersLeave() throws InterruptedException {
+    void everyTaskGetsTheClassLoaderOfThePoolsCreator() throws InterruptedException {
         var own = new ClassLoader(getClass().getClassLoader()) {};
         var before = Thread.currentThread().getContextClassLoader();
         Thread.currentThread().setContextClassLoader(own);
@@ -206,7 +208,7 @@ class WorkerPoolTest {
     }
 
     @Test
-    void aConversationOfTwoDoesNotKeepOthersFromTheirTurn() throws InterruptedException {
+    void endlessHandOffsDoNotStarveOtherTasks() throws InterruptedException {
         var stop = new AtomicInteger();
         for (int i = 0; i < WORKERS; i++) {
             pool.execute(new Endless(stop));
@@ -222,11 +224,11 @@ class WorkerPoolTest {
     }
 
     /**
-     * Who adds a task while somebody searches wakes nobody: the searcher is going to look. One that was detached during its
-     * search must not leave without. A detached worker is made here that searches again and again.
+     * A producer wakes no worker while one is searching, so a searcher that is detached must pass the wake-up on. This
+     * test creates a detached worker that searches repeatedly.
      */
     @Test
-    void aTaskAddedWhileADetachedWorkerEndsItsSearchIsNotForgotten() throws InterruptedException {
+    void aTaskAddedWhileADetachedWorkerEndsItsSearchIsNotLost() throws InterruptedException {
         var detached = new Worker(pool, "detached", WorkerPoolTest.class.getClassLoader(), false);
         detached.detach();
         for (int round = 0; round < SEARCHES; round++) {
@@ -253,7 +255,7 @@ class WorkerPoolTest {
         }
     }
 
-    /** Hands off to itself for ever. */
+    /** A task that hands off to itself until it is stopped. */
     private final class Endless implements Task {
         private final AtomicInteger stop;
 
@@ -287,7 +289,7 @@ class WorkerPoolTest {
                 new Wait("dispatcher.park", pool -> pool.park(TimeUnit.MINUTES.toNanos(1))));
     }
 
-    /** A way to wait for long; an interrupt ends it, or the end of the JVM. */
+    /** A way to block until an interrupt or the end of the JVM. */
     record Wait(String name, Body body) {
         interface Body {
             void run(WorkerPool pool) throws InterruptedException, IOException;
@@ -331,8 +333,8 @@ class WorkerPoolTest {
 
     @ParameterizedTest
     @MethodSource("waits")
-    void tasksBehindAHandlerThatWaitsRunSoon(Wait wait) throws InterruptedException {
-        // More waits than workers, each with tasks handed off and queued behind it.
+    void tasksQueuedBehindABlockedHandlerRunSoon(Wait wait) throws InterruptedException {
+        // More blocking tasks than workers, each with tasks handed off and queued behind it.
         int waiting = 3 * WORKERS;
         var behind = new CountDownLatch(2 * waiting);
         var begun = new CountDownLatch(waiting);
@@ -353,7 +355,7 @@ class WorkerPoolTest {
     }
 
     @Test
-    void tenThousandTasksThatBlockForASecondHoldUpNobody() throws InterruptedException {
+    void tenThousandBlockingTasksDoNotDelayOthers() throws InterruptedException {
         int blocked = 10_000;
         var begun = new CountDownLatch(blocked);
         var ended = new CountDownLatch(blocked);
@@ -383,12 +385,12 @@ class WorkerPoolTest {
                 (System.nanoTime() - before) / 1_000_000);
 
         assertThat(Duration.ofNanos(meanwhile)).isLessThan(SOON);
-        // One after the other they would take hours.
+        // In sequence they would take hours.
         assertThat(Duration.ofNanos(all)).isLessThan(Duration.ofMinutes(1));
     }
 
     @Test
-    void aTaskThatComputesDoesNotKeepItsQueueFromOthers() throws InterruptedException {
+    void tasksQueuedBehindAComputationRunElsewhere() throws InterruptedException {
         var behind = new CountDownLatch(20);
         var begun = new CountDownLatch(1);
         pool.execute(() -> {
@@ -409,7 +411,7 @@ class WorkerPoolTest {
     }
 
     @Test
-    void tasksThatSeemToBelongTogetherAreTakenAllTheSameWhenOneComputes() throws InterruptedException {
+    void pausedStealingResumesWhenATaskComputes() throws InterruptedException {
         var left = new CountDownLatch(1);
         var begun = new CountDownLatch(1);
         pool.execute(() -> {
@@ -431,7 +433,7 @@ class WorkerPoolTest {
     }
 
     @Test
-    void virtualThreadsOfTheUsersRunBesideSaturatedWorkers() throws InterruptedException {
+    void theApplicationsVirtualThreadsRunWhileWorkersAreSaturated() throws InterruptedException {
         var stop = new AtomicInteger();
         for (int i = 0; i < 2 * Runtime.getRuntime().availableProcessors(); i++) {
             pool.execute(new Endless(stop));
@@ -447,10 +449,10 @@ class WorkerPoolTest {
         assertThat(inTime).isTrue();
     }
 
-    // ---- who works
+    // ---- workers
 
     @Test
-    void aWorkerThatWaitedIsUsedAgain() throws InterruptedException {
+    void aDetachedWorkerIsReused() throws InterruptedException {
         var workers = ConcurrentHashMap.<String>newKeySet();
         for (int i = 0; i < 200; i++) {
             var done = new CountDownLatch(1);
@@ -467,7 +469,7 @@ class WorkerPoolTest {
     }
 
     @Test
-    void afterAStormOfWaitsThereAreAsManyWorkersAsPlacesAndAFewSpares() throws InterruptedException {
+    void surplusWorkersEndAfterABurstOfBlocking() throws InterruptedException {
         var threads = ConcurrentHashMap.<Thread>newKeySet();
         var ended = new CountDownLatch(1_000);
         for (int i = 0; i < 1_000; i++) {
@@ -484,7 +486,7 @@ class WorkerPoolTest {
         assertBothWorkersRun();
     }
 
-    /** That many tasks which wait for each other by computing can only end if each has a worker. */
+    /** Tasks that spin until all of them have started can finish only if each has a worker. */
     private void assertBothWorkersRun() {
         var together = new Phaser(WORKERS + 1);
         for (int i = 0; i < WORKERS; i++) {
@@ -501,7 +503,7 @@ class WorkerPoolTest {
     }
 
     @Test
-    void anInterruptThatComesTooLateDoesNotReachTheNextTaskAndKeepsNoWorkerBusy() throws InterruptedException {
+    void aLateInterruptNeitherReachesTheNextTaskNorCausesABusyLoop() throws InterruptedException {
         var threads = ConcurrentHashMap.<Thread>newKeySet();
         for (int i = 0; i < 20; i++) {
             var ran = new CountDownLatch(1);
@@ -527,10 +529,10 @@ class WorkerPoolTest {
         return threads.stream().allMatch(thread -> thread.getState() == Thread.State.WAITING);
     }
 
-    // ---- the end
+    // ---- shutdown
 
     @Test
-    void theRunningTasksAreKnownAndCanBeInterrupted() throws InterruptedException {
+    void runningTasksAreListedAndCanBeInterrupted() throws InterruptedException {
         var begun = new CountDownLatch(3);
         var interrupted = new CountDownLatch(3);
         Task sleeper = () -> {
@@ -582,7 +584,7 @@ class WorkerPoolTest {
     }
 
     @Test
-    void whatIsSubmittedAfterTheEndRunsAllTheSame() throws InterruptedException {
+    void tasksSubmittedAfterShutdownStillRun() throws InterruptedException {
         pool.shutdown();
         for (int i = 0; i < 100; i++) {
             assertRunsSoon();
@@ -590,7 +592,7 @@ class WorkerPoolTest {
     }
 
     @Test
-    void tasksThatSubmitEachOtherAfterTheEndDoNotFillTheStack() {
+    void tasksThatResubmitAfterShutdownDoNotOverflowTheStack() {
         pool.shutdown();
         var left = new AtomicInteger(100_000);
 
@@ -607,7 +609,7 @@ class WorkerPoolTest {
     }
 
     @Test
-    void whatWaitsBehindABlockedTaskAtTheEndRunsAllTheSame() throws InterruptedException {
+    void tasksQueuedBehindABlockedTaskAtShutdownStillRun() throws InterruptedException {
         for (int round = 0; round < 50; round++) {
             var closing = new WorkerPool(name + "-" + round, WORKERS);
             int tasks = 20;
@@ -631,7 +633,7 @@ class WorkerPoolTest {
         }
     }
 
-    // ---- means
+    // ---- helpers
 
     private void assertRunsSoon() {
         assertThat(Duration.ofNanos(latencyNanos())).isLessThan(SOON);

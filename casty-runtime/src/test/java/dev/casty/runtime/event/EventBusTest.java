@@ -70,7 +70,7 @@ class EventBusTest {
     }
 
     @Test
-    void aSubscriberOfTheTypeOfAllSeesAll() {
+    void aSubscriberOfTheBaseTypeSeesAllEvents() {
         bus.subscribe(SystemEvent.class, seen::add);
 
         bus.publish(unhandled(1));
@@ -143,7 +143,7 @@ class EventBusTest {
     }
 
     @Test
-    void anythingThatASubscriberThrowsIsLoggedAndItSeesTheNextEvents() {
+    void aSubscriberThatThrowsIsLoggedAndStaysSubscribed() {
         for (Throwable thrown : List.of(new IllegalStateException("no"), new AssertionError("no"))) {
             bus.subscribe(SystemEvent.Unhandled.class, event -> {
                 if (event.message().equals(1)) {
@@ -160,7 +160,7 @@ class EventBusTest {
         runDrains();
 
         assertThat(seen).containsExactlyInAnyOrder(unhandled(2), unhandled(2), unhandled(3), unhandled(3));
-        assertThat(messages().filter(line -> line.contains("a subscriber of Unhandled threw")))
+        assertThat(messages().filter(line -> line.contains("A subscriber of Unhandled threw")))
                 .hasSize(2);
     }
 
@@ -170,7 +170,7 @@ class EventBusTest {
     }
 
     @Test
-    void aCancelledSubscriberSeesNothingMoreNotEvenWhatWaits() {
+    void aCancelledSubscriberDoesNotSeePendingEvents() {
         var subscription = bus.subscribe(SystemEvent.class, seen::add);
         bus.publish(unhandled(1));
 
@@ -196,7 +196,7 @@ class EventBusTest {
     }
 
     @Test
-    void publishingDoesNotThrowWhenNobodyIsLeftToCallSubscribers() {
+    void publishingDoesNotThrowIfTheExecutorIsClosed() {
         var closed = new EventBus("system", time, task -> {
             throw new RejectedExecutionException("closed");
         });
@@ -208,7 +208,7 @@ class EventBusTest {
     }
 
     @Test
-    void subscribersAndKindsAreNotNull() {
+    void subscribeRejectsNullArguments() {
         assertThatNullPointerException().isThrownBy(() -> bus.subscribe(null, seen::add));
         assertThatNullPointerException().isThrownBy(() -> bus.subscribe(SystemEvent.class, null));
     }
@@ -216,7 +216,7 @@ class EventBusTest {
     // ---- the log
 
     @Test
-    void soManyOfAKindAreLoggedInASecondAndTheRestIsCounted() {
+    void eventsBeyondTheRateLimitAreCountedInsteadOfLogged() {
         for (int i = 0; i < 25; i++) {
             bus.publish(new SystemEvent.DeadLetter("/a", i, "because"));
         }
@@ -230,7 +230,7 @@ class EventBusTest {
         bus.publish(new SystemEvent.DeadLetter("/a", 26, "because"));
         assertThat(messages().skip(EventLog.PER_SECOND))
                 .containsExactly(
-                        "16 more events DeadLetter were not logged",
+                        "16 more DeadLetter events were not logged",
                         "system/a: java.lang.Integer was not delivered: because");
     }
 
@@ -246,7 +246,7 @@ class EventBusTest {
         assertThat(messages().skip(EventLog.PER_SECOND))
                 .containsExactly(
                         "system/a: @OnStop threw",
-                        "system/a falls behind: about 10000 messages wait",
+                        "system/a is falling behind: about 10000 messages are waiting",
                         "system/a was restarted, 1 times within its window");
     }
 
@@ -260,7 +260,7 @@ class EventBusTest {
     }
 
     @Test
-    void whatIsInAMessageStaysOutOfTheLog() {
+    void messageContentsStayOutOfTheLog() {
         bus.publish(new SystemEvent.DeadLetter("/a", "secret", "because"));
         bus.publish(new SystemEvent.Unhandled("/a", "secret"));
         bus.publish(new SystemEvent.ActorFailed("/a", new IllegalStateException(), "secret"));

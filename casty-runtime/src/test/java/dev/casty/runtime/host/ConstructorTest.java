@@ -6,7 +6,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which constructor of a class takes the arguments that another version of the program has sent. */
+/** Checks which constructor is chosen for arguments from another version of the application. */
 class ConstructorTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -19,7 +19,7 @@ class ConstructorTest {
         int limit, java.lang.String shop         | int limit; int limit, java.lang.String shop, java.util.Optional zone | int limit, java.lang.String shop, java.util.Optional zone
         int limit                                | int most                  | none
         """)
-    void itIsTheOneThatTakesMostAndNeedsNoMore(String sent, String here, String chosen) {
+    void theSatisfiedConstructorThatUsesMostArgumentsIsChosen(String sent, String here, String chosen) {
         assertThat(Constructor.best(List.of(here.split("; ")), Constructor.parse(sent))
                         .map(Constructor::signature)
                         .orElse("none"))

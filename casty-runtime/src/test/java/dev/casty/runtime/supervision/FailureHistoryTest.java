@@ -47,7 +47,7 @@ class FailureHistoryTest {
     }
 
     @Test
-    void aLimitAboveWhatIsRememberedIsNone() {
+    void aLimitAboveTheRecordedMaximumIsUnlimited() {
         var supervision = Supervision.restart().maxRestarts(FailureHistory.MAX_REMEMBERED + 1);
 
         for (int i = 0; i < 3 * FailureHistory.MAX_REMEMBERED; i++) {
@@ -75,7 +75,7 @@ class FailureHistoryTest {
     }
 
     @Test
-    void aDecisionIsNoRestartUntilItIsCarriedOut() {
+    void aRestartCountsOnlyOnceItIsRecorded() {
         var supervision = Supervision.restart().maxRestarts(1);
 
         for (int i = 0; i < 10; i++) {
@@ -92,7 +92,7 @@ class FailureHistoryTest {
     }
 
     @Test
-    void whoAsksForARestartIsBoundByTheLimitWhateverTheStrategy() {
+    void anExplicitRestartIsSubjectToTheLimitWhateverTheStrategy() {
         var supervision = Supervision.stop().maxRestarts(1);
 
         assertThat(history.restart(supervision, 0, random)).isEqualTo(new Decision.Restart(0));
@@ -102,7 +102,7 @@ class FailureHistoryTest {
     }
 
     @Test
-    void theWaitGrowsUpToItsLongest() {
+    void theBackoffGrowsUpToItsMaximum() {
         var supervision =
                 Supervision.restart().maxRestarts(10).backoff(Duration.ofSeconds(1), Duration.ofSeconds(5), 2);
 
@@ -111,7 +111,7 @@ class FailureHistoryTest {
     }
 
     @Test
-    void theWaitStartsAnewAfterAQuietWindow() {
+    void theBackoffResetsAfterAQuietWindow() {
         var supervision = Supervision.restart()
                 .maxRestarts(10)
                 .within(Duration.ofSeconds(10))
@@ -123,19 +123,19 @@ class FailureHistoryTest {
     }
 
     @Test
-    void theWaitItselfIsNotQuiet() {
+    void timeSpentInBackoffDoesNotCountAsQuiet() {
         var supervision = Supervision.restart()
                 .maxRestarts(10)
                 .within(Duration.ofSeconds(3))
                 .backoff(Duration.ofSeconds(1), Duration.ofMinutes(1), 2);
 
-        // It fails again as soon as it runs again, however long it was kept waiting.
+        // The actor fails again as soon as each backoff ends.
         assertThat(waits(supervision, 6, 0))
                 .containsExactly(1 * SECOND, 2 * SECOND, 4 * SECOND, 8 * SECOND, 16 * SECOND, 32 * SECOND);
     }
 
     @Test
-    void anEndlessBackoffNeitherOverflowsNorGoesBack() {
+    void anUnboundedBackoffNeitherOverflowsNorShrinks() {
         var supervision = Supervision.restart()
                 .maxRestarts(Integer.MAX_VALUE)
                 .within(LONGEST)
@@ -145,7 +145,7 @@ class FailureHistoryTest {
     }
 
     @Test
-    void withoutAnInitialWaitThereIsNoneHoweverOftenItFails() {
+    void aZeroInitialBackoffNeverGrows() {
         var supervision = Supervision.restart()
                 .maxRestarts(Integer.MAX_VALUE)
                 .backoff(Duration.ZERO, Duration.ofSeconds(1), 1e300)
@@ -155,7 +155,7 @@ class FailureHistoryTest {
     }
 
     @Test
-    void aWindowWithoutEndForgetsNothing() {
+    void anInfiniteWindowForgetsNoRestart() {
         var supervision = Supervision.restart().maxRestarts(1).within(LONGEST);
 
         for (long origin : ORIGINS) {
@@ -196,7 +196,7 @@ class FailureHistoryTest {
     }
 
     @Test
-    void theJitterStaysWithinItsShareAndBelowTheLongestWait() {
+    void jitterStaysWithinItsRangeAndBelowTheMaximumBackoff() {
         qt().withFixedSeed(Seeds.first())
                 .forAll(
                         longs().between(0, 10_000 * SECOND),
@@ -221,7 +221,7 @@ class FailureHistoryTest {
     }
 
     @Test
-    void atTheLongestWaitActorsStillDoNotComeBackTogether() {
+    void jitterStillSpreadsRestartsAtTheMaximumBackoff() {
         var supervision = Supervision.restart()
                 .backoff(Duration.ofSeconds(12), Duration.ofSeconds(12), 1)
                 .jitter(0.2);
@@ -234,7 +234,7 @@ class FailureHistoryTest {
         assertThat(waits).allSatisfy(wait -> assertThat(wait).isBetween(8 * SECOND, 12 * SECOND));
     }
 
-    /** The decision about a failure; carried out at once if it is a restart. */
+    /** Decides on a failure, and records the restart if there is one. */
     private Decision failAt(Supervision supervision, long now) {
         var decision = history.decide(supervision, now, random);
         if (decision instanceof Decision.Restart(long delay)) {
@@ -247,7 +247,7 @@ class FailureHistoryTest {
         assertThat(failAt(supervision, now)).isInstanceOf(Decision.Restart.class);
     }
 
-    /** The waits of an actor that fails as soon as it runs. */
+    /** Returns the backoffs of an actor that fails as soon as it runs. */
     private List<Long> waits(Supervision supervision, int failures, long start) {
         var waits = new ArrayList<Long>();
         long now = start;

@@ -13,7 +13,7 @@ class WeakNumbersTest {
     private final RandomGenerator random = new SplittableRandom(1);
 
     @Test
-    void eachHasOneNumberAndIsFoundByIt() {
+    void eachObjectHasOneIdAndIsFoundByIt() {
         var one = new Object();
         var other = new Object();
         long number = numbers.number(one, random);
@@ -25,7 +25,7 @@ class WeakNumbersTest {
     }
 
     @Test
-    void whomNobodyHoldsIsNotKept() {
+    void anUnreachableObjectIsNotRetained() {
         long number = numberOfOneThatLeaves();
 
         await().atMost(Duration.ofMinutes(1)).until(() -> {
@@ -35,7 +35,7 @@ class WeakNumbersTest {
     }
 
     @Test
-    void whoStaysIsFoundAmongManyWhoDoNot() {
+    void aReachableObjectSurvivesSweeps() {
         var staying = new Object();
         long number = numbers.number(staying, random);
         for (int i = 0; i < 10_000; i++) {

@@ -6,15 +6,15 @@ import dev.casty.ActorSystem;
 import dev.casty.telemetry.MessageListener;
 import org.junit.jupiter.api.Test;
 
-/** Senders of all systems look at one number, so whoever has listened must not leave a trace there. */
+/** Senders in all systems read the same epoch, so a removed listener must leave no trace in it. */
 class AttentionTest {
     private static final MessageListener LISTENER = new MessageListener() {};
 
-    /** What it was before, as systems of other tests may still be there. */
+    /** The initial state, since systems of other tests may still be running. */
     private final boolean nobody = Attention.now() == Attention.NONE;
 
     @Test
-    void whenTheLastListenerHasGoneItIsAsIfThereHadBeenNone() {
+    void removingTheLastListenerRestoresTheInitialState() {
         try (var system = ActorSystem.create()) {
             var listening = system.listen(LISTENER);
             assertThat(Attention.now()).isNotEqualTo(Attention.NONE);
@@ -26,7 +26,7 @@ class AttentionTest {
     }
 
     @Test
-    void aSystemThatHasEndedWantsToHearOfNothing() {
+    void aClosedSystemNoLongerCountsAsListening() {
         try (var system = ActorSystem.create()) {
             system.listen(LISTENER);
         }

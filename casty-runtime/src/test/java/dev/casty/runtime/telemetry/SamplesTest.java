@@ -14,9 +14,9 @@ final class SamplesTest {
     private final Samples samples = new Samples(periods);
 
     @Test
-    void actorsOfEachClassHaveTheirOwnShareInEachPeriod() {
+    void eachActorClassHasItsOwnQuotaPerPeriod() {
         assertThat(taken(int[].class)).isEqualTo(500);
-        // Enough classes for some to have the same place among those that are found sooner.
+        // Enough classes to cause collisions in the cache.
         Class<?> actor = int[][].class;
         for (int i = 0; i < 150; i++, actor = actor.arrayType()) {
             assertThat(taken(actor)).isEqualTo(500);

@@ -14,7 +14,7 @@ final class TallyTest {
     private final Tally tally = new Tally();
 
     @Test
-    void messagesThatComeByTurnsAreCountedApart() {
+    void interleavedMessageTypesAreCountedSeparately() {
         for (int i = 0; i < 3; i++) {
             tally.add(STRINGS, Integer.class);
             tally.add(STRINGS, Integer.class);
@@ -28,7 +28,7 @@ final class TallyTest {
     }
 
     @Test
-    void whatThreadsWithoutATallyOfTheirOwnCountTogetherIsExact() throws InterruptedException {
+    void theSharedTableCountsExactlyUnderContention() throws InterruptedException {
         var common = new Tally.Common();
         var threads = new ArrayList<Thread>();
         for (int i = 0; i < 4; i++) {

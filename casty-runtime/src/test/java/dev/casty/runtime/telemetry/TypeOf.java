@@ -8,7 +8,7 @@ import dev.casty.spi.Handlers;
 import dev.casty.spi.MessageSet;
 import dev.casty.spi.Target;
 
-/** The type of actors of a class, of which nothing but that is known. */
+/** A stub actor type that provides only its class. */
 final class TypeOf<A> extends ActorType<A, ActorRef> {
     private final Class<A> actor;
 

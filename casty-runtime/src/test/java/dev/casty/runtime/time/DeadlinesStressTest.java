@@ -15,7 +15,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Threads that add while one sweeps, as fast as it can: so that sweeping ends and begins all the time. */
+/**
+ * Adds entries from several threads while the sweeper runs at full speed, so that sweeping constantly stops and
+ * restarts.
+ */
 class DeadlinesStressTest {
     private static final int ADDERS = 3;
     private static final int PER_ADDER = Depth.scaled(100_000);
@@ -36,7 +39,7 @@ class DeadlinesStressTest {
     }
 
     @Test
-    void nothingThatIsAddedWhileOthersAreSweptIsLostAndNothingSettledExpires() throws InterruptedException {
+    void concurrentlyAddedEntriesExpireOnceUnlessSettled() throws InterruptedException {
         var adders = new ArrayList<Adder>();
         var threads = new ArrayList<Thread>();
         for (int i = 0; i < ADDERS; i++) {
@@ -58,7 +61,7 @@ class DeadlinesStressTest {
         });
     }
 
-    /** Adds as many that expire at once, or after some sweeps, as such that it settles. */
+    /** Alternates between entries that expire within a few sweeps and entries that it settles. */
     private static final class Adder implements Runnable {
         private final Deadlines deadlines;
         private final List<Once> kept = new ArrayList<>();
@@ -120,7 +123,7 @@ class DeadlinesStressTest {
         }
     }
 
-    /** A thread for which all time passes at once. */
+    /** A scheduler that skips every delay by advancing its clock. */
     private static final class HastyScheduler implements Scheduler, Runnable {
         private final AtomicLong now = new AtomicLong();
         private final AtomicInteger unfinished = new AtomicInteger();

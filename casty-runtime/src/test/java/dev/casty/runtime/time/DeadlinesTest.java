@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Deadlines in time that passes when the test says so. */
+/** Tests the sweeper in virtual time. */
 class DeadlinesTest {
     private static final Duration MILLI = Duration.ofMillis(1);
     private static final Duration SWEEP = Duration.ofMillis(20);
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final Duration HOUR = Duration.ofHours(1);
-    /** More than one block has room for. */
+    /** More than one block can hold. */
     private static final int SOME = 1_000;
 
     private static final int MANY = 100_500;
@@ -24,10 +24,10 @@ class DeadlinesTest {
     private final ManualTime time = new ManualTime();
     private final Deadlines deadlines = new Deadlines(time, time);
 
-    // ---- when
+    // ---- timing
 
     @Test
-    void whatIsNotSettledExpiresNeverBeforeItsTimeAndAtMostTwoSweepsLate() {
+    void anEntryExpiresNeverEarlyAndAtMostTwoSweepsLate() {
         var random = new SplittableRandom(7);
         var all = new ArrayList<Guarded>();
         for (int i = 0; i < SOME; i++) {
@@ -41,7 +41,7 @@ class DeadlinesTest {
     }
 
     @Test
-    void whatIsAddedInTheMomentOfASweepExpiresInTimeToo() {
+    void anEntryAddedDuringASweepExpiresInTime() {
         add(HOUR);
         var late = new Guarded(SECOND);
         time.schedule(SWEEP.toNanos(), () -> deadlines.add(late.begin()));
@@ -74,7 +74,7 @@ class DeadlinesTest {
     }
 
     @Test
-    void manyAtOnceExpireAllOfThemAndInTime() {
+    void manySimultaneousEntriesAllExpireInTime() {
         var all = new ArrayList<Guarded>();
         for (int i = 0; i < MANY; i++) {
             all.add(add(SECOND));
@@ -88,7 +88,7 @@ class DeadlinesTest {
     // ---- settled
 
     @Test
-    void whatIsSettledNeverExpiresBeItBeforeTheFirstSweepOrAfter() {
+    void aSettledEntryNeverExpires() {
         var all = new ArrayList<Guarded>();
         for (int i = 0; i < MANY; i++) {
             all.add(add(SECOND));
@@ -106,7 +106,7 @@ class DeadlinesTest {
         }
     }
 
-    /** Every fourth. */
+    /** Settles every fourth entry. */
     private static void settle(List<Guarded> all, int first) {
         for (int i = first; i < all.size(); i += 4) {
             all.get(i).settle();
@@ -114,7 +114,7 @@ class DeadlinesTest {
     }
 
     @Test
-    void settlingTwiceOrAfterTheEndDoesNothing() {
+    void settlingTwiceOrAfterExpiryDoesNothing() {
         var settled = add(SECOND);
         settled.settle();
         settled.settle();
@@ -131,7 +131,7 @@ class DeadlinesTest {
     }
 
     @Test
-    void oneSettledByAnotherThatExpiresWithItDoesNotExpire() {
+    void anEntrySettledEarlierInTheSameSweepDoesNotExpire() {
         var second = new Guarded(SECOND);
         var first = new Guarded(SECOND) {
             @Override
@@ -154,7 +154,7 @@ class DeadlinesTest {
     // ---- sweeping
 
     @Test
-    void nobodySweepsBeforeThereIsAnythingAndOneSweepIsScheduledForAll() {
+    void theFirstEntrySchedulesOneSweepForAll() {
         assertThat(time.pending()).isZero();
 
         for (int i = 0; i < SOME; i++) {
@@ -167,7 +167,7 @@ class DeadlinesTest {
     }
 
     @Test
-    void sweepingEndsWithTheNextSweepWhenAllIsSettledBefore() {
+    void sweepingStopsIfAllEntriesAreSettledBeforeTheFirstSweep() {
         for (int i = 0; i < SOME; i++) {
             add(HOUR).settle();
         }
@@ -178,7 +178,7 @@ class DeadlinesTest {
     }
 
     @Test
-    void sweepingEndsWithTheNextTidyingWhenAllIsSettledLater() {
+    void sweepingStopsAtTheNextPurgeIfAllEntriesAreSettledLater() {
         var guarded = add(HOUR);
         time.advance(SWEEP.multipliedBy(3));
         guarded.settle();
@@ -189,7 +189,7 @@ class DeadlinesTest {
     }
 
     @Test
-    void sweepingEndsWhenTheLastHasExpired() {
+    void sweepingStopsWhenTheLastEntryHasExpired() {
         add(SECOND);
 
         time.advance(SECOND.plus(SWEEP.multipliedBy(2)));
@@ -198,7 +198,7 @@ class DeadlinesTest {
     }
 
     @Test
-    void sweepingBeginsAgainAsOftenAsItEnded() {
+    void sweepingRestartsRepeatedly() {
         for (int round = 0; round < 10; round++) {
             add(HOUR).settle();
             assertThat(time.pending()).isOne();
@@ -214,7 +214,7 @@ class DeadlinesTest {
     }
 
     @Test
-    void tidyingKeepsWhatIsNotSettled() {
+    void purgingKeepsUnsettledEntries() {
         var kept = new ArrayList<Guarded>();
         for (int i = 0; i < SOME; i++) {
             var settled = add(HOUR);
@@ -228,10 +228,10 @@ class DeadlinesTest {
         assertThat(kept).allSatisfy(Guarded::hasExpiredInTime);
     }
 
-    // ---- what comes between
+    // ---- interleavings
 
     @Test
-    void whatIsAddedByTheLastThatExpiresExpiresToo() {
+    void anEntryAddedByTheLastExpiryExpiresToo() {
         var retry = new Guarded(SECOND);
         var last = new Guarded(SECOND) {
             @Override
@@ -250,7 +250,7 @@ class DeadlinesTest {
     }
 
     @Test
-    void aSlotThatIsFilledLongAfterItWasClaimedIsNotForgottenNorAreThoseBehindIt() {
+    void aSlotThatIsFilledLateIsNotLostNorAreLaterSlots() {
         add(HOUR).settle();
         var behind = new ArrayList<Guarded>();
         var slow = new Guarded(SECOND) {
@@ -276,7 +276,7 @@ class DeadlinesTest {
     }
 
     @Test
-    void oneThatThrowsDelaysTheOthersByASweepAndStopsNone() {
+    void anEntryThatThrowsDelaysTheOthersByOnlyOneSweep() {
         var broken = new Guarded(SECOND) {
             @Override
             public void expire() {
@@ -299,7 +299,7 @@ class DeadlinesTest {
         assertThat(time.pending()).isZero();
     }
 
-    // ---- means
+    // ---- helpers
 
     private Guarded add(Duration life) {
         var guarded = new Guarded(life).begin();
@@ -313,7 +313,7 @@ class DeadlinesTest {
         }
     }
 
-    /** Notes when it expires. */
+    /** An entry that records when it expires. */
     private class Guarded implements Expiring {
         private final long nanos;
         private long begin;

@@ -23,7 +23,7 @@ class ThreadSchedulerTest {
     }
 
     @Test
-    void tasksRunInTheOrderInWhichTheyAreDueOnAThreadOfItsOwn() throws InterruptedException {
+    void tasksRunInDeadlineOrderOnTheSchedulersThread() throws InterruptedException {
         scheduler.schedule(TimeUnit.MILLISECONDS.toNanos(40), () -> ran.add("second"));
         scheduler.schedule(-1, () -> ran.add(Thread.currentThread()));
 
@@ -34,7 +34,7 @@ class ThreadSchedulerTest {
     }
 
     @Test
-    void whatIsCancelledDoesNotRun() throws InterruptedException {
+    void aCancelledTaskDoesNotRun() throws InterruptedException {
         scheduler
                 .schedule(TimeUnit.MILLISECONDS.toNanos(20), () -> ran.add("no"))
                 .cancel();
@@ -45,7 +45,7 @@ class ThreadSchedulerTest {
     }
 
     @Test
-    void anErrorOfATaskIsLoggedAndOthersRun() throws InterruptedException {
+    void aTaskThatThrowsIsLoggedAndOthersStillRun() throws InterruptedException {
         var logger = (Logger) LoggerFactory.getLogger(ThreadScheduler.class);
         var lines = new ListAppender<ILoggingEvent>();
         lines.start();
@@ -66,7 +66,7 @@ class ThreadSchedulerTest {
     }
 
     @Test
-    void afterShutdownWhoWaitsIsStillTold() throws InterruptedException {
+    void tasksStillRunAfterShutdown() throws InterruptedException {
         scheduler.schedule(TimeUnit.MILLISECONDS.toNanos(20), () -> ran.add("scheduled before"));
         scheduler.shutdown();
         scheduler.schedule(TimeUnit.MILLISECONDS.toNanos(40), () -> ran.add("scheduled after"));
