@@ -45,7 +45,7 @@ public final class BlockingAsk extends TimedAsk implements BooleanSupplier {
         }
     }
 
-    /** Parks with a timeout if {@code limited}, and otherwise relies on {@link #expire} to unpark the thread. */
+    /** Parks with a timeout if {@code timed}, and otherwise relies on {@link #expire} to unpark the thread. */
     private @Nullable Object awaitUntilDeadline(boolean limited) {
         while (!isDone()) {
             if (Thread.interrupted()) {

@@ -22,7 +22,7 @@ public final class LocalDeadlockDetector {
     private LocalDeadlockDetector() {}
 
     /**
-     * Checks an ask on which {@code asker} is about to block. The asker must already expose it through {@code waitsIn}.
+     * Checks an ask on which {@code asker} is about to block. It must already be the asker's {@code blockingAsk}.
      *
      * @throws AskCycleException if the receiver is waiting for the asker, directly or indirectly
      */

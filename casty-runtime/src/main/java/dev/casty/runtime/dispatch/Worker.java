@@ -235,7 +235,7 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
     }
 
     /**
-     * Polls all queues for a task, and spins if {@code patient} is true and recent spins have paid off. A compensation
+     * Polls all queues for a task, and spins if {@code maySpin} is true and recent spins have paid off. A compensation
      * worker never spins: when all cores are busy, the operating system favors a thread that wakes up over one that
      * yields or spins, so tasks would wait for a searcher that isn't running.
      */

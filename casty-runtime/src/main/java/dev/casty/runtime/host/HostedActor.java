@@ -45,7 +45,7 @@ public interface HostedActor extends Target, Participant, Watchable {
 
     /**
      * A non-blocking {@link #deliver}. If the sender would have to wait for capacity, this method delivers nothing and
-     * returns false. {@code whenRoom} is then called once, on any thread, when there may be capacity or the actor has
+     * returns false. {@code onCapacity} is then called once, on any thread, if there may be capacity or the actor has
      * stopped.
      *
      * @throws dev.casty.MailboxFullException if the mailbox is full and its policy is to fail
@@ -71,7 +71,7 @@ public interface HostedActor extends Target, Participant, Watchable {
 
     /**
      * Determines whether the actor or a descendant has work in progress that would be lost if it stopped now.
-     * {@code told} is called once, on any thread, after the running handlers have returned.
+     * {@code callback} is called once, on any thread, after the running handlers have returned.
      */
     void findUnfinishedWork(Consumer<Boolean> told);
 

@@ -50,7 +50,7 @@ public interface HostedSystem extends ActorSystem {
     void checkSpec(String path, ActorSpec<?> spec);
 
     /**
-     * Gives the actors up to {@code handlingNanos} to drain their mailboxes, then stops them. Handlers are interrupted
+     * Gives the actors up to this long to drain their mailboxes, then stops them. Handlers are interrupted
      * after the {@linkplain SystemConfig#shutdownTimeout shutdown timeout}, but not before that time has run out. All
      * other resources remain until {@link #close}.
      */

@@ -210,7 +210,7 @@ public sealed class LocalSystem implements ActorSystem permits HostedLocalSystem
         }
     }
 
-    /** See {@link HostedSystem#stopActors}. */
+    /** Gives the actors up to this long to drain their mailboxes, then stops them. */
     public final void stopActors(long handlingNanos) {
         stopWaking();
         environment.shutdown().stopActors(handlingNanos);

@@ -150,7 +150,7 @@ final class Shutdown {
         seams.dispatcher().shutdown();
     }
 
-    /** Gives the actors up to {@code handlingNanos} to drain their mailboxes, then stops them. */
+    /** Gives the actors up to this long to drain their mailboxes, then stops them. */
     void stopActors(long handlingNanos) {
         long began = seams.clock().nanoTime();
         long limitNanos = Math.max(timeoutNanos, handlingNanos + stoppingNanos);
