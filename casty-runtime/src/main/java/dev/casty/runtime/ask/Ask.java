@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The ask also serves as the effect that releases the handler's own {@linkplain #toAnswer reply}.
  */
 public abstract class Ask extends Envelope implements PendingAsk, Effect {
+    private static final int DEFERRED = 1;
+    private static final int STASHED = 2;
     private static final VarHandle OUTCOME;
 
     static {
@@ -64,9 +66,8 @@ public abstract class Ask extends Envelope implements PendingAsk, Effect {
 
     private final Participant asked;
     private volatile @Nullable Object outcome;
-    private volatile boolean deferred;
-    /** Written by the handler, which happens before any failure that the stashed ask can later get. */
-    private boolean stashed;
+    /** Written only by the asked actor. One byte, because a second would make every ask 8 bytes larger. */
+    private volatile byte flags;
     /**
      * The handler's reply while it waits for the journal. Storing it in an {@link Answer}, like other replies, would
      * cost the journal's thread one more cache miss per ask.
@@ -105,12 +106,17 @@ public abstract class Ask extends Envelope implements PendingAsk, Effect {
 
     /** Records that the reply may follow after the handler returns, so the caller no longer waits for that handler. */
     public final void defer() {
-        deferred = true;
+        setFlag(DEFERRED);
     }
 
     @Override
     public final boolean isDeferred() {
-        return deferred;
+        return (flags & DEFERRED) != 0;
+    }
+
+    private void setFlag(int flag) {
+        int before = flags;
+        flags = (byte) (before | flag);
     }
 
     @Override
@@ -260,12 +266,12 @@ public abstract class Ask extends Envelope implements PendingAsk, Effect {
 
     /** Records that a handler has run and stashed this ask, so that no failure may claim it to be unprocessed. */
     public final void markStashed() {
-        stashed = true;
+        setFlag(STASHED);
     }
 
     private AskException exceptionOf(Failure failure) {
         var exception = failure.toException();
-        if (!stashed || exception.mayHaveBeenProcessed()) {
+        if ((flags & STASHED) == 0 || exception.mayHaveBeenProcessed()) {
             return exception;
         }
         var text = String.valueOf(exception.getMessage());
