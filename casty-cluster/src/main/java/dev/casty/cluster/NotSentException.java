@@ -14,4 +14,14 @@ public final class NotSentException extends AskException {
     public NotSentException(String message, Throwable cause) {
         super(message, cause);
     }
+
+    /**
+     * Returns {@code false}, because the message did not reach a handler.
+     *
+     * @since 0.1.0
+     */
+    @Override
+    public boolean mayHaveBeenProcessed() {
+        return false;
+    }
 }

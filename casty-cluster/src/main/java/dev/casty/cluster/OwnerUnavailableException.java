@@ -17,4 +17,14 @@ public final class OwnerUnavailableException extends AskException {
     public OwnerUnavailableException(String message) {
         super(message, null);
     }
+
+    /**
+     * Returns {@code false}, because the message did not reach a handler.
+     *
+     * @since 0.1.0
+     */
+    @Override
+    public boolean mayHaveBeenProcessed() {
+        return false;
+    }
 }

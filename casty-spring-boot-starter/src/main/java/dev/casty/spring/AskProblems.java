@@ -9,13 +9,11 @@ import dev.casty.UnhandledMessageException;
 import dev.casty.cluster.NodeUnreachableException;
 import dev.casty.cluster.OwnerUnavailableException;
 import dev.casty.cluster.QuorumUnavailableException;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpStatus;
-import org.springframework.http.HttpStatusCode;
 import org.springframework.http.ProblemDetail;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.ExceptionHandler;
@@ -30,17 +28,6 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
 @Order(Ordered.LOWEST_PRECEDENCE)
 final class AskProblems {
     private static final Logger LOG = LoggerFactory.getLogger(AskProblems.class);
-
-    /** Whether the actor has handled the message. */
-    private enum Outcome {
-        /** The message was not handled, so a retry is safe. */
-        NOT_DONE,
-        /** The message may have been handled, so a retry is safe only if the request is idempotent. */
-        UNKNOWN
-    }
-
-    private record Problem(
-            HttpStatus status, String detail, @Nullable Outcome outcome) {}
 
     /** Spring calls this if any exception in the chain of causes is an {@link AskException}. */
     @ExceptionHandler(AskException.class)
@@ -60,51 +47,51 @@ final class AskProblems {
     }
 
     private static ResponseEntity<ProblemDetail> answer(AskException failure) {
-        var problem = problem(failure);
-        if (problem.status() == HttpStatus.INTERNAL_SERVER_ERROR) {
+        var status = statusOf(failure);
+        if (status == HttpStatus.INTERNAL_SERVER_ERROR) {
             LOG.error("A request failed because an ask failed", failure);
         } else {
             LOG.warn("A request failed because an ask failed: {}", failure.toString());
         }
-        return answer(problem.status(), problem.detail(), problem.outcome());
+        var problem = ProblemDetail.forStatusAndDetail(status, detailOf(failure, status));
+        var answer = ResponseEntity.status(status);
+        // Only a temporary failure invites a retry.
+        if (status == HttpStatus.SERVICE_UNAVAILABLE || status == HttpStatus.GATEWAY_TIMEOUT) {
+            problem.setProperty("outcome", failure.mayHaveBeenProcessed() ? "unknown" : "not done");
+            if (!failure.mayHaveBeenProcessed()) {
+                answer.header("Retry-After", "1");
+            }
+        }
+        return answer.body(problem);
     }
 
-    private static Problem problem(AskException failure) {
+    private static HttpStatus statusOf(AskException failure) {
         return switch (failure) {
-            case UnhandledMessageException refused ->
-                new Problem(HttpStatus.CONFLICT, "This can't be done in the present state.", null);
-            case MailboxFullException full ->
-                new Problem(HttpStatus.SERVICE_UNAVAILABLE, "There is too much to do.", Outcome.NOT_DONE);
-            case OwnerUnavailableException away ->
-                new Problem(HttpStatus.SERVICE_UNAVAILABLE, "This is not available at the moment.", Outcome.NOT_DONE);
-            case NodeUnreachableException gone ->
-                new Problem(HttpStatus.SERVICE_UNAVAILABLE, "This may have been done or not.", Outcome.UNKNOWN);
-            case QuorumUnavailableException alone ->
-                new Problem(HttpStatus.SERVICE_UNAVAILABLE, "This may have been done or not.", Outcome.UNKNOWN);
-            case ActorStoppedException stopped ->
-                new Problem(HttpStatus.SERVICE_UNAVAILABLE, "This is not available at the moment.", Outcome.NOT_DONE);
-            case AskInterruptedException interrupted ->
-                new Problem(HttpStatus.SERVICE_UNAVAILABLE, "This may have been done or not.", Outcome.UNKNOWN);
-            case AskTimeoutException late ->
-                new Problem(
-                        HttpStatus.GATEWAY_TIMEOUT,
-                        "There was no answer in time. This may have been done or not.",
-                        Outcome.UNKNOWN);
-            default -> new Problem(HttpStatus.INTERNAL_SERVER_ERROR, "This has failed.", null);
+            case UnhandledMessageException unhandled -> HttpStatus.CONFLICT;
+            case MailboxFullException full -> HttpStatus.SERVICE_UNAVAILABLE;
+            case OwnerUnavailableException noOwner -> HttpStatus.SERVICE_UNAVAILABLE;
+            case NodeUnreachableException unreachable -> HttpStatus.SERVICE_UNAVAILABLE;
+            case QuorumUnavailableException noQuorum -> HttpStatus.SERVICE_UNAVAILABLE;
+            case ActorStoppedException stopped -> HttpStatus.SERVICE_UNAVAILABLE;
+            case AskInterruptedException interrupted -> HttpStatus.SERVICE_UNAVAILABLE;
+            case AskTimeoutException timeout -> HttpStatus.GATEWAY_TIMEOUT;
+            default -> HttpStatus.INTERNAL_SERVER_ERROR;
         };
     }
 
-    private static ResponseEntity<ProblemDetail> answer(
-            HttpStatusCode status, @Nullable String detail, @Nullable Outcome outcome) {
-        var problem = ProblemDetail.forStatus(status);
-        problem.setDetail(detail);
-        if (outcome != null) {
-            problem.setProperty("outcome", outcome == Outcome.NOT_DONE ? "not done" : "unknown");
-        }
-        var answer = ResponseEntity.status(status);
-        if (outcome == Outcome.NOT_DONE) {
-            answer.header("Retry-After", "1");
-        }
-        return answer.body(problem);
+    private static String detailOf(AskException failure, HttpStatus status) {
+        return switch (status) {
+            case CONFLICT -> "This can't be done in the present state.";
+            case GATEWAY_TIMEOUT -> "There was no answer in time. This may have been done or not.";
+            case SERVICE_UNAVAILABLE -> {
+                if (failure.mayHaveBeenProcessed()) {
+                    yield "This may have been done or not.";
+                }
+                yield failure instanceof MailboxFullException
+                        ? "There is too much to do."
+                        : "This is not available at the moment.";
+            }
+            default -> "This has failed.";
+        };
     }
 }

@@ -14,6 +14,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param name Name of the actor system, used in logs and thread names. A cluster node is named after its address
  *     instead.
  * @param askTimeout Timeout for asks that don't specify their own.
+ * @param workers Number of virtual threads that run actors, from 1 to 1024. Defaults to the number of processors.
+ * @param shutdownTimeout Time that actors have at shutdown to handle their queued messages and stop, after which
+ *     running handlers are interrupted.
  * @param journal Directory of the file journal in which durable actors store their state. Ignored if there is a Journal
  *     bean.
  * @param requireProvided Whether to fail at startup if any actor class has a provided constructor parameter for which
@@ -23,6 +26,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 record CastyProperties(
         @DefaultValue("casty") String name,
         @DefaultValue("5s") Duration askTimeout,
+        @Nullable Integer workers,
+        @DefaultValue("10s") Duration shutdownTimeout,
         @Nullable Path journal,
         @DefaultValue("false") boolean requireProvided,
         @DefaultValue Cluster cluster,

@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 
 /** Starts the actor system from the properties and the application's beans. */
 final class SystemFactory {
@@ -35,6 +36,8 @@ final class SystemFactory {
                 .name(properties.name())
                 .askTimeout(properties.askTimeout())
                 .provide(new BeanProvider(beans));
+        apply("casty.workers", properties.workers(), settings::workers);
+        apply("casty.shutdown-timeout", properties.shutdownTimeout(), settings::shutdownTimeout);
         ifSet(journal, settings::journal);
         if (properties.requireProvided()) {
             settings.requireProvided();
@@ -116,6 +119,15 @@ final class SystemFactory {
             settings.insecure();
         }
         return settings;
+    }
+
+    /** Like {@link #ifSet}, but reports a rejected value together with its property. */
+    private static <T> void apply(String property, @Nullable T value, Consumer<T> setting) {
+        try {
+            ifSet(value, setting);
+        } catch (IllegalArgumentException e) {
+            throw new InvalidConfigurationPropertyValueException(property, value, e.getMessage());
+        }
     }
 
     private static <T> void ifSet(@Nullable T value, Consumer<T> setting) {

@@ -58,6 +58,22 @@ class ConfigurationTest {
     }
 
     @Test
+    void theNumberOfWorkersIsApplied() {
+        contexts.withPropertyValues("casty.workers=3")
+                .run(context -> assertThat(context.getBean(ActorSystem.class).figures())
+                        .filteredOn(figure -> figure.measure().name().equals("casty.workers"))
+                        .singleElement()
+                        .satisfies(figure -> assertThat(figure.value()).isEqualTo(3)));
+    }
+
+    @Test
+    void anInvalidNumberOfWorkersOrShutdownTimeoutFailsStartup() {
+        assertRejected(contexts.withPropertyValues("casty.workers=0"), "casty.workers", "must be between 1 and");
+        assertRejected(
+                contexts.withPropertyValues("casty.shutdown-timeout=0s"), "casty.shutdown-timeout", "must be positive");
+    }
+
+    @Test
     void aSwitchThatAotHasFrozenFailsStartup() {
         assertRejected(atRunTime("casty.cluster.enabled=true"), "casty.cluster.enabled", "Spring AOT");
         assertRejected(atRunTime("casty.postgres.enabled=true"), "casty.postgres.enabled", "Spring AOT");

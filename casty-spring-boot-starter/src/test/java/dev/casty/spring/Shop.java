@@ -51,7 +51,12 @@ class Shop {
 
         @PostMapping("/stopped")
         String stopped() {
-            throw new ActorStoppedException("/eve has stopped", null);
+            throw new ActorStoppedException("/eve has stopped", null, false);
+        }
+
+        @PostMapping("/stopped-after-stashing")
+        String stoppedAfterStashing() {
+            throw new ActorStoppedException("/eve has stopped", null, true);
         }
     }
 }

@@ -77,6 +77,15 @@ class ShopTest {
         var answer = call("POST", "/stopped");
         assertThat(answer.statusCode()).isEqualTo(503);
         assertThat(answer.body()).contains("\"outcome\":\"not done\"");
+        assertThat(answer.headers().firstValue("Retry-After")).hasValue("1");
+    }
+
+    @Test
+    void aRequestThatMayHaveBeenProcessedHasAnUnknownOutcome() throws Exception {
+        var answer = call("POST", "/stopped-after-stashing");
+        assertThat(answer.statusCode()).isEqualTo(503);
+        assertThat(answer.body()).contains("\"outcome\":\"unknown\"");
+        assertThat(answer.headers().firstValue("Retry-After")).isEmpty();
     }
 
     @Test

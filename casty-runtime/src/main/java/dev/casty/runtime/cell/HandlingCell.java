@@ -177,7 +177,7 @@ abstract class HandlingCell extends ReplyingCell {
 
         if (ask != null) {
             var text = ReplyErrors.unhandled(this, by, message);
-            dismiss(ask, () -> new UnhandledMessageException(text));
+            dismiss(ask, () -> new UnhandledMessageException(text, false));
         }
     }
 

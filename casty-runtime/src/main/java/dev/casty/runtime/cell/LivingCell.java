@@ -209,7 +209,8 @@ abstract class LivingCell extends ScheduledCell implements PersistentActor {
         var reason = failure != null && failure.cause() instanceof JournalException e ? ": " + e.getMessage() : "";
         return new ActorStoppedException(
                 path() + " " + why + " and did not handle " + Wording.name(message) + reason,
-                failure == null ? null : failure.cause());
+                failure == null ? null : failure.cause(),
+                false);
     }
 
     /** The one that it has not recovered from. */

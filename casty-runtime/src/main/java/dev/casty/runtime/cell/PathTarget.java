@@ -131,7 +131,7 @@ public final class PathTarget implements HostedPath {
     private void refuse(Object element) {
         if (element instanceof Ask ask) {
             var text = path + " did not handle " + Wording.name(ask.message()) + ": " + NOBODY;
-            ask.fail(() -> new ActorStoppedException(text, null));
+            ask.fail(() -> new ActorStoppedException(text, null, false));
         } else {
             deadLetter(element, NOBODY);
         }

@@ -113,6 +113,7 @@ abstract class StashingCell extends BehavingCell {
 
     private Object toStash(Object message, @Nullable Ask asker, int marks) {
         if (asker != null) {
+            asker.markStashed();
             return asker;
         }
         var content = element() instanceof ObservedMessage observed ? observed : message;

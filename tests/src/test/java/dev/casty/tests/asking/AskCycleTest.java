@@ -69,7 +69,7 @@ class AskCycleTest {
             var script = new Script();
             var a = sim.system().actor("a", PuppetRef.spec(script));
             var b = puppet(sim.system(), "b");
-            a.ask(asking(b, new Puppet.Act(ctx -> quietly(() -> a.ask(new Puppet.Note("circle"))))));
+            a.ask(asking(b, new Puppet.Act(ctx -> quietly(() -> a.ask(new Puppet.Note("cycle"))))));
             sim.advance(Duration.ofMinutes(1));
             assertThat(script.log()).containsExactly("start#1");
         });

@@ -129,8 +129,8 @@ class ActorsFoundByNameTest {
             assertThat(types.require("shop.Cart").name()).isEqualTo("Cart");
             assertThatThrownBy(() -> types.require("shop.Till"))
                     .isInstanceOf(CodecException.class)
-                    .hasMessage("the actor class shop.Till is here, but the class shop.TillDispatch, generated for it,"
-                            + " is not: compile it again");
+                    .hasMessage("the actor class shop.Till is on the class path, but its generated class"
+                            + " shop.TillDispatch is not: compile it again");
         });
     }
 
@@ -154,9 +154,9 @@ class ActorsFoundByNameTest {
     void whatIsNotHereIsToBeDeployed() throws IOException {
         with(classes, types -> {
             assertThatThrownBy(() -> types.require("shop.Desk"))
-                    .hasMessageStartingWith("there is no actor class shop.Desk here: deploy the program that has it");
+                    .hasMessageStartingWith("there is no actor class shop.Desk on this node: deploy the application");
             assertThatThrownBy(() -> types.require("../../shop/Cart"))
-                    .hasMessageStartingWith("there is no actor class ../../shop/Cart here: ");
+                    .hasMessageStartingWith("there is no actor class ../../shop/Cart on this node: ");
         });
     }
 
@@ -167,11 +167,11 @@ class ActorsFoundByNameTest {
 
         with(classes, types -> {
             assertThatThrownBy(() -> types.require("shop.Cart"))
-                    .hasMessageStartingWith("the class shop.Cart is here, but not listed as an actor: keep the files of"
-                            + " META-INF/casty/actors/ where its jar is packed");
+                    .hasMessageStartingWith("the class shop.Cart is on the class path, but not listed as an actor: keep"
+                            + " the files in META-INF/casty/actors/ when packaging its jar");
             assertThatThrownBy(() -> types.require("shop.Plain"))
-                    .hasMessageStartingWith("the class shop.Plain is here, but not listed as an actor: compile it as an"
-                            + " @Actor, with casty-processor");
+                    .hasMessageStartingWith("the class shop.Plain is on the class path, but not listed as an actor:"
+                            + " compile it as an @Actor, with casty-processor");
         });
     }
 }

@@ -143,7 +143,7 @@ class ClusterTest {
             assertThatThrownBy(() -> one.ask(new Ledger.AskRound(two, one, 2), Duration.ofSeconds(20)))
                     .isInstanceOf(ActorFailedException.class)
                     .hasMessageContaining("AskCycleException")
-                    .hasMessageContaining("a circle of actors that wait for each other")
+                    .hasMessageContaining("actors that wait for each other")
                     .hasMessageContaining(one.path() + " asks " + two.path());
         });
     }

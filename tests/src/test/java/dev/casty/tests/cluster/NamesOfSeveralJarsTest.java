@@ -80,7 +80,7 @@ class NamesOfSeveralJarsTest {
                     assertThatThrownBy(NamesOfSeveralJarsTest::start)
                             .isInstanceOf(IllegalStateException.class)
                             .hasMessageStartingWith("the actor classes shop.Cart and shop.Basket are both called"
-                                    + " \"shop.Cart\" where they are written: ");
+                                    + " \"shop.Cart\" in serialized form: ");
                     assertThatThrownBy(() -> DevelopmentCluster.start(1)).isInstanceOf(IllegalStateException.class);
                 },
                 cart,

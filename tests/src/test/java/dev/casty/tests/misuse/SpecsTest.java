@@ -78,7 +78,7 @@ class SpecsTest {
         for (var bad : new Duration[] {Duration.ZERO, Duration.ofSeconds(-1)}) {
             assertThatThrownBy(() -> ActorSystem.builder().askTimeout(bad))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining("longer than zero")
+                    .hasMessageContaining("askTimeout must be positive")
                     .hasMessageContaining(bad.toString());
         }
         try (var system = ActorSystem.builder().name("shop").build();

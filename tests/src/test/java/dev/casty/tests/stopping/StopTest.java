@@ -383,7 +383,10 @@ class StopTest {
                     .startsWith("WARN")
                     .contains("interrupting")
                     .contains("Puppet(/stubborn)");
-            assertThat(log.getLast()).startsWith("ERROR").contains("still live").contains("Puppet(/stubborn)");
+            assertThat(log.getLast())
+                    .startsWith("ERROR")
+                    .contains("still running")
+                    .contains("Puppet(/stubborn)");
         });
     }
 

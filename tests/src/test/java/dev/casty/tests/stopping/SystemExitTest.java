@@ -44,6 +44,6 @@ class SystemExitTest {
         var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
         assertThat(process.waitFor()).isEqualTo(3);
-        assertThat(output).contains("the other actor has stopped").doesNotContain("interrupting", "still live");
+        assertThat(output).contains("the other actor has stopped").doesNotContain("interrupting", "still running");
     }
 }

@@ -253,8 +253,8 @@ class LimitsTest {
         refused("maxRestarts", () -> rules.maxRestarts(-1));
         refused("within", () -> rules.within(Duration.ZERO));
         refused("within", () -> rules.within(SECOND.negated()));
-        refused("initial backoff", () -> rules.backoff(SECOND.negated(), SECOND, 2));
-        refused("shorter", () -> rules.backoff(SECOND, Duration.ZERO, 2));
+        refused("initialBackoff", () -> rules.backoff(SECOND.negated(), SECOND, 2));
+        refused("maxBackoff", () -> rules.backoff(SECOND, Duration.ZERO, 2));
         refused("multiplier", () -> rules.backoff(SECOND, SECOND, 0.5));
         refused("multiplier", () -> rules.backoff(SECOND, SECOND, Double.NaN));
         refused("multiplier", () -> rules.backoff(SECOND, SECOND, Double.POSITIVE_INFINITY));
