@@ -74,7 +74,7 @@ public final class Provisions {
         var boxed = Requirement.boxed(Objects.requireNonNull(type, "type"));
         Objects.requireNonNull(name, "name");
         if (!boxed.isInstance(Objects.requireNonNull(value, "value"))) {
-            throw new IllegalArgumentException("the value provided for " + type.getName() + " must be an instance of it, but was a "
+            throw new IllegalArgumentException("value must be an instance of " + type.getName() + ", but was a "
                     + value.getClass().getName());
         }
         var more = new LinkedHashMap<>(values);
@@ -113,6 +113,11 @@ public final class Provisions {
         var narrowed =
                 providers.stream().map(each -> each.forConstructor(constructor)).toList();
         return byConstructor.computeIfAbsent(constructor, any -> new Provisions(values, narrowed, complete, generic));
+    }
+
+    /** Returns the unnamed value that is bound to this type, without consulting providers. For use by the runtime. */
+    public <T> Optional<T> bound(Class<T> type) {
+        return Optional.ofNullable(values.get(new Key(type, ""))).map(type::cast);
     }
 
     /** Returns whether a missing dependency makes startup fail. For use by the runtime. */
@@ -207,7 +212,9 @@ public final class Provisions {
                 .orElseGet(() -> ", and this system has none: build it with provide(" + type.getSimpleName()
                         + ".class, " + (requirement.name().isEmpty() ? "" : "\"" + requirement.name() + "\", ")
                         + "...)");
-        return requirement + advice + (near.isEmpty() ? "" : "; a matching value is bound as " + String.join(", ", near));
+        return requirement
+                + advice
+                + (near.isEmpty() ? "" : "; matching values are provided as " + String.join(", ", near));
     }
 
     @Override

@@ -1,4 +1,5 @@
 package dev.casty.cluster;
+import dev.casty.runtime.host.SystemConfig;
 
 import dev.casty.Provider;
 import dev.casty.Provisions;
@@ -266,6 +267,22 @@ public record ClusterConfig(
         return addressOf(bindHost, port, advertisedHost, advertisedPort);
     }
 
+    /**
+     * Returns the number of virtual threads that run this node's actors; by default, one per processor. See
+     * {@link dev.casty.ActorSystem.Builder#workers}.
+     */
+    public int workers() {
+        return ExtraSettings.of(provisions).workers();
+    }
+
+    /**
+     * Returns how long the actors that remain after the node has left may take to stop; 10 s by default. See
+     * {@link dev.casty.ActorSystem.Builder#shutdownTimeout}.
+     */
+    public Duration shutdownTimeout() {
+        return ExtraSettings.of(provisions).shutdownTimeout();
+    }
+
     private static void checkFounders(List<NodeAddress> founders, NodeAddress self, @Nullable Journal journal) {
         if (founders.size() > MAX_FOUNDERS || Set.copyOf(founders).size() < founders.size()) {
             throw new IllegalArgumentException(
@@ -350,6 +367,8 @@ public record ClusterConfig(
         private Duration leaveTimeout = LEAVE_TIMEOUT;
         private @Nullable Authority authority;
         private Provisions provisions = Provisions.none();
+        private int workers = ExtraSettings.DEFAULTS.workers();
+        private Duration shutdownTimeout = ExtraSettings.DEFAULTS.shutdownTimeout();
 
         private Builder() {}
 
@@ -488,6 +507,18 @@ public record ClusterConfig(
             return this;
         }
 
+        /** See {@link ClusterConfig#workers}. */
+        public Builder workers(int changed) {
+            workers = SystemConfig.checkWorkers(changed);
+            return this;
+        }
+
+        /** See {@link ClusterConfig#shutdownTimeout}. */
+        public Builder shutdownTimeout(Duration changed) {
+            shutdownTimeout = SystemConfig.checkShutdownTimeout(changed);
+            return this;
+        }
+
         /** See {@link ClusterConfig#authority}. */
         public Builder authority(Authority changed) {
             authority = Objects.requireNonNull(changed, "authority");
@@ -565,7 +596,7 @@ public record ClusterConfig(
                     advertisedPort,
                     leaveTimeout,
                     authority,
-                    provisions);
+                    new ExtraSettings(workers, shutdownTimeout).addTo(provisions));
         }
     }
 }

@@ -68,7 +68,7 @@ public final class StartedNode implements ClusterSystem {
         var name = transport.address().toString();
         try {
             var local = new SystemConfig(
-                    name, config.askTimeout(), journal, listeners, config.provisions(), holdsBackgroundWork);
+                    name, config.askTimeout(), journal, listeners, config.provisions(), holdsBackgroundWork, config.shutdownTimeout());
             node = new Node(new Wiring(this, config, local, transport, seams, types, events::happened));
         } catch (RuntimeException | Error e) {
             if (journal != null) {
@@ -95,7 +95,7 @@ public final class StartedNode implements ClusterSystem {
         var types = WireTypes.load();
         MissingProvisions.check(bind.toString(), config.provisions());
         var transport = NettyTransport.bind(settings.build());
-        var seams = Seams.ofThisMachine(transport.address().toString());
+        var seams = Seams.ofThisMachine(transport.address().toString(), config.workers());
         StartedNode started;
         try {
             started = new StartedNode(config, transport, seams, types, listeners, holdsBackgroundWork);

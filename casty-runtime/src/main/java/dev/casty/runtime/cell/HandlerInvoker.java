@@ -171,6 +171,7 @@ final class HandlerInvoker {
 
     private static Object stashEntry(Cell cell, Object message, @Nullable Ask ask, boolean fromTimer) {
         if (ask != null) {
+            ask.markStashed();
             return ask;
         }
         var content = cell.element() instanceof ObservedMessage observed ? observed : message;
@@ -336,6 +337,6 @@ final class HandlerInvoker {
         // A journal's reason is Casty's own text, whereas an application's exception may contain data.
         var reason = cause instanceof JournalException ? ": " + cause.getMessage() : "";
         return new ActorStoppedException(
-                cell.path() + status + " and did not handle " + Wording.name(message) + reason, cause);
+                cell.path() + status + " and did not handle " + Wording.name(message) + reason, cause, false);
     }
 }

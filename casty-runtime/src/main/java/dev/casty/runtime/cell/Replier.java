@@ -63,7 +63,7 @@ final class Replier {
     }
 
     private static void failUnhandled(Cell cell, Ask ask, String text) {
-        fail(cell, ask, () -> new UnhandledMessageException(text));
+        fail(cell, ask, () -> new UnhandledMessageException(text, false));
     }
 
     static String unhandledText(Cell cell, Handlers<?> handlers, Object message) {

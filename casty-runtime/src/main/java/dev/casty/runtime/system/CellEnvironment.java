@@ -18,6 +18,7 @@ import dev.casty.runtime.host.Host;
 import dev.casty.runtime.host.Participant;
 import dev.casty.runtime.host.Seams;
 import dev.casty.runtime.host.SystemConfig;
+import dev.casty.runtime.host.TypeIndex;
 import dev.casty.runtime.host.WakeControl;
 import dev.casty.runtime.host.Waker;
 import dev.casty.runtime.telemetry.Listeners;
@@ -36,7 +37,10 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** What the cells of a {@link LocalSystem} get of it: its seams, and what the host around it decides, if there is one. Any thread. */
+/**
+ * Implements the services that a {@link LocalSystem} provides to its actors, such as time, threads, the journal and the
+ * top-level registry. It delegates to the cluster node if there is one. Thread-safe.
+ */
 final class CellEnvironment implements Environment {
     private final ActorSystem alone;
     private final SystemConfig config;
@@ -56,7 +60,7 @@ final class CellEnvironment implements Environment {
     private final AtomicLong lastNumber = new AtomicLong();
 
     /**
-     * Of one system.
+     * Creates the environment of a system.
      *
      * @param alone the system that actors see if there is no host
      */
@@ -77,7 +81,7 @@ final class CellEnvironment implements Environment {
         this.host = host;
         dispatcher = seams.dispatcher();
         events = new EventBus(config.name(), seams.clock(), seams.callbacks(), listeners);
-        shutdown = new Shutdown(config.name(), seams, actors, listeners, journal, host == null);
+        shutdown = new Shutdown(config, seams, actors, listeners, journal, host == null);
         addresses = new LocalAddresses(this);
         spawner = new Spawner(this, actors, shutdown);
         var control = new WakeControl(
@@ -99,7 +103,7 @@ final class CellEnvironment implements Environment {
 
     // ---- background work
 
-    /** Returns the waker of this machine's journal, or null if there is no journal. */
+    /** Returns the poller of this system's own journal, or null if there is no journal. */
     @Nullable
     Waker waker() {
         return waker;
@@ -139,7 +143,7 @@ final class CellEnvironment implements Environment {
         return effects;
     }
 
-    // ---- seams and settings
+    // ---- platform and settings
 
     @Override
     public Dispatcher dispatcher() {
@@ -191,7 +195,7 @@ final class CellEnvironment implements Environment {
         listeners.askTimedOut(ask.asked(), ask.message());
     }
 
-    // ---- actors without a parent
+    // ---- top-level actors
 
     @Override
     public long nextNumber() {
@@ -256,7 +260,7 @@ final class CellEnvironment implements Environment {
         }
     }
 
-    // ---- what a host decides
+    // ---- delegated to the host
 
     @Override
     public ActorSystem system() {
@@ -278,7 +282,7 @@ final class CellEnvironment implements Environment {
         return host == null ? journal : host.journal(path, journal);
     }
 
-    /** What is kept elsewhere of an actor's state, to be looked at. */
+    /** Reads, for inspection only, a state that the host stores. */
     CompletableFuture<Stored> look(String path) {
         return host == null ? CompletableFuture.completedFuture(new Stored(0, List.of())) : host.look(path);
     }
@@ -291,7 +295,8 @@ final class CellEnvironment implements Environment {
     @Override
     public void lost(Cell cell) {
         if (host == null) {
-            throw new IllegalStateException("nobody else could have the state of " + cell.path());
+            throw new IllegalStateException(
+                    "only an actor on a cluster node can lose its state to another owner: " + cell.path());
         }
         host.lost(cell);
     }
@@ -313,8 +318,7 @@ final class CellEnvironment implements Environment {
         return host == null ? why : host.asSeenAnywhere(asked, why);
     }
 
-    /** Returns the actor type with a stable name, or throws a {@code CodecException}. */
-    ActorType<?, ?> type(String stableName) {
-        return addresses.type(stableName);
+    TypeIndex types() {
+        return addresses.types();
     }
 }

@@ -9,7 +9,6 @@ import dev.casty.runtime.ask.ArrivedAsk;
 import dev.casty.runtime.ask.DeliveredMessage;
 import dev.casty.runtime.cell.Asking;
 import dev.casty.runtime.cell.Cell;
-import dev.casty.runtime.cell.Environment;
 import dev.casty.runtime.cell.PathTarget;
 import dev.casty.runtime.cell.Reactivation;
 import dev.casty.runtime.cell.SpawnRules;
@@ -34,16 +33,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** This machine's part of a larger system: what its {@link Host} does with the actors here. */
+/** The implementation of {@link HostedSystem}: a local system with the extra operations that a cluster node needs. */
 public final class HostedLocalSystem extends LocalSystem implements HostedSystem {
-    private final Environment environment;
+    private final CellEnvironment environment;
 
     private HostedLocalSystem(SystemConfig config, Seams seams, Host host) {
         super(config, seams, open(config), host);
-        environment = environment();
+        environment = cellEnvironment();
     }
 
-    /** Starts it. Reminders begin when the host says so. */
+    /** Starts the system. The host starts its reminders separately. */
     public static HostedSystem start(SystemConfig config, Seams seams, Host host) {
         return new HostedLocalSystem(config, seams, host);
     }
@@ -52,12 +51,12 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
 
     @Override
     public Cell spawn(String path, ActorSpec<?> spec) {
-        return spawner().spawn(path, spec);
+        return environment.spawner().spawn(path, spec);
     }
 
     @Override
     public Cell reactivate(String path, ActorSpec<?> spec) {
-        return spawner().reactivate(path, Reactivation.of(spec, Reactivation.WithoutState.START));
+        return environment.spawner().reactivate(path, Reactivation.of(spec, Reactivation.WithoutState.START));
     }
 
     @Override
@@ -87,10 +86,10 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
 
     @Override
     public Waker waker(OpenJournal woken, Consumer<String> wake) {
-        return cellEnvironment().newWaker(woken, wake);
+        return environment.newWaker(woken, wake);
     }
 
-    // ---- what the host's targets send
+    // ---- sending for the host's targets
 
     @Override
     public void tell(Participant to, Object message) {
@@ -113,7 +112,7 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
         Asking.whenSafe(effect);
     }
 
-    // ---- what has arrived
+    // ---- incoming messages
 
     @Override
     public PendingAsk arrivedAsk(Object message, Participant asked, DistantAsker asker) {
@@ -127,7 +126,7 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
                 asked,
                 number,
                 environment.eventBus(),
-                // Not here: that may be the thread of a journal.
+                // Switch threads, because this may be a journal's thread.
                 (delivered, reply, failure) -> sender.execute(() -> {
                     if (failure instanceof AskException why) {
                         sender.undelivered(classified(delivered, () -> why));
@@ -148,7 +147,7 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
         new Burst().run(deliveries);
     }
 
-    // ---- time, threads, news
+    // ---- time, threads and events
 
     @Override
     public long nanoTime() {

@@ -6,7 +6,6 @@ import dev.casty.runtime.cell.Cell;
 import dev.casty.runtime.cell.Reactivation;
 import dev.casty.runtime.cell.TopLevelActors;
 import dev.casty.runtime.durable.StateParts;
-import dev.casty.runtime.host.TypeIndex;
 import dev.casty.runtime.host.WakeControl;
 import dev.casty.runtime.host.WrittenSpec;
 import dev.casty.runtime.insight.StoredState;
@@ -18,9 +17,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings actors back into memory for their reminders and deliveries. A top-level actor is created from its stored spec.
- * A child is its parent's to spawn, so the top-level ancestor is reactivated; if the child does not appear, a
- * placeholder completes its deliveries, and its reminders wait. See {@link Reactivation}. Any thread.
+ * Reactivates actors from the journal for their reminders and deliveries. A top-level actor is created from its stored
+ * spec. Only its parent can spawn a child, so the top-level ancestor is reactivated; if the child does not appear, a
+ * placeholder completes its deliveries, and its reminders wait. See {@link Reactivation}. Thread-safe.
  */
 final class Reactivator {
     /** A parent may take a while to spawn its child, and an application to spawn its actors. */
@@ -29,7 +28,6 @@ final class Reactivator {
     private final CellEnvironment environment;
     private final TopLevelActors actors;
     private final WakeControl control;
-    private @Nullable TypeIndex types;
 
     Reactivator(CellEnvironment environment, TopLevelActors actors, WakeControl control) {
         this.environment = environment;
@@ -164,7 +162,7 @@ final class Reactivator {
         return spawn(
                 path,
                 () -> Reactivation.of(
-                        WrittenSpec.read(recipe, types(), environment.surroundings(path)),
+                        WrittenSpec.read(recipe, environment.types(), environment.surroundings(path)),
                         forDescendant
                                 ? Reactivation.WithoutState.START_UNLESS_DELETED
                                 : Reactivation.WithoutState.STAY_DORMANT));
@@ -202,13 +200,6 @@ final class Reactivator {
     private ActorType<?, ?> typeOf(Stored stored) {
         var state = new StoredState();
         stored.entries().forEach(each -> state.add(each.payload()));
-        return types().require(state.type());
-    }
-
-    private synchronized TypeIndex types() {
-        if (types == null) {
-            types = TypeIndex.load();
-        }
-        return types;
+        return environment.types().require(state.type());
     }
 }

@@ -1,0 +1,30 @@
+package dev.casty.cluster;
+import dev.casty.runtime.host.SystemConfig;
+
+import dev.casty.Provisions;
+import java.time.Duration;
+
+/**
+ * The settings of a {@link ClusterConfig} that are not among its record components. Add new settings here.
+ *
+ * <p>A new component would break users' record patterns, and a record has no other fields. These settings are therefore
+ * stored as a binding in the configuration's {@link Provisions}, so they also survive a copy that is made component by
+ * component. No actor can request the binding, because its type is not public.
+ */
+record ExtraSettings(int workers, Duration shutdownTimeout) {
+    static final ExtraSettings DEFAULTS =
+            new ExtraSettings(SystemConfig.defaultWorkers(), SystemConfig.DEFAULT_SHUTDOWN_TIMEOUT);
+
+    
+
+    
+
+    static ExtraSettings of(Provisions provisions) {
+        return provisions.bound(ExtraSettings.class).orElse(DEFAULTS);
+    }
+
+    /** Leaves the bindings alone if all settings are at their defaults, so that such configurations stay equal. */
+    Provisions addTo(Provisions provisions) {
+        return equals(DEFAULTS) ? provisions : provisions.with(ExtraSettings.class, this);
+    }
+}
