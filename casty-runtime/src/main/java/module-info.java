@@ -39,6 +39,7 @@ module dev.casty {
     exports dev.casty.runtime.telemetry to
             dev.casty.cluster;
     exports dev.casty.runtime.time to
+            dev.casty.cluster,
             dev.casty.testkit;
 
     uses dev.casty.runtime.journal.StateForm;

@@ -159,8 +159,8 @@ public final class DevelopmentCluster implements AutoCloseable {
         if (number > 0) {
             config.seeds(transports.getFirst().address());
         }
-        nodes.add(new StartedNode(
-                config.build(), transports.get(number), Seams.ofThisMachine(address.toString()), types));
+        var built = config.build();
+        nodes.add(new StartedNode(built, transports.get(number), Seams.ofThisMachine(address.toString(), built.workers()), types));
     }
 
     private NodeAddress[] founders() {

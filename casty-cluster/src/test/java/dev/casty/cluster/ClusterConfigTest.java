@@ -1,4 +1,5 @@
 package dev.casty.cluster;
+import java.time.Duration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -53,6 +54,31 @@ class ClusterConfigTest {
         try (var node = ClusterSystem.start(config.port(0).build())) {
             assertThat(node.address()).hasToString("shop.example:30100");
         }
+    }
+
+    @Test
+    void aNodeHasTheConfiguredNumberOfWorkers() {
+        try (var node = ClusterSystem.start(ClusterConfig.local().port(0).workers(5).build())) {
+            assertThat(node.figures())
+                    .filteredOn(figure -> figure.measure().name().equals("casty.workers"))
+                    .singleElement()
+                    .satisfies(figure -> assertThat(figure.value()).isEqualTo(5));
+        }
+    }
+
+    @Test
+    void settingsThatAreNotRecordComponentsAreValidatedAndCoexistWithBindings() {
+        var config = ClusterConfig.lan()
+                .shutdownTimeout(Duration.ofSeconds(3))
+                .provide(String.class, "text")
+                .build();
+
+        assertThat(config.shutdownTimeout()).isEqualTo(Duration.ofSeconds(3));
+        assertThat(config.provisions().bound(String.class)).contains("text");
+        assertThat(ClusterConfig.lan().build().shutdownTimeout()).isEqualTo(Duration.ofSeconds(10));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> ClusterConfig.lan().workers(0))
+                .withMessage("workers must be between 1 and 1024, but was 0");
     }
 
     @Test

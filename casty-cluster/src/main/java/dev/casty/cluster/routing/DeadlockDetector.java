@@ -169,7 +169,7 @@ public final class DeadlockDetector {
                 begin(probe.number(), ask, entry.peer(), entry.to(), probe.seen());
             }
         } else if (probe.before() == probe.seen()) {
-            var text = "deadlock, because these actors wait for each other: " + asker.path() + probe.text()
+            var text = "deadlock in a cycle of actors that wait for each other: " + asker.path() + probe.text()
                     + " Break the cycle: have one of them use send instead of ask, or askAsync with ctx.pipeToSelf";
             ask.fail(() -> new AskCycleException(text));
         }

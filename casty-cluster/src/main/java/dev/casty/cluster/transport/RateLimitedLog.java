@@ -1,4 +1,6 @@
 package dev.casty.cluster.transport;
+import java.time.Duration;
+import dev.casty.runtime.time.RateLimit;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -9,16 +11,9 @@ import org.slf4j.LoggerFactory;
 /** Logs each kind of warning at most every 10 s, so that a peer can't flood the log. Event loop only. */
 final class RateLimitedLog {
     private static final Logger LOG = LoggerFactory.getLogger(NettyTransport.class);
-    private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final String node;
-    private final Map<String, Quiet> kinds = new HashMap<>();
-
-    /** When a kind of warning was last logged, and how many have been suppressed since. */
-    private static final class Quiet {
-        private long since;
-        private long unsaid;
-    }
+    private final Map<String, RateLimit> limits = new HashMap<>();
 
     RateLimitedLog(String node) {
         this.node = node;
@@ -31,18 +26,10 @@ final class RateLimitedLog {
      * @param what the message, which must not contain unsanitized input from a peer
      */
     void about(String kind, String what) {
-        long now = System.nanoTime();
-        var quiet = kinds.get(kind);
-        if (quiet == null) {
-            quiet = new Quiet();
-            kinds.put(kind, quiet);
-        } else if (now - quiet.since < QUIET_NANOS) {
-            quiet.unsaid++;
-            return;
+        int suppressed = limits.computeIfAbsent(kind, any -> new RateLimit(1, Duration.ofSeconds(10)))
+                .take(System.nanoTime());
+        if (suppressed >= 0) {
+            LOG.warn("{}: {}{}", node, what, suppressed == 0 ? "" : " (" + suppressed + " similar warnings suppressed)");
         }
-        LOG.warn(
-                "{}: {}{}", node, what, quiet.unsaid == 0 ? "" : " (" + quiet.unsaid + " similar warnings suppressed)");
-        quiet.since = now;
-        quiet.unsaid = 0;
     }
 }

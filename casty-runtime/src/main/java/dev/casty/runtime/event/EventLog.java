@@ -1,4 +1,6 @@
 package dev.casty.runtime.event;
+import java.time.Duration;
+import dev.casty.runtime.time.RateLimit;
 
 import dev.casty.SystemEvent;
 import dev.casty.runtime.time.Clock;
@@ -13,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * contents stay out of the log.
  */
 final class EventLog {
-    static final int PER_SECOND = RateLimit.PER_SECOND;
+    static final int PER_SECOND = 10;
 
     private final String system;
     private final Clock clock;
@@ -27,7 +29,7 @@ final class EventLog {
 
     void log(SystemEvent event) {
         var kind = event.getClass();
-        int leftOut = limits.computeIfAbsent(kind, k -> new RateLimit()).take(clock.nanoTime());
+        int leftOut = limits.computeIfAbsent(kind, EventLog::newLimit).take(clock.nanoTime());
         if (leftOut < 0) {
             return;
         }
@@ -39,12 +41,16 @@ final class EventLog {
 
     /** Logs a warning, limited separately for each source, such as an actor class. */
     void warn(Class<?> source, String text) {
-        int suppressed = limits.computeIfAbsent(source, any -> new RateLimit()).take(clock.nanoTime());
+        int suppressed = limits.computeIfAbsent(source, EventLog::newLimit).take(clock.nanoTime());
         if (suppressed == 0) {
             Log.LOG.warn("{}: {}", system, text);
         } else if (suppressed > 0) {
             Log.LOG.warn("{}: {} ({} similar warnings were not logged)", system, text, suppressed);
         }
+    }
+
+    private static RateLimit newLimit(Class<?> source) {
+        return new RateLimit(PER_SECOND, Duration.ofSeconds(1));
     }
 
     private void write(SystemEvent event) {

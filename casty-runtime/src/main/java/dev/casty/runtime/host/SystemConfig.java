@@ -31,25 +31,14 @@ public record SystemConfig(
     /** The monitor visits every worker once per millisecond. */
     private static final int MAX_WORKERS = 1024;
 
-    /** Creates settings with the default shutdown timeout. */
-    public SystemConfig(
-            String name,
-            Duration askTimeout,
-            @Nullable Journal journal,
-            List<SystemListener> listeners,
-            Provisions provisions,
-            boolean holdsBackgroundWork) {
-        this(name, askTimeout, journal, listeners, provisions, holdsBackgroundWork, DEFAULT_SHUTDOWN_TIMEOUT);
-    }
-
-    /** Creates settings that start background work immediately. */
+    /** Creates settings that start background work immediately, and have the default shutdown timeout. */
     public SystemConfig(
             String name,
             Duration askTimeout,
             @Nullable Journal journal,
             List<SystemListener> listeners,
             Provisions provisions) {
-        this(name, askTimeout, journal, listeners, provisions, false);
+        this(name, askTimeout, journal, listeners, provisions, false, DEFAULT_SHUTDOWN_TIMEOUT);
     }
 
     /** Creates settings without listeners or dependencies. */

@@ -1,4 +1,6 @@
 package dev.casty.runtime.telemetry;
+import java.time.Duration;
+import dev.casty.runtime.time.RateLimit;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -7,15 +9,11 @@ import org.slf4j.LoggerFactory;
 
 /** Logs exceptions from listeners at a limited rate, because a broken listener may throw for every message. */
 final class Complaints {
-    private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(10);
-
-    private final AtomicLong last = new AtomicLong(System.nanoTime() - QUIET_NANOS);
+    private final RateLimit limit = new RateLimit(1, Duration.ofSeconds(10));
 
     /** Logs a listener's exception, even if the exception's own methods throw. */
     void add(Object listener, Throwable thrown) {
-        long now = System.nanoTime();
-        long before = last.get();
-        if (now - before < QUIET_NANOS || !last.compareAndSet(before, now)) {
+        if (limit.take(System.nanoTime()) < 0) {
             return;
         }
         try {
