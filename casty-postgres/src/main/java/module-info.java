@@ -1,4 +1,4 @@
-/** The state of actors in PostgreSQL. */
+/** A journal that stores the state of durable actors in PostgreSQL. */
 @SuppressWarnings("module") // dev.casty.journal.tool is built after this module
 module dev.casty.postgres {
     requires transitive dev.casty;

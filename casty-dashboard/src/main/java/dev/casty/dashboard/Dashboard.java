@@ -84,7 +84,7 @@ public final class Dashboard implements AutoCloseable {
          */
         public Builder bind(String host, int port) {
             if (port < 0 || port > 65_535) {
-                throw new IllegalArgumentException("a port is 0 to 65535, not " + port);
+                throw new IllegalArgumentException("port must be between 0 and 65535, but was " + port);
             }
             this.host = Objects.requireNonNull(host, "host");
             this.port = port;
@@ -112,8 +112,7 @@ public final class Dashboard implements AutoCloseable {
          */
         public Builder token(String token) {
             if (token.length() < Settings.SHORTEST_TOKEN) {
-                throw new IllegalArgumentException("a token that nobody guesses has at least " + Settings.SHORTEST_TOKEN
-                        + " characters, not " + token.length());
+                throw new IllegalArgumentException("token must have at least " + Settings.SHORTEST_TOKEN + " characters, but has " + token.length());
             }
             this.token = token;
             return this;
@@ -131,7 +130,7 @@ public final class Dashboard implements AutoCloseable {
             var views = new Views(system);
             try {
                 var dashboard = new Dashboard(PageServer.start(settings, new Site(views::answer)), views);
-                LOG.info("the dashboard of {} is at {}", system.name(), dashboard.address());
+                LOG.info("The dashboard of {} is at {}", system.name(), dashboard.address());
                 return dashboard;
             } catch (RuntimeException | Error e) {
                 views.close();

@@ -109,7 +109,7 @@ final class EscapingState implements Check {
         return elements.getPackageOf(method).getQualifiedName().toString().startsWith("java.");
     }
 
-    /** A method that assigns the field hands the old collection over to the receiver. */
+    /** If the sending method also reassigns the field, the receiver becomes the only owner of the old collection. */
     private static boolean isReplaced(ClassIndex index, Element field, TreePath send) {
         return Syntax.enclosingMethod(send).stream()
                 .flatMap(method -> index.reachable(method, any -> true).stream())

@@ -8,7 +8,7 @@ import javax.lang.model.element.Element;
 import javax.lang.model.type.TypeMirror;
 
 /**
- * A method with {@code @On}.
+ * The syntax trees of a handler, which is a method with {@code @On}.
  *
  * @param parameter the message parameter
  * @param message the type of that parameter

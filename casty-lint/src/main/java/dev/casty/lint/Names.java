@@ -10,7 +10,7 @@ import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 import org.jspecify.annotations.Nullable;
 
-/** Matches classes and annotations by name, so that the plugin doesn't depend on the runtime. */
+/** Matches types, members and annotations by qualified name, so that the plugin doesn't depend on the runtime. */
 final class Names {
     static final String CONTEXT = "dev.casty.ActorContext";
     static final String REF = "dev.casty.ActorRef";

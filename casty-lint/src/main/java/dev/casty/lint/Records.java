@@ -6,7 +6,7 @@ import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.ElementFilter;
 import javax.lang.model.util.Elements;
 
-/** Inspects record classes. */
+/** Determines whether a record stores its constructor arguments without a defensive copy. */
 final class Records {
     private Records() {}
 

@@ -5,7 +5,10 @@ import com.sun.source.util.Trees;
 import java.util.List;
 import javax.tools.Diagnostic.Kind;
 
-/** Prints what was found, in the form of the annotation processor's errors, where {@code @SuppressWarnings} does not name its code. */
+/**
+ * Prints lint warnings in the format of the annotation processor's errors, unless {@code @SuppressWarnings} disables
+ * them.
+ */
 final class Warnings {
     private final Trees trees;
 
@@ -14,11 +17,11 @@ final class Warnings {
     }
 
     /**
-     * Warns at a place in the source.
+     * Prints a warning at a position in the source.
      *
      * @param code such as {@code CASTY-0603}
-     * @param fact what is so, in a line that stands alone
-     * @param help what to write, in lines
+     * @param fact a self-contained, one-line description of the problem
+     * @param help the lines of the suggested fix
      */
     void print(String code, TreePath place, String fact, List<String> help) {
         if (!isSuppressed(code, place)) {

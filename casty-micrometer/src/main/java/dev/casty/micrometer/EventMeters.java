@@ -15,9 +15,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Meters of what happens, each made when it happens first. */
+/** Records Micrometer timers and counters for messages and system events. Meters are registered on first use. */
 final class EventMeters implements MessageListener {
-    /** Enough for a picture of how times are spread, without the seventy buckets of Micrometer's own histograms for each message. */
+    /** Coarse buckets, because Micrometer's default histogram would add about seventy series per message class. */
     private static final Duration[] BUCKETS = {
         Duration.ofMillis(1),
         Duration.ofMillis(10),
@@ -30,7 +30,7 @@ final class EventMeters implements MessageListener {
 
     private final MeterRegistry registry;
     private final Tags tags;
-    /** Looked up for each message, so not in the registry. */
+    /** Avoids a registry lookup for every message. */
     private final Map<Flow, Times> times = new ConcurrentHashMap<>();
 
     private final Timer journal;
@@ -38,10 +38,9 @@ final class EventMeters implements MessageListener {
     EventMeters(MeterRegistry registry, Tags tags) {
         this.registry = registry;
         this.tags = tags;
-        journal = timer("casty.journal.write", "Time that the disk takes to make a batch of entries safe.", tags);
+        journal = timer("casty.journal.write", "Time to make a batch of journal entries durable.", tags);
     }
 
-    /** Messages of one class to actors of one class. */
     private record Flow(Class<?> actor, String message) {}
 
     private record Times(Timer waiting, Timer handling) {}
@@ -73,9 +72,9 @@ final class EventMeters implements MessageListener {
         return new Times(
                 timer(
                         "casty.message.waiting",
-                        "Time from when a message is put into a mailbox until it is begun.",
+                        "Time that a message waits in the mailbox before its handler starts.",
                         both),
-                timer("casty.message.handling", "Time that handlers take.", both));
+                timer("casty.message.handling", "Time spent in handlers.", both));
     }
 
     private static String nameOf(@Nullable Class<?> type) {
@@ -110,18 +109,18 @@ final class EventMeters implements MessageListener {
             case SystemEvent.ActorRestarted restarted ->
                 count("casty.actor.restarts", "restarts", "Restarts of actors after a failure.", of);
             case SystemEvent.ActorGaveUp gaveUp ->
-                count("casty.actor.giveups", "actors", "Actors that supervision has stopped for good.", of);
+                count("casty.actor.giveups", "actors", "Actors that supervision has stopped permanently.", of);
             case SystemEvent.DeadLetter letter ->
                 count(
                         "casty.dead.letters",
                         "messages",
-                        "Messages that nobody has handled.",
+                        "Messages that could not be handled.",
                         of.and("message", nameOfType(letter.message())));
             case SystemEvent.Unhandled unhandled ->
                 count(
                         "casty.unhandled",
                         "messages",
-                        "Messages for which the actor's behaviour had no handler.",
+                        "Messages for which the actor's behavior had no handler.",
                         of.and("message", nameOfType(unhandled.message())));
             default -> {}
         }
@@ -132,7 +131,7 @@ final class EventMeters implements MessageListener {
         count(
                 "casty.handler.long",
                 "seconds",
-                "Seconds that handlers have run which take longer than one.",
+                "Seconds spent in handlers that run for longer than one second.",
                 tags.and("actor", nameOf(actor.actorClass()), "message", nameOfType(message)));
     }
 
@@ -141,7 +140,7 @@ final class EventMeters implements MessageListener {
         count(
                 "casty.ask.timeouts",
                 "asks",
-                "Asks without a reply in time.",
+                "Asks that timed out.",
                 tags.and("actor", nameOf(asked.actorClass()), "message", nameOfType(message)));
     }
 
@@ -152,6 +151,6 @@ final class EventMeters implements MessageListener {
 
     @Override
     public void linkDown(String node) {
-        count("casty.cluster.links.lost", "nodes", "Nodes that have left, or were taken for gone.", tags);
+        count("casty.cluster.links.lost", "nodes", "Nodes that have left or were declared dead.", tags);
     }
 }

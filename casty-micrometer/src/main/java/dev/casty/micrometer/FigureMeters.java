@@ -16,13 +16,13 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Meters that read the system's own figures when somebody reads them. All that are read together come from one look at the system. A number of a new part, such as
- * the first actor of a class, gets a meter with that look, and one that is gone loses it.
+ * Exposes {@link ActorSystem#figures()} as Micrometer gauges and function counters. All meters of a scrape share one
+ * cached snapshot. Each refresh registers meters for new figures, such as those of a new actor class, and removes the
+ * meters whose figures have disappeared.
  */
 final class FigureMeters implements AutoCloseable {
-    /** So long a look is good for. */
     private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-    /** And for so many times as long as it took: a system with millions of actors has more to do than to count them. */
+    /** A snapshot is cached for this multiple of the time it took, which bounds the cost with millions of actors. */
     private static final int SHARE = 50;
 
     private final ActorSystem system;
@@ -34,7 +34,7 @@ final class FigureMeters implements AutoCloseable {
 
     private record Key(String measure, Map<String, String> tags) {}
 
-    /** The last value of one number, and its meter. */
+    /** A meter and its latest value. */
     private static final class Cell {
         private volatile double value;
         private volatile @Nullable Meter meter;
@@ -53,13 +53,13 @@ final class FigureMeters implements AutoCloseable {
         return cell.value;
     }
 
-    /** Makes the meters that there are already. The first who reads one looks again. */
+    /** Registers the initial meters. The first read takes a new snapshot. */
     void begin() {
         refresh();
         nextLook = System.nanoTime();
     }
 
-    /** Looks at the system, unless another thread does. */
+    /** Takes a snapshot, unless another thread is already taking one. */
     private void refresh() {
         if (!looking.tryLock()) {
             return;

@@ -7,9 +7,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 
-/** What log lines of a handler can say of it: entries of the MDC, until it ends. The names of the last two are those that other instrumentation uses. */
+/**
+ * Sets the MDC entries of a running handler, and restores the previous values when it ends. The keys for the trace and
+ * span ids match those of other OpenTelemetry instrumentation.
+ */
 final class LogContext {
-    /** What was there before. */
     private final Map<String, @Nullable String> before = new HashMap<>();
 
     static LogContext open(MessageInfo message, @Nullable String path, SpanContext span) {

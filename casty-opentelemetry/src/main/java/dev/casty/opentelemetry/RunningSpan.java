@@ -8,14 +8,14 @@ import io.opentelemetry.context.Context;
 import io.opentelemetry.context.Scope;
 import org.jspecify.annotations.Nullable;
 
-/** The span of a handler that runs on the current thread, to which it is bound until it ends. */
+/** The span of a running handler, which is current on the handler's thread until it ends. */
 final class RunningSpan {
     private static final AttributeKey<String> ERROR = AttributeKey.stringKey("error.type");
 
     private final Span span;
     private final Scope scope;
 
-    /** Binds a span, and what else came from the sender. */
+    /** Makes the span current, together with the rest of the sender's context, such as baggage. */
     @SuppressWarnings("MustBeClosedChecker") // end() closes it, after the handler.
     RunningSpan(Span span, Context from) {
         this.span = span;

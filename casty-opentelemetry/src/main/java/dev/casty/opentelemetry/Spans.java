@@ -9,7 +9,7 @@ import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.context.Context;
 import org.jspecify.annotations.Nullable;
 
-/** Begins the spans of messages. */
+/** Creates the OpenTelemetry span for each handled message. */
 final class Spans {
     private static final AttributeKey<String> ACTOR = AttributeKey.stringKey("casty.actor.class");
     private static final AttributeKey<String> PATH = AttributeKey.stringKey("casty.actor.path");
@@ -22,10 +22,10 @@ final class Spans {
     }
 
     /**
-     * Begins the span of a message, and binds it to the current thread.
+     * Starts the span of a message and makes it current.
      *
-     * @param path the actor's path; null if nobody is to read it
-     * @param from what was bound to the sender's thread
+     * @param path the actor's path, or null to omit it
+     * @param from the sender's context
      */
     RunningSpan start(MessageInfo message, @Nullable String path, Context from) {
         var sender = Span.fromContext(from).getSpanContext();
@@ -47,18 +47,18 @@ final class Spans {
         return new RunningSpan(span.startSpan(), from);
     }
 
-    /** Such as {@code "Cart.Add"} if the message is the actor's own, else {@code "Cart Add"}. */
+    /** Returns {@code "Cart.Add"} if the message class is nested in the actor class, otherwise {@code "Cart Add"}. */
     private static String nameOf(String actor, String message) {
         return message.startsWith(actor + ".") ? message : actor + " " + message;
     }
 
-    /** Without the package, as the names of messages are. */
+    /** Omits the package, like the names of messages. */
     static String nameOf(Class<?> type) {
         var full = type.getName();
         return full.substring(full.lastIndexOf('.') + 1).replace('$', '.');
     }
 
-    /** Whether it may come long after the span in which somebody has asked for it: a trace that goes on for days shows nothing. */
+    /** Timers and notifications may arrive days after the span that caused them, which would make its trace useless. */
     private static boolean comesByItself(MessageInfo message) {
         return switch (message.kind()) {
             case TIMER, NOTICE -> true;

@@ -1,4 +1,4 @@
-/** A journal in PostgreSQL. Begin with {@link dev.casty.postgres.PostgresJournal}. */
+/** A journal in PostgreSQL. Start with {@link dev.casty.postgres.PostgresJournal}. */
 @NullMarked
 package dev.casty.postgres;
 

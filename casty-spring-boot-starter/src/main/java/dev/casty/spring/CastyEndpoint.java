@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 
-/** What runs in the system, for {@code /actuator/casty}. It tells no state and no message. */
+/** The actuator endpoint {@code /actuator/casty}, which summarizes the system without exposing state or messages. */
 @Endpoint(id = "casty")
 final class CastyEndpoint {
-    /** So long a handler runs before anybody asks after it. */
+    /** Handlers that have run for this long are reported. */
     private static final Duration LONG = Duration.ofSeconds(1);
 
     private final ActorSystem system;
@@ -24,11 +24,11 @@ final class CastyEndpoint {
     }
 
     /**
-     * The system at one moment.
+     * A snapshot of the system.
      *
-     * @param actors how many there are of each class
-     * @param longHandlers the handlers that have run for over a second, the longest first
-     * @param cluster null if there is none
+     * @param actors the number of actors of each class
+     * @param longHandlers the handlers that have run for over a second, longest first
+     * @param cluster null if the system is not part of a cluster
      */
     record Report(
             String name,

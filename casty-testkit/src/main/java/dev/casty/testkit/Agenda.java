@@ -7,14 +7,16 @@ import java.util.List;
 import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
-/** What can happen in a simulation, now or at a time. Only whoever has the baton uses it. */
+/**
+ * The simulation's pending events: steps that are ready to run, and timers ordered by virtual time. Only the thread
+ * that holds the scheduler's baton may use it.
+ */
 final class Agenda {
     private final PriorityQueue<Due> timers = new PriorityQueue<>();
     private final List<Step> ready = new ArrayList<>();
     private long timerCount;
     private long numbers;
 
-    /** Something that happens at a time. */
     private record Due(long time, long number, @Nullable SimulatedProcess process, Runnable task)
             implements Comparable<Due> {
         @Override
@@ -24,15 +26,15 @@ final class Agenda {
     }
 
     /**
-     * Something that can happen now.
+     * A step that is ready to run.
      *
-     * @param number the older has the smaller one
-     * @param process where; null if outside of all processes
-     * @param what a turn of an actor, which is a {@link Task}, or a callback, which is a {@link Runnable}
+     * @param number increases in the order in which steps became ready
+     * @param process null if the step belongs to no process
+     * @param what a {@link Task} for an actor's turn, or a {@link Runnable} for a callback
      */
     record Step(long number, @Nullable SimulatedProcess process, Object what) {}
 
-    /** A number for something that is possible from now on, larger than all before. */
+    /** Returns the next sequence number, for a step or a thread that has just become ready. */
     long nextNumber() {
         return ++numbers;
     }
@@ -47,13 +49,13 @@ final class Agenda {
         return () -> timers.remove(due);
     }
 
-    /** Takes away everything of a process. */
+    /** Removes all steps and timers of a process. */
     void forget(SimulatedProcess process) {
         ready.removeIf(each -> each.process() == process);
         timers.removeIf(each -> each.process() == process);
     }
 
-    /** It is this late: what is due can happen now. */
+    /** Turns the timers that are due at the given time into ready steps. */
     void reach(long now) {
         for (var due = timers.peek(); due != null && due.time() <= now; due = timers.peek()) {
             timers.remove();
@@ -61,23 +63,22 @@ final class Agenda {
         }
     }
 
-    /** When the next timer is due; {@link Long#MAX_VALUE} if there is none. */
+    /** Returns the time of the next timer, or {@link Long#MAX_VALUE} if there is none. */
     long nextTime() {
         var due = timers.peek();
         return due == null ? Long.MAX_VALUE : due.time();
     }
 
-    /** How many things can happen now. */
+    /** Returns the number of ready steps. */
     int size() {
         return ready.size();
     }
 
-    /** The number of one of them. They are in no order. */
+    /** Returns the sequence number of a ready step. The steps are not sorted. */
     long numberOf(int index) {
         return ready.get(index).number();
     }
 
-    /** Takes one of them out. */
     Step take(int index) {
         var chosen = ready.get(index);
         var last = ready.removeLast();

@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** All actors that a test plays in one system, and in those that come after it. */
+/** Creates the fakes and probes of a simulated system, and respawns them after a crash or restart. */
 final class Cast {
     private static final Duration LONGEST_WAIT = Duration.ofDays(1);
 
@@ -41,7 +41,7 @@ final class Cast {
         return standIn;
     }
 
-    /** Goes on in another system. */
+    /** Respawns all fakes and probes in a new system. */
     void enter(ActorSystem system) {
         all.forEach(each -> each.enter(system));
     }
@@ -50,7 +50,7 @@ final class Cast {
         var future = awaited.toCompletableFuture();
         var unused = awaited.whenComplete((result, failure) -> driver.changed());
         if (!driver.await(LONGEST_WAIT, future::isDone)) {
-            throw new AssertionError("a day of virtual time has passed, and the stage is not done");
+            throw new AssertionError("the stage did not complete within a day of virtual time");
         }
         return future.join();
     }

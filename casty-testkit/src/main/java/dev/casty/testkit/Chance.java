@@ -35,7 +35,7 @@ public final class Chance {
      */
     public int upTo(int most) {
         if (most < 0) {
-            throw new IllegalArgumentException("numbers begin with 0, and none is up to " + most);
+            throw new IllegalArgumentException("most must not be negative, but was " + most);
         }
         return decisions.choose(random.nextInt(most + 1));
     }

@@ -124,7 +124,7 @@ public final class ClusterSimulation implements AutoCloseable {
     public static void runFromNothing(long seed, int size, Consumer<ClusterSimulation> test) {
         if (size < 1 || size > ClusterConfig.MAX_FOUNDERS) {
             throw new IllegalArgumentException(
-                    "1 to " + ClusterConfig.MAX_FOUNDERS + " nodes begin from nothing, not " + size);
+                    "size must be between 1 and " + ClusterConfig.MAX_FOUNDERS + ", but was " + size);
         }
         play(seed, size, Kind.OWN_JOURNALS, simulation -> {
             simulation.createAll(size);

@@ -71,7 +71,7 @@ final class ClusterStorage {
     void restore(int node) {
         var backup = backups.get(node);
         if (backup == null) {
-            throw new IllegalStateException("keepJournal(" + node + ") comes first: there is no copy");
+            throw new IllegalStateException("node " + node + " has no backup: call keepJournal(" + node + ") first");
         }
         disks.set(node, backup.copy());
     }
@@ -95,8 +95,7 @@ final class ClusterStorage {
     SimulatedDatabase database() {
         if (database == null) {
             throw new IllegalStateException(
-                    "there is no database here: begin with ClusterSimulation.runWithSharedJournal, or"
-                            + " runWithAuthority");
+                    "this simulation has no database: use ClusterSimulation.runWithSharedJournal or runWithAuthority");
         }
         return database;
     }

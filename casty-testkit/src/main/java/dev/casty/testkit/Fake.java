@@ -90,7 +90,7 @@ public final class Fake<R extends ActorRef> extends Inbox<Object> {
     public Fake<R> delay(Duration least, Duration most) {
         if (least.isNegative() || least.compareTo(most) > 0) {
             throw new IllegalArgumentException(
-                    "a delay is from a time to the same or a longer one, not from " + least + " to " + most);
+                    "least must be between zero and most, but least was " + least + " and most was " + most);
         }
         this.least = least;
         this.most = most;
@@ -137,9 +137,7 @@ public final class Fake<R extends ActorRef> extends Inbox<Object> {
         if (!hasReply(message)) {
             return null;
         }
-        throw new IllegalStateException("the fake of " + name() + " has no answer to "
-                + message.getClass().getSimpleName() + ": give it one with answer("
-                + message.getClass().getSimpleName() + ".class, ...)");
+        throw new IllegalStateException("the fake of " + name() + " has no answer to " + message.getClass().getSimpleName() + ": stub one with answer(" + message.getClass().getSimpleName() + ".class, ...)");
     }
 
     private <M> @Nullable Object answerBy(Rule<M> rule, Object message) throws Throwable {
@@ -150,9 +148,7 @@ public final class Fake<R extends ActorRef> extends Inbox<Object> {
         var reply = answer.to(rule.type().cast(message));
         var expected = messages().replyOf(numberOf(message));
         if (reply != null && expected != void.class && !expected.isInstance(reply)) {
-            throw new AssertionError("the fake of " + name() + " answers "
-                    + message.getClass().getSimpleName() + " with a "
-                    + reply.getClass().getSimpleName() + "; its reply is a " + expected.getSimpleName());
+            throw new AssertionError("the fake of " + name() + " answers " + message.getClass().getSimpleName() + " with a " + reply.getClass().getSimpleName() + ", but the reply type is " + expected.getSimpleName());
         }
         return reply;
     }

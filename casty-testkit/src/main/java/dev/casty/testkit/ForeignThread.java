@@ -3,18 +3,14 @@ package dev.casty.testkit;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
-/** A thread that is no part of a simulation, and meddles with it. */
+/** Builds the error message for a thread that uses a simulation without belonging to it. */
 final class ForeignThread {
-    /** So much of its stack leads from the program to the simulation. */
     private static final int SHOWN = 12;
 
     private ForeignThread() {}
 
     static String describe(Thread thread) {
-        return "The thread '" + thread.getName()
-                + "' is no part of the simulation: only the thread that made it, and its actors, may use it. In"
-                + " virtual time nobody knows when another thread is done. Let a fake answer in the place of what runs"
-                + " there. It was here:"
+        return "The thread '" + thread.getName() + "' is not part of the simulation: only the thread that created it and its actors may use it, because" + " virtual time can't wait for other threads. Replace the code that runs there with a fake. The" + " thread's stack:"
                 + Arrays.stream(thread.getStackTrace())
                         .filter(each -> !each.getClassName().startsWith("dev.casty.testkit.")
                                 && !each.getClassName().startsWith("java.lang.Thread"))

@@ -4,7 +4,7 @@ import dev.casty.SystemEvent;
 import dev.casty.telemetry.SystemListener;
 import org.jspecify.annotations.Nullable;
 
-/** The events of a simulated system: failures, restarts, dead letters. */
+/** Collects a simulated system's events, such as failures, restarts and dead letters, for assertions. */
 final class Happenings extends Inbox<SystemEvent> implements SystemListener {
     Happenings(SimulationDriver driver) {
         super(driver);

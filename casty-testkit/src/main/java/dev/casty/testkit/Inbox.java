@@ -114,8 +114,7 @@ public abstract sealed class Inbox<M> permits Probe, Fake, Happenings {
 
     private M take(String expected, Duration within) {
         if (!driver.await(within, () -> next < received.size())) {
-            throw new AssertionError(name() + " expected " + expected + ", and got nothing within " + within.toMillis()
-                    + " ms of virtual time" + before());
+            throw new AssertionError(name() + " expected " + expected + ", but got nothing within " + within.toMillis() + " ms of virtual time" + before());
         }
         return received.get(next++);
     }
@@ -123,17 +122,17 @@ public abstract sealed class Inbox<M> permits Probe, Fake, Happenings {
     private AssertionError another(String expected, M message) {
         var text = Redaction.message(message);
         var hint = text.equals(expected) ? ", which differs in a value that is not shown" : "";
-        return new AssertionError(name() + " expected " + expected + ", and got " + text + hint + before());
+        return new AssertionError(name() + " expected " + expected + ", but got " + text + hint + before());
     }
 
     /** Lists the most recently consumed messages, which often explain a failure. */
     private String before() {
         int end = Math.min(next, received.size());
         if (end == 0) {
-            return ". Nothing came before that";
+            return ". There were no earlier messages";
         }
         return received.subList(Math.max(0, end - SHOWN), end).stream()
                 .map(each -> "\n    " + Redaction.message(each))
-                .collect(Collectors.joining("", ". Until then it had got", ""));
+                .collect(Collectors.joining("", ". Messages so far:", ""));
     }
 }

@@ -5,7 +5,7 @@ import dev.casty.Provisions;
 import dev.casty.Requirement;
 import org.jspecify.annotations.Nullable;
 
-/** What a test provides to a system that has begun. */
+/** Dependency injection bindings that a test can add after the system has started. */
 final class LateProvisions implements Provider {
     private volatile Provisions given = Provisions.none();
 

@@ -8,7 +8,10 @@ import dev.casty.spi.Handlers;
 import dev.casty.spi.MessageSet;
 import dev.casty.spi.Target;
 
-/** The type of a probe for messages that no actor of the program takes. They can't be written, so it works in one system only. */
+/**
+ * The actor type of a probe for messages that no actor class accepts. Such messages have no codec, so the probe works
+ * only within one system.
+ */
 final class ProbeType extends ActorType<StandIn<?>, ProbeType.Ref> {
     private final MessageSet messages;
 
@@ -51,7 +54,7 @@ final class ProbeType extends ActorType<StandIn<?>, ProbeType.Ref> {
 
     @Override
     public Handlers<StandIn<?>> handlers() {
-        throw new UnsupportedOperationException("a stand-in has its own");
+        throw new UnsupportedOperationException("the stub actor supplies the handlers");
     }
 
     @Override

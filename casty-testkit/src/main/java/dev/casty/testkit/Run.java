@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/** One run of a test: what decides it, and what is told of it. */
+/** The state of one simulation run: its seed, random decisions, scheduler and trace. */
 final class Run {
-    /** Whether somebody listens to the run, and whether he keeps what he hears. */
+    /** Whether the run has a trace listener, and whether that listener records anything. */
     private enum Witnesses {
         NONE,
         FORGETFUL,
@@ -81,7 +81,7 @@ final class Run {
         return abandonedWith != null || current == null ? abandonedWith : current.failure();
     }
 
-    /** Begins, with its own time. */
+    /** Creates the run's scheduler and trace. */
     SimulationScheduler begin(SplittableRandom random) {
         var begun = new SimulationScheduler(random, decisions);
         scheduler = begun;
@@ -91,30 +91,30 @@ final class Run {
         return begun;
     }
 
-    /** The one who decides what happens next; null if nothing has begun. */
+    /** Returns null if the simulation hasn't started. */
     @Nullable
     SimulationScheduler scheduler() {
         return scheduler;
     }
 
-    /** Who is to listen to a system of the run. */
+    /** Returns the trace listeners for one system. {@code place} is appended to its actors' paths in the trace. */
     List<SystemListener> witnesses(String place) {
         return story == null ? List.of() : List.of(story.witness(place));
     }
 
-    /** Tells something that happens outside of all systems. */
+    /** Adds an event that occurs outside any actor system, such as an injected fault, to the trace. */
     void note(String text) {
         if (story != null) {
             story.note(text);
         }
     }
 
-    /** All that has happened; nothing if no simulation has begun. */
+    /** Returns the formatted trace, which is empty if the simulation hasn't started. */
     String tell() {
         return story == null ? "" : story.tell();
     }
 
-    /** What this run could not see of what its actors do. */
+    /** Describes the nondeterministic calls in the classes of the run's actors. */
     List<String> blindSpots() {
         return story == null ? List.of() : story.blindSpots();
     }

@@ -88,7 +88,7 @@ public final class SharedMemoryJournal implements SharedJournal {
     public synchronized OpenJournal open() {
         if (alone || nodes > 0) {
             throw new JournalException(
-                    "this SharedMemoryJournal is open already: one system has it, or some nodes of a cluster");
+                    "this SharedMemoryJournal is open already, in an actor system or in the nodes of a cluster");
         }
         alone = true;
         return new Opened(() -> alone = false);
@@ -97,7 +97,7 @@ public final class SharedMemoryJournal implements SharedJournal {
     @Override
     public synchronized OpenSharedJournal openShared() {
         if (alone) {
-            throw new JournalException("this SharedMemoryJournal is open already: a system has it for itself alone");
+            throw new JournalException("this SharedMemoryJournal is open already, for exclusive use by one system");
         }
         nodes++;
         return new Opened(() -> nodes--);
@@ -136,8 +136,7 @@ public final class SharedMemoryJournal implements SharedJournal {
     private synchronized @Nullable JournalException append(
             @Nullable Claim claim, String key, long sequence, Entry entry) {
         if (claim != null && claim.token() != tokens.getOrDefault(claim.range(), Long.MIN_VALUE)) {
-            return new SupersededException("entry " + sequence + " of " + key + " has the token " + claim.token()
-                    + ", and its range " + claim.range() + " was given " + tokens.get(claim.range()));
+            return new SupersededException("entry " + sequence + " of " + key + " has the token " + claim.token() + ", but its range " + claim.range() + " is fenced with " + tokens.get(claim.range()));
         }
         if (claim != null && claim.token() < generation) {
             return new SupersededException("entry " + sequence + " of " + key + " has the token " + claim.token()
@@ -145,8 +144,7 @@ public final class SharedMemoryJournal implements SharedJournal {
         }
         var row = rows.computeIfAbsent(key, Row::new);
         if (!row.isNext(sequence)) {
-            return new JournalException("entry " + sequence + " of " + key + " does not follow the last one, "
-                    + row.sequence + ": another one was refused, or somebody else has written this key");
+            return new JournalException("entry " + sequence + " of " + key + " does not follow the last one, " + row.sequence + ": an earlier entry was rejected, or another writer has used this key");
         }
         row.add(claim == null ? NO_RANGE : claim.range(), sequence, entry);
         return null;

@@ -21,8 +21,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The database of a simulation, which has the journal that all nodes share. Each node has a connection, on which requests and answers keep their order and take time. A cut loses
- * those that are on their way: so a node may never hear of what was written, and a request may arrive when the node has given it up.
+ * Simulates a database that holds the shared journal of a cluster. Each node has a connection that delivers requests
+ * and responses in order, with latency. A disconnect drops traffic in flight, so a node may never learn that a write
+ * succeeded, and a delayed request may arrive after it has timed out.
  */
 final class SimulatedDatabase {
     private static final long MIN_DELAY_NANOS = 100_000;
@@ -34,13 +35,12 @@ final class SimulatedDatabase {
     private final SimulationScheduler scheduler;
     private final SplittableRandom random;
     private final Set<Integer> cuts = new HashSet<>();
-    /** When the last request of each node arrives, or the last answer. */
+    /** The arrival time of the last request or response on each node's connection. */
     private final Map<Integer, Long> arrivals = new HashMap<>();
 
     private @Nullable SharedMemoryJournal kept;
     private boolean away;
     private double heldUp;
-    /** How long a request keeps those behind it waiting. */
     private long workNanos;
 
     SimulatedDatabase(SimulationScheduler scheduler, SplittableRandom random) {
@@ -53,22 +53,22 @@ final class SimulatedDatabase {
         this.random = random;
     }
 
-    /** Lets it answer nobody from now on, or go on with what it has. */
+    /** Stops or resumes the database. Its data is preserved. */
     void away(boolean on) {
         away = on;
     }
 
-    /** Lets the network hold up this share of all requests and answers, each for some seconds with all behind it. */
+    /** Sets the fraction of requests and responses that are delayed for seconds, along with the traffic after them. */
     void heldUp(double share) {
         heldUp = share;
     }
 
-    /** Lets it work so long on each request of a node before it begins with the next one. */
+    /** Sets the time that the database spends on each request of a node before it starts the next. */
     void busy(long nanos) {
         workNanos = nanos;
     }
 
-    /** Cuts a node off from it, or mends that. */
+    /** Disconnects or reconnects a node. */
     void cut(int node, boolean on) {
         if (on) {
             cuts.add(node);
@@ -95,7 +95,7 @@ final class SimulatedDatabase {
         journal.restore(kept);
     }
 
-    /** The journal as a node is configured with it. */
+    /** Returns the journal for a node's configuration. */
     SharedJournal journalOf(int node) {
         return new SharedJournal() {
             @Override
@@ -127,7 +127,6 @@ final class SimulatedDatabase {
         });
     }
 
-    /** A node's way to the journal. */
     private final class Connection implements OpenSharedJournal {
         private final int node;
         private final OpenSharedJournal opened;

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A journal of a simulation whose disk can be full or slow, and can be replaced by an older copy. */
+/** Wraps a journal to simulate a disk that can be full or slow, lose pending writes in a crash, and be backed up. */
 final class SimulatedDisk implements Journal {
     private final SimulationScheduler scheduler;
     private final Journal journal;
@@ -43,20 +43,20 @@ final class SimulatedDisk implements Journal {
         full = on;
     }
 
-    /** Lets each entry take a time between these two until it is written. */
+    /** Sets the range of write latency per entry. */
     void slow(long least, long most) {
         leastNanos = least;
         mostNanos = most;
     }
 
-    /** The process that writes here is killed: what waits to be written is lost. */
+    /** Discards pending writes, as when the process is killed. */
     void crash() {
         if (opened != null) {
             opened.crash();
         }
     }
 
-    /** Another disk with the same on it. Nobody may have this one open. */
+    /** Returns a new disk with the same contents. This disk must not be open. */
     SimulatedDisk copy() {
         var copy = new MemoryJournal();
         try (var from = journal.open();
@@ -74,7 +74,7 @@ final class SimulatedDisk implements Journal {
     private static final class Copied implements Receipt {
         @Override
         public void safe() {
-            // In memory it is at once.
+            // The in-memory journal writes synchronously, so there is nothing to wait for.
         }
 
         @Override
@@ -92,7 +92,7 @@ final class SimulatedDisk implements Journal {
 
     private final class Opened implements OpenJournal {
         private final OpenJournal journal;
-        /** When the last entry is written: they are in the order in which they came. */
+        /** The time at which the last pending write completes. Writes complete in order. */
         private long idleAt;
 
         private boolean crashed;
@@ -109,7 +109,7 @@ final class SimulatedDisk implements Journal {
         @Override
         public void append(String key, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
             if (full) {
-                receipt.failed(new JournalFullException("there is no room for an entry of " + key, null));
+                receipt.failed(new JournalFullException("the disk has no space for an entry of " + key, null));
             } else {
                 whenIdle(
                         scheduler.between(leastNanos, mostNanos),
@@ -117,11 +117,11 @@ final class SimulatedDisk implements Journal {
             }
         }
 
-        /** As it is, so that later changes can join it while it waits. */
+        /** Passes the draft on unserialized, so that later changes can be coalesced into it while it waits. */
         @Override
         public void append(String key, long sequence, Draft change) {
             if (full) {
-                change.failed(new JournalFullException("there is no room for an entry of " + key, null));
+                change.failed(new JournalFullException("the disk has no space for an entry of " + key, null));
             } else {
                 whenIdle(scheduler.between(leastNanos, mostNanos), () -> journal.append(key, sequence, change));
             }
@@ -153,13 +153,13 @@ final class SimulatedDisk implements Journal {
             return nanos == 0 && idleAt <= scheduler.now();
         }
 
-        /** Does something that takes so long, once everything before it is done. */
+        /** Runs an operation with the given latency, after all earlier operations. */
         private void whenIdle(long nanos, Runnable what) {
             if (isIdle(nanos)) {
                 what.run();
                 return;
             }
-            // One more, so that what ends at one time does not end in any order.
+            // The extra nanosecond preserves order, because simultaneous events run in random order.
             idleAt = Math.max(idleAt, scheduler.now()) + nanos + 1;
             scheduler.schedule(idleAt - scheduler.now(), () -> {
                 if (!crashed) {

@@ -4,7 +4,7 @@ import dev.casty.runtime.dispatch.Dispatcher;
 import dev.casty.runtime.dispatch.Task;
 import java.util.List;
 
-/** The dispatcher of a simulated process: hands everything to the {@link SimulationScheduler}. */
+/** The dispatcher of a simulated process, which runs actor turns as steps of the {@link SimulationScheduler}. */
 final class SimulatedDispatcher implements Dispatcher {
     private final SimulationScheduler scheduler;
     private final SimulatedProcess process;

@@ -5,7 +5,10 @@ import dev.casty.cluster.transport.Loop;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** A node's loop in a simulation: its tasks in order, each a step of the {@link SimulationScheduler}. A node that is paused takes none. */
+/**
+ * The event loop of a simulated node. It runs its tasks in order as steps of the {@link SimulationScheduler}, and runs
+ * none while the node is paused.
+ */
 final class SimulatedLoop implements Loop {
     private final SimulationScheduler scheduler;
     private final Deque<Runnable> tasks = new ArrayDeque<>();
@@ -54,7 +57,7 @@ final class SimulatedLoop implements Loop {
         }
     }
 
-    /** Runs a task in the present step, which is no other task's. If others wait, it comes after them. */
+    /** Runs the task in the current step if the loop is idle, otherwise queues it. Must not be called from a task. */
     void runOrQueue(Runnable task) {
         if (tasks.isEmpty() && !paused && !ended) {
             run(task);

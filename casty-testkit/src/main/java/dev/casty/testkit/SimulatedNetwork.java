@@ -20,7 +20,9 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The network of a simulation: delays, loses, repeats and reorders frames as a seed decides, and lets nothing through where it is cut. */
+/**
+ * An in-memory network that delays, drops, duplicates and reorders frames as the seed dictates, and can be partitioned.
+ */
 final class SimulatedNetwork {
     private static final int FIRST_PORT = 7001;
 
@@ -30,7 +32,7 @@ final class SimulatedNetwork {
     private final Map<NodeAddress, Port> ports =
             new TreeMap<>((a, b) -> a.toString().compareTo(b.toString()));
     private final Set<Direction> cuts = new HashSet<>();
-    /** When the last frame arrives, where none overtakes another. */
+    /** The arrival time of the last frame in each direction, used when latency is constant and order is preserved. */
     private final Map<Direction, Long> arrivals = new HashMap<>();
 
     private double loss;
@@ -67,12 +69,11 @@ final class SimulatedNetwork {
         cuts.clear();
     }
 
-    /** Where the process of this number can be reached. */
     static NodeAddress addressOf(int number) {
         return new NodeAddress("node-" + number, FIRST_PORT + number);
     }
 
-    /** A new process at the address of this number. */
+    /** Creates the endpoint of a new process, replacing any earlier endpoint of the same node. */
     Port open(int number) {
         var port = new Port(addressOf(number));
         ports.put(port.address, port);
@@ -103,7 +104,7 @@ final class SimulatedNetwork {
         }
     }
 
-    /** What happens at one time happens in any order; so one frame comes after the other. */
+    /** Returns a delay that gives each frame its own arrival time, because simultaneous events run in random order. */
     private long inOrder(Direction direction) {
         long arrival =
                 arrivals.merge(direction, scheduler.now() + minDelayNanos, (last, next) -> Math.max(last + 1, next));
@@ -127,7 +128,7 @@ final class SimulatedNetwork {
         }
     }
 
-    /** One process's end of the network. */
+    /** The network endpoint of one process. */
     final class Port implements Transport {
         private final NodeAddress address;
         private final SimulatedLoop loop = new SimulatedLoop(scheduler);
@@ -162,7 +163,6 @@ final class SimulatedNetwork {
             return true;
         }
 
-        /** Whether its process has not ended. */
         boolean isOpen() {
             return !closed;
         }
@@ -193,7 +193,7 @@ final class SimulatedNetwork {
         @Override
         public void reject(Peer peer, String reason) {
             if (reason.equals(Unreached.FOUNDED_APART.text())) {
-                return; // nothing passes between the two any more
+                return; // arrive() already blocks all traffic between the two nodes
             }
             throw new AssertionError(peer + " was refused in a simulation: " + reason);
         }

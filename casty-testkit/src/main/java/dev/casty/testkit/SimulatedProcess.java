@@ -4,7 +4,10 @@ import dev.casty.Cancellable;
 import dev.casty.runtime.dispatch.Task;
 import dev.casty.runtime.time.Scheduler;
 
-/** One process of a simulation. When it is killed, nothing more happens in it: its handlers stay where they are, and its timers never fire. */
+/**
+ * A simulated process that owns a set of tasks and timers. Once it is killed, its blocked handlers never resume and its
+ * timers never fire.
+ */
 final class SimulatedProcess implements Scheduler {
     private final SimulationScheduler scheduler;
     private boolean killed;
@@ -22,12 +25,12 @@ final class SimulatedProcess implements Scheduler {
         return killed;
     }
 
-    /** Gives an actor a turn, sometime. */
+    /** Queues a turn of an actor. */
     void perform(Task task) {
         scheduler.perform(this, task);
     }
 
-    /** Runs a callback, sometime. */
+    /** Queues a callback. */
     void call(Runnable callback) {
         scheduler.perform(this, callback);
     }
@@ -39,6 +42,6 @@ final class SimulatedProcess implements Scheduler {
 
     @Override
     public void shutdown() {
-        // What is still to come comes if the driver lets time pass.
+        // Pending timers still fire if the test advances time.
     }
 }

@@ -5,17 +5,20 @@ import dev.casty.runtime.dispatch.Task;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
-/** One thread of a simulation. It runs while it has the baton, and only then touches anything but its semaphore. */
+/**
+ * A thread under the control of the {@link SimulationScheduler}. It runs only while it holds the baton, and otherwise
+ * touches nothing but its semaphore.
+ */
 final class SimulatedThread extends Runner {
     private final SimulationScheduler scheduler;
     private final Semaphore baton = new Semaphore(0);
     private Thread thread;
 
-    /** Where it plays, or has last played. */
+    /** The process of the current or most recent step. */
     @Nullable
     SimulatedProcess process;
 
-    /** Whether it was unparked, and as the how-manieth thing that could happen; or until when it waits. Only while it is parked. */
+    /** The parking state: whether the thread was unparked, the sequence number of that unpark, and its deadline. */
     boolean permit;
 
     long number;
@@ -28,12 +31,12 @@ final class SimulatedThread extends Runner {
                 : Thread.ofVirtual().name("simulated").unstarted(this::live);
     }
 
-    /** The simulated thread of the test's own thread. */
+    /** Wraps the test's own thread. */
     static SimulatedThread ofDriver(SimulationScheduler scheduler, Thread thread) {
         return new SimulatedThread(scheduler, thread);
     }
 
-    /** A simulated thread on which steps are played, waiting for the baton. */
+    /** Starts a worker thread, which waits for the baton. */
     static SimulatedThread ofWorker(SimulationScheduler scheduler) {
         var simulated = new SimulatedThread(scheduler, null);
         simulated.thread.start();
@@ -51,7 +54,7 @@ final class SimulatedThread extends Runner {
         }
     }
 
-    /** Plays one step: an actor's turn, or a callback. */
+    /** Runs an actor's turn or a callback. */
     void play(Agenda.Step step) {
         process = step.process();
         if (process != null && process.isKilled()) {
@@ -74,7 +77,7 @@ final class SimulatedThread extends Runner {
         baton.release();
     }
 
-    /** Not interruptible: an interrupt is for the handler that finds the flag, not for the simulation. */
+    /** Ignores interrupts, which are meant for the handler that checks the flag. */
     void awaitBaton() {
         baton.acquireUninterruptibly();
     }
@@ -100,7 +103,7 @@ final class SimulatedThread extends Runner {
         return task();
     }
 
-    /** Whose handler it runs, and for what; empty if for none. Any thread. */
+    /** Describes the running actor and its message, or returns an empty string. Safe to call from any thread. */
     String describeWork() {
         var work = task();
         if (work == null) {
@@ -114,7 +117,7 @@ final class SimulatedThread extends Runner {
         return thread;
     }
 
-    /** The test goes on, on another thread. */
+    /** Rebinds the driver when the test continues on another thread. */
     void moveTo(Thread other) {
         thread = other;
     }

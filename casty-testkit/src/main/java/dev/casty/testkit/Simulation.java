@@ -54,8 +54,7 @@ public final class Simulation implements AutoCloseable {
     Simulation(Run run, @Nullable Journal journal) {
         if (journal instanceof FileJournal) {
             throw new IllegalArgumentException(
-                    journal + " writes in real time, for which a simulation does not wait: give it a"
-                            + " MemoryJournal, which a second simulation may open after the first, as a restart does");
+                    journal + " writes in real time, which a simulation can't wait for: use a MemoryJournal. To" + " test a restart, open it again in a second simulation");
         }
         this.run = run;
         random = new SplittableRandom(run.seed());
@@ -178,7 +177,7 @@ public final class Simulation implements AutoCloseable {
      */
     public void advance(Duration time) {
         if (time.isNegative()) {
-            throw new IllegalArgumentException("time passes forwards only, not by " + time);
+            throw new IllegalArgumentException("time must not be negative, but was " + time);
         }
         scheduler.driveUntil(scheduler.now() + time.toNanos());
     }
@@ -302,7 +301,7 @@ public final class Simulation implements AutoCloseable {
 
     private SimulatedDisk disk() {
         if (disk == null) {
-            throw new IllegalStateException("this simulation has no journal: make it with a MemoryJournal");
+            throw new IllegalStateException("this simulation has no journal: create it with a MemoryJournal");
         }
         return disk;
     }

@@ -3,27 +3,29 @@ package dev.casty.testkit;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
-/** What a test does to its simulation: it waits in virtual time, and plays what comes later. */
+/** Lets fakes, probes and inboxes wait in virtual time and schedule callbacks on the simulation's scheduler. */
 record SimulationDriver(SimulationScheduler scheduler) {
-    /** The virtual time since the beginning. */
     Duration now() {
         return Duration.ofNanos(scheduler.now());
     }
 
-    /** Lets time pass until the condition is true, at most this long. It may change with {@link #changed} only. Returns whether it is true. */
+    /**
+     * Advances virtual time until the condition holds or the timeout expires, and returns whether it holds. The
+     * condition is reevaluated early only after a call to {@link #changed}.
+     */
     boolean await(Duration atMost, BooleanSupplier condition) {
         if (atMost.isNegative()) {
-            throw new IllegalArgumentException("time passes forwards only, not by " + atMost);
+            throw new IllegalArgumentException("the timeout must not be negative, but was " + atMost);
         }
         return scheduler.driveUntil(scheduler.now() + atMost.toNanos(), condition);
     }
 
-    /** Something has come for which the test may wait. */
+    /** Signals that the condition of {@link #await} may have changed. */
     void changed() {
         scheduler.wakeDriver();
     }
 
-    /** Does something after a time between these two, also if the system has crashed by then. */
+    /** Runs a task after a random delay, even if the system has crashed by then. */
     void later(Duration least, Duration most, Runnable what) {
         scheduler.schedule(scheduler.between(least.toNanos(), most.toNanos()), what);
     }

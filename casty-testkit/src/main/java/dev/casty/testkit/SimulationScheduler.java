@@ -14,17 +14,17 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a simulation is played: virtual time, what can happen next, and the threads on which it happens.
+ * The deterministic scheduler of a simulation: it keeps virtual time and uses the seed to choose the next step.
  *
- * <p>Handlers may block, so each runs on a thread of its own kind, a {@link SimulatedThread}. But only one thread runs at a time:
- * the one with the baton. The driver (the test's thread) gives the baton away when it waits; a simulated thread plays one step after
- * the other, chosen by chance, until the driver can go on, or a parked simulated thread is chosen, to which it then passes the
- * baton; a simulated thread whose step parks passes the baton to a fresh one. Nothing here is locked or volatile for that reason:
- * passing the baton orders everything.
+ * <p>Handlers may block, so they run on {@link SimulatedThread}s, but only the thread that holds the <em>baton</em>
+ * runs at any time. The <em>driver</em> (the test's thread) passes the baton to a worker when it waits. The worker runs
+ * randomly chosen steps until the driver or a parked thread is chosen, and then passes the baton to that thread. A
+ * worker whose step parks passes the baton to a free worker. Passing the baton establishes happens-before order, so
+ * only the fields that other threads access are volatile.
  */
 final class SimulationScheduler implements Scheduler {
     private static final int MAX_BATCH = 4;
-    /** Of how many bits the number of steps has at most that {@link #driveForAWhile} takes. */
+    /** The number of steps that {@link #driveForAWhile} runs has fewer than this many bits. */
     private static final int MOST_BITS = 8;
 
     private final SplittableRandom random;
@@ -41,7 +41,7 @@ final class SimulationScheduler implements Scheduler {
     private boolean driverLooks;
     private boolean isDriverInterruptible;
 
-    /** Who has the baton, and what has gone wrong, for threads that never have it. */
+    /** The baton's holder. This field and the following ones are also accessed by threads without the baton. */
     private volatile SimulatedThread holder;
 
     private volatile @Nullable AssertionError failure;
@@ -56,7 +56,7 @@ final class SimulationScheduler implements Scheduler {
         holder = driver;
     }
 
-    // ---- what happens
+    // ---- scheduling
 
     long now() {
         return now;
@@ -71,7 +71,7 @@ final class SimulationScheduler implements Scheduler {
         return decisions.byChance() ? batch : 1;
     }
 
-    /** A time between these two; the shorter one if chance has no say. */
+    /** Returns a random time in the range, or the minimum if shrinking has removed this decision. */
     long between(long leastNanos, long mostNanos) {
         if (leastNanos == mostNanos) {
             return leastNanos;
@@ -80,13 +80,13 @@ final class SimulationScheduler implements Scheduler {
         return decisions.byChance() ? chosen : leastNanos;
     }
 
-    /** Runs a turn of an actor or a callback of this process, sometime. */
+    /** Queues an actor's turn or a callback. */
     void perform(@Nullable SimulatedProcess process, Object what) {
         requireBaton();
         agenda.add(process, what);
     }
 
-    /** Runs a callback, sometime. */
+    /** Queues a callback that belongs to no process. */
     void call(Runnable callback) {
         perform(null, callback);
     }
@@ -101,7 +101,7 @@ final class SimulationScheduler implements Scheduler {
         return agenda.addAt(later(delayNanos), process, task);
     }
 
-    /** A process has been killed: those who wait in it wait for ever. */
+    /** Discards the steps and timers of a killed process. Its parked threads never resume. */
     void forget(SimulatedProcess killed) {
         parked.removeIf(each -> each.process == killed);
         agenda.forget(killed);
@@ -109,12 +109,12 @@ final class SimulationScheduler implements Scheduler {
 
     @Override
     public void shutdown() {
-        // What is still to come comes if the driver lets time pass.
+        // Pending timers still fire if the test advances time.
     }
 
-    // ---- who goes on
+    // ---- passing the baton
 
-    /** Plays until this time and until nothing can happen then. For the driver. */
+    /** Runs all steps up to and including the given time. Driver only. */
     void driveUntil(long time) {
         do {
             driver.permit = false;
@@ -123,7 +123,10 @@ final class SimulationScheduler implements Scheduler {
         } while (now < time);
     }
 
-    /** Plays until this time, or until the condition is true, which may change with {@link #wakeDriver} only. Returns whether it is. For the driver. */
+    /**
+     * Runs until the given time or until the condition holds, and returns whether it holds. The condition is
+     * reevaluated early only after a call to {@link #wakeDriver}. Driver only.
+     */
     boolean driveUntil(long time, BooleanSupplier condition) {
         driverLooks = true;
         boolean isOver = false;
@@ -137,7 +140,7 @@ final class SimulationScheduler implements Scheduler {
         return condition.getAsBoolean();
     }
 
-    /** Something has come for which the driver may wait. */
+    /** Makes the driver runnable if it is waiting for a condition. */
     void wakeDriver() {
         if (driverLooks) {
             driver.permit = true;
@@ -145,7 +148,7 @@ final class SimulationScheduler implements Scheduler {
         }
     }
 
-    /** Plays some of what can happen now, and leaves the rest; all of it, if chance has no say. For the driver. */
+    /** Runs a random number of ready steps, or all of them if shrinking has removed this decision. Driver only. */
     void driveForAWhile() {
         int most = 1 << random.nextInt(MOST_BITS);
         int some = random.nextInt(most);
@@ -168,7 +171,7 @@ final class SimulationScheduler implements Scheduler {
         simulatedThreads.put(Thread.currentThread(), driver);
     }
 
-    /** Lets the current thread wait, and others play. */
+    /** Parks the current thread in virtual time, and lets other threads run. */
     void park(long nanos) {
         var simulated = current();
         if (simulated.permit || Thread.currentThread().isInterrupted()) {
@@ -194,9 +197,9 @@ final class SimulationScheduler implements Scheduler {
     }
 
     /**
-     * Fails the test if the current thread is not the one that runs.
+     * Fails the test if the current thread doesn't hold the baton.
      *
-     * @throws IllegalStateException telling that thread the same
+     * @throws IllegalStateException with the same message, to stop the offending thread
      */
     private void requireBaton() {
         if (holder.thread() != Thread.currentThread() && !ended) {
@@ -213,8 +216,7 @@ final class SimulationScheduler implements Scheduler {
     private SimulatedThread current() {
         var simulated = simulatedThreads.get(Thread.currentThread());
         if (simulated == null) {
-            throw new IllegalStateException("thread '" + Thread.currentThread().getName()
-                    + "' is no part of the simulation: only the thread that made it, and its actors, may wait in it");
+            throw new IllegalStateException("thread '" + Thread.currentThread().getName() + "' is not part of the simulation: only the thread that created it and its actors may wait in it");
         }
         return simulated;
     }
@@ -257,7 +259,7 @@ final class SimulationScheduler implements Scheduler {
         return simulated;
     }
 
-    /** Plays step after step, until somebody else is to go on, who then has the baton. On a worker simulated thread. */
+    /** Runs steps on a worker until another thread is chosen, and passes the baton to that thread. */
     void play(SimulatedThread self) {
         while (!ended) {
             var next = choose();
@@ -270,7 +272,7 @@ final class SimulationScheduler implements Scheduler {
         }
     }
 
-    /** What happens next: a simulated thread that goes on, or a step. Lets time pass if nothing can happen without. */
+    /** Returns the next step to run or thread to resume. Advances virtual time if nothing is ready. */
     private Object choose() {
         if (failure != null || steps >= driversStep) {
             return driver;
@@ -293,7 +295,7 @@ final class SimulationScheduler implements Scheduler {
         }
     }
 
-    /** The parked threads that can go on. Most steps come to this, and find none. */
+    /** Returns the parked threads that can resume. Avoids allocating, because most steps find none. */
     private List<SimulatedThread> awake() {
         var awake = List.<SimulatedThread>of();
         for (int i = 0; i < parked.size(); i++) {
@@ -316,7 +318,7 @@ final class SimulationScheduler implements Scheduler {
         return next;
     }
 
-    /** What could have happened first, as {@link #pick} counts. */
+    /** Returns the index, for {@link #pick}, of the step or thread that has been ready the longest. */
     private int oldest(List<SimulatedThread> awake) {
         int driversChoice = agenda.size() + awake.size();
         int oldest = driversChoice;
@@ -347,7 +349,7 @@ final class SimulationScheduler implements Scheduler {
         return next;
     }
 
-    // ---- the end
+    // ---- shutdown
 
     List<Task> running() {
         var tasks = new ArrayList<Task>();
@@ -368,14 +370,14 @@ final class SimulationScheduler implements Scheduler {
         }
     }
 
-    /** Plays what is left without waiting for anything. */
+    /** Runs the remaining ready steps without advancing time. */
     void runLeftovers() {
         if (Thread.currentThread() == driver.thread()) {
             driveUntil(now);
         }
     }
 
-    /** Ends all simulated threads. Those that still wait for something are left, as a closed system leaves them. */
+    /** Stops the idle workers. Parked threads stay blocked, as they would after closing a real system. */
     void end() {
         ended = true;
         for (@Nullable SimulatedThread simulated = free.poll(); simulated != null; simulated = free.poll()) {
@@ -383,7 +385,7 @@ final class SimulationScheduler implements Scheduler {
         }
     }
 
-    /** Whose turn it is. Any thread. */
+    /** Returns the thread that holds the baton. Safe to call from any thread. */
     SimulatedThread holder() {
         return holder;
     }
@@ -407,7 +409,7 @@ final class SimulationScheduler implements Scheduler {
         return ended;
     }
 
-    /** Fails the test, as soon as it is its turn. */
+    /** Makes the driver throw the error when it next resumes. */
     void fail(AssertionError wrong) {
         failure = wrong;
     }

@@ -11,10 +11,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An actor that a test plays. To all others it is one of the class whose place it takes: they find it by name, send to it, ask it, watch it.
- * It outlives the system in which it plays, as the world outside does, and goes on in the next one.
+ * The actor behind a fake or a probe. Other actors can look it up, message it and watch it like an instance of the
+ * class that it replaces. It represents the outside world, so it survives a crash and is respawned in the next system.
  *
- * @param <R> the refs of that class
+ * @param <R> the ref class of the replaced actor
  */
 final class StandIn<R extends ActorRef> {
     private final String name;
@@ -22,13 +22,12 @@ final class StandIn<R extends ActorRef> {
     private @Nullable Part part;
     private @Nullable R ref;
 
-    /** What it does with a message. */
     @FunctionalInterface
     interface Part {
         /**
          * Handles a message.
          *
-         * @param asked gives the asker, for a reply that comes later
+         * @param asked supplies the asker, for a deferred reply
          * @return the reply, or an {@link dev.casty.spi.Outcome}
          */
         @Nullable
@@ -49,12 +48,11 @@ final class StandIn<R extends ActorRef> {
         return Objects.requireNonNull(part, "part");
     }
 
-    /** Goes on in this system. */
     void enter(ActorSystem system) {
         ref = system.actor(name, spec);
     }
 
-    /** The ref in the present system. */
+    /** Returns the ref in the current system. */
     R ref() {
         return Objects.requireNonNull(ref, "ref");
     }

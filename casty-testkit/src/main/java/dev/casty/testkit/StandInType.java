@@ -14,9 +14,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The type of a {@link StandIn}: messages, refs and codecs are those of the class whose place it takes, the handlers its own.
+ * The actor type of a {@link StandIn}. It has the messages, refs and codecs of the replaced class, but passes every
+ * message to the stub's handler.
  *
- * @param <R> the refs of that class
+ * @param <R> the ref class of the replaced actor
  */
 final class StandInType<R extends ActorRef> extends ActorType<StandIn<R>, R> {
     private final ActorType<?, R> original;
@@ -107,7 +108,7 @@ final class StandInType<R extends ActorRef> extends ActorType<StandIn<R>, R> {
                 var reply = receiver.part().handle(body, () -> Played.<Object>asker(context));
                 return hasReply || reply == Outcome.LATER ? reply : Outcome.ACKNOWLEDGED;
             } catch (Throwable e) {
-                // The asker is told as by a handler that throws; but an actor that a test plays does not restart.
+                // Fails the ask as a throwing handler would, but without restarting the stub.
                 context.refuse(e);
                 return hasReply ? Outcome.SILENT : Outcome.ACKNOWLEDGED;
             }

@@ -5,12 +5,12 @@ import java.util.Arrays;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Notices that a run stands still, because the one thread that may run waits in real time, or computes without an end. */
+/** Detects a stalled simulation, whose only runnable thread is blocked in real time or computes endlessly. */
 final class Standstill {
     /** The interval between calls of {@link #look}. */
     static final long CHECK_MILLIS = 250;
 
-    /** So many seconds may a thread wait, unless this property says otherwise: for a container that starts, say. */
+    /** The system property that overrides how many seconds a thread may block, for example to start a container. */
     private static final String PATIENCE = "casty.patience";
 
     private static final long LONGEST_WAIT_SECONDS = 10;
@@ -23,14 +23,14 @@ final class Standstill {
     private Look last;
     private Spent before;
 
-    /** What a look from outside sees: whose turn it is, and where that thread is if it waits. */
+    /** The running thread, the step count and, if the thread is blocked, its stack. */
     private record Look(Thread thread, long steps, boolean waits, String at) {}
 
     /**
-     * Time that has passed.
+     * A reading of elapsed time.
      *
-     * @param real by the clock
-     * @param computed what this process has had of the processors. On a busy machine that may be next to nothing, and then little happens in any run
+     * @param real wall-clock time
+     * @param computed the CPU time of this process, which may barely advance on an overloaded machine
      */
     record Spent(Duration real, Duration computed) {
         static Spent now() {
@@ -39,7 +39,7 @@ final class Standstill {
                     real, ProcessHandle.current().info().totalCpuDuration().orElse(real));
         }
 
-        /** Time in which somebody who computes could have gone on. */
+        /** Returns how long a busy thread can have run since the earlier reading. */
         Duration computingSince(Spent before) {
             var passed = real.minus(before.real);
             var had = computed.minus(before.computed);
@@ -77,9 +77,9 @@ final class Standstill {
     }
 
     /**
-     * Looks again.
+     * Compares the run's progress with that of the previous call.
      *
-     * @throws StandstillError if nothing has moved for too long. The run is given up then
+     * @throws StandstillError if it has made no progress for too long, in which case the run is abandoned
      */
     void look() {
         var seen = last;
@@ -103,14 +103,13 @@ final class Standstill {
         var who = work.isEmpty() ? "The test itself" : "The handler of " + work;
         var failure = new StandstillError(who
                 + (last.waits()
-                        ? " waits in real time, and virtual time stands still until it goes on"
-                        : " computes, and lets nobody else go on")
-                + ", for " + still.toSeconds() + " s by now. "
+                        ? " has been blocked in real time"
+                        : " has been computing")
+                + " for " + still.toSeconds() + " s, which stalls the simulation. "
                 + (work.isEmpty()
-                        ? "Let virtual time pass with advance(...), await(...) or an ask."
-                        : "Use timers of the context for a delay, and let a fake answer in the place of the world"
-                                + " outside.")
-                + (last.waits() ? " It is here:" + last.at() : ""));
+                        ? "Advance virtual time with advance(...), await(...) or an ask."
+                        : "Use the context's timers for delays, and replace external systems with fakes.")
+                + (last.waits() ? " It is blocked here:" + last.at() : ""));
         if (!last.waits()) {
             failure.setStackTrace(last.thread().getStackTrace());
         }

@@ -6,22 +6,22 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Notices that a simulation does not come to rest, and finds out which actors are to blame. */
+/** Detects a simulation that runs steps endlessly without returning to the test, and names the busiest actors. */
 final class Unrest {
-    /** So many steps without the test's turn, while time passes: many years of a tick a second. */
+    /** The step limit between two turns of the test while virtual time advances. */
     private static final long MAX_STEPS = 50_000_000;
 
-    /** So many steps at one moment: actors that send to each other for ever, and let no time pass. */
+    /** The step limit without virtual time advancing, which catches actors that message each other forever. */
     private static final long MAX_STEPS_AT_ONCE = 5_000_000;
 
-    /** The last steps, of which the actors are counted. */
+    /** Turns are counted per actor during this many steps before a limit is reached. */
     private static final int WATCHED = 1_000;
 
     private final Map<String, Integer> turns = new TreeMap<>();
     private long steps;
     private long stepsAtOnce;
 
-    /** The test goes on: there was rest. */
+    /** Called when the test resumes. */
     void ends() {
         steps = 0;
         stepsAtOnce = 0;
@@ -33,7 +33,7 @@ final class Unrest {
         turns.clear();
     }
 
-    /** One more step. Returns whether that is too many. */
+    /** Counts a step, and returns whether a limit is exceeded. */
     boolean grows(Object step) {
         long left = Math.min(MAX_STEPS - ++steps, MAX_STEPS_AT_ONCE - ++stepsAtOnce);
         if (left >= 0 && left < WATCHED && step instanceof Task task) {
@@ -42,7 +42,6 @@ final class Unrest {
         return left < 0;
     }
 
-    /** What goes on. */
     String describe() {
         var busiest = turns.entrySet().stream()
                 .sorted(Map.Entry.<String, Integer>comparingByValue(Comparator.reverseOrder()))
@@ -50,9 +49,8 @@ final class Unrest {
                 .map(each -> "\n    " + each.getKey() + " had " + each.getValue())
                 .collect(Collectors.joining());
         return (stepsAtOnce > MAX_STEPS_AT_ONCE
-                        ? "The simulation does not come to rest: after " + stepsAtOnce
-                                + " steps no time has passed. Do actors send to each other for ever?"
-                        : "The simulation has taken " + steps + " steps without a turn of the test's.")
+                        ? "The simulation never becomes idle: no virtual time has passed in " + stepsAtOnce + " steps. Are actors sending messages to each other forever?"
+                        : "The simulation has run " + steps + " steps without returning to the test.")
                 + " Of the last " + WATCHED + " turns" + busiest;
     }
 }

@@ -4,7 +4,7 @@ import dev.casty.runtime.time.Clock;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The time of a simulation, which begins with the same moment in all runs. */
+/** The clock of a simulation, which follows virtual time and starts at the same instant in every run. */
 final class VirtualClock implements Clock {
     private static final long BEGINNING_MILLIS = 1_000_000_000_000L;
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -16,7 +16,7 @@ final class VirtualClock implements Clock {
         this.scheduler = scheduler;
     }
 
-    /** Sets the time of day forward, or back. */
+    /** Shifts the wall clock, backwards if the argument is negative. */
     void set(long byMillis) {
         setByMillis.addAndGet(byMillis);
     }

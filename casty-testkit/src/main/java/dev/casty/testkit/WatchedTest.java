@@ -6,13 +6,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Runs a test on a virtual thread of its own, and looks from outside whether one of its threads waits for something that virtual time does not
- * bring: a sleep, a lock, a socket. Such a test would never end.
+ * Runs a test on its own virtual thread while the caller checks it for stalls. A test that blocks in real time, such as
+ * on a lock or a socket, might otherwise never end.
  */
 final class WatchedTest {
     private WatchedTest() {}
 
-    /** What is run. */
     @FunctionalInterface
     interface Body {
         void run() throws Throwable;
@@ -31,7 +30,7 @@ final class WatchedTest {
         }
     }
 
-    /** Runs it, and throws what it throws. */
+    /** Runs a test, and rethrows its exception unchanged. */
     static void watch(Run run, String name, Body body) throws Throwable {
         var done = new CompletableFuture<Void>();
         var thread = Thread.ofVirtual().name(name).unstarted(() -> {

@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 
-/** The circles of actors that wait for each other. */
+/** Finds deadlocks: cycles of actors that are blocked in asks to each other. */
 final class Circles {
     private Circles() {}
 
-    /** Each as the paths of its actors, in the order in which they wait. */
+    /** Returns each cycle as a list of actor paths, in which every actor waits for the next. */
     static List<List<String>> of(List<RunningHandler> handlers) {
         var asked = new HashMap<String, String>();
         for (var each : handlers) {

@@ -20,27 +20,26 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What has gone wrong since the dashboard began: the last events of each kind, and how many there were when. The same that happens again and again is one
- * line. A flood of one kind hides no other.
+ * Records recent failures, dead letters and other system events for the dashboard, and counts them over time. Identical
+ * events are merged, and each kind has its own limit so that a flood of one kind can't evict the others.
  */
 final class EventHistory implements AutoCloseable {
-    /** Of each kind. */
     private static final int MOST_KEPT = 200;
 
     private static final Duration SLOT = Duration.ofSeconds(10);
-    /** An hour. */
+    /** One hour of history. */
     private static final int SLOTS = 360;
 
     private static final int LONGEST_TEXT = 8_000;
 
-    /** As often as an actor may restart, unless told otherwise: what fails more often does so for a reason. */
+    /** The default restart limit. An actor that fails this often probably has a persistent fault. */
     private static final int OFTEN = 3;
 
     private static final Duration LATELY = Duration.ofMinutes(10);
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<Kind, Deque<Seen>> last = new EnumMap<>(Kind.class);
-    /** Which failures come again and again, the latest first. */
+    /** Returns the recent failures that keep recurring, newest first. */
     List<Repeated> repeated() {
         long since = System.currentTimeMillis() - LATELY.toMillis();
         lock.lock();
@@ -55,12 +54,12 @@ final class EventHistory implements AutoCloseable {
         }
     }
 
-    /** How many there were in each slot, the newest last. */
+    /** Event counts per time slot, oldest first. */
     private final Deque<Slot> slots = new ArrayDeque<>();
 
     private final Cancellable subscription;
 
-    /** What users tell apart. */
+    /** The categories by which the page groups events. */
     enum Kind {
         FAILURE,
         DEAD_LETTER,
@@ -81,7 +80,7 @@ final class EventHistory implements AutoCloseable {
         }
     }
 
-    /** What has happened, so often and last at that time. */
+    /** An event, with the number of its occurrences and the times of the first and the latest. */
     private static final class Seen {
         private final Kind kind;
         private final String path;
@@ -120,10 +119,8 @@ final class EventHistory implements AutoCloseable {
         }
     }
 
-    /** A failure that has come again and again, and lately. */
     record Repeated(String path, String what, String message, long count) {}
 
-    /** So much of a time. */
     private static final class Slot {
         private final long number;
         private final Map<Kind, Long> counts = new EnumMap<>(Kind.class);
@@ -137,7 +134,7 @@ final class EventHistory implements AutoCloseable {
         }
     }
 
-    /** Begins to listen. */
+    /** Subscribes to the system's events until {@link #close} is called. */
     EventHistory(ActorSystem system) {
         for (var kind : Kind.values()) {
             last.put(kind, new ArrayDeque<>());
@@ -147,7 +144,7 @@ final class EventHistory implements AutoCloseable {
 
     private void add(SystemEvent event) {
         if (event instanceof SystemEvent.ActorRestarted) {
-            return; // its failure says the same
+            return; // duplicates the preceding ActorFailed
         }
         long now = System.currentTimeMillis();
         var kind = Kind.of(event);
@@ -216,7 +213,7 @@ final class EventHistory implements AutoCloseable {
     private static String textOf(Throwable thrown) {
         try {
             return cut(thrown.toString());
-        } catch (RuntimeException | Error e) { // the program's own code
+        } catch (RuntimeException | Error e) { // toString() is application code
             return thrown.getClass().getName();
         }
     }
@@ -235,7 +232,7 @@ final class EventHistory implements AutoCloseable {
         return text.length() <= LONGEST_TEXT ? text : text.substring(0, LONGEST_TEXT) + "...";
     }
 
-    /** The last events, the newest first; those of one actor if a path is given. */
+    /** Returns the recorded events, newest first. A non-empty path selects the events of one actor. */
     List<Map<String, @Nullable Object>> last(String path) {
         var all = new ArrayList<Seen>();
         lock.lock();
@@ -251,7 +248,7 @@ final class EventHistory implements AutoCloseable {
         }
     }
 
-    /** How many there were in each slot of the last hour in which there were any. */
+    /** Returns the event counts of the most recent non-empty time slots. */
     Map<String, @Nullable Object> counts() {
         lock.lock();
         try {

@@ -15,15 +15,14 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What somebody should look at, the worst first: the answer to "what is wrong?" before anybody has searched. */
+/** Collects the problems that the dashboard's overview lists, such as deadlocks, slow handlers and missing replicas. */
 final class Findings {
-    /** As long as who asks waits, unless told otherwise. */
+    /** The default ask timeout. */
     private static final Duration LONG = Duration.ofSeconds(5);
 
     private static final int MANY_WAITING = 10_000;
     private static final int MANY_BEHIND = 10_000;
     private static final int MOST_OF_A_KIND = 10;
-    /** With less the disk of a journal is full soon, whoever else writes there. */
     private static final long LITTLE_ROOM = 256L << 20;
 
     private static final long MEGABYTE = 1 << 20;
@@ -79,7 +78,6 @@ final class Findings {
         return this;
     }
 
-    /** What fails again and again. */
     Findings failures(List<EventHistory.Repeated> failures) {
         failures.stream()
                 .limit(MOST_OF_A_KIND)
@@ -95,7 +93,7 @@ final class Findings {
     Findings cluster(Optional<ClusterReport> report) {
         report.ifPresent(cluster -> {
             for (var each : cluster.missing()) {
-                // Each owner has its part of them: the page adds up what is the same but for the number.
+                // Each owner reports only its own actors. The page sums the counts of otherwise equal findings.
                 var finding = finding(
                         "doubtful",
                         "replicated actors lack a copy"
@@ -144,9 +142,9 @@ final class Findings {
     }
 
     /**
-     * One of them.
+     * Creates a finding.
      *
-     * @param about what the target is: an actor's path, or a class
+     * @param about the kind of target, which determines the view that the finding links to
      */
     private static Map<String, @Nullable Object> finding(String severity, String text, String about, String target) {
         return object("severity", severity, "text", text, "about", about, "target", target);

@@ -12,15 +12,15 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Writes maps, lists and what is in them as JSON. */
+/** Serializes nested maps, collections and scalar values as JSON. */
 public final class Json {
     private static final JsonFactory FACTORY = new JsonFactory();
-    /** What a number of JavaScript still holds exactly. */
+    /** JavaScript's {@code Number.MAX_SAFE_INTEGER}. Larger values are written as strings. */
     private static final long LARGEST = (1L << 53) - 1;
 
     private Json() {}
 
-    /** An object of these names and values, in this order. */
+    /** Creates an ordered map from alternating names and values. */
     static Map<String, @Nullable Object> object(@Nullable Object... namesAndValues) {
         var object = new LinkedHashMap<String, @Nullable Object>();
         for (int i = 0; i < namesAndValues.length; i += 2) {
@@ -29,7 +29,7 @@ public final class Json {
         return object;
     }
 
-    /** Writes a value, which may be what {@link #object} makes. */
+    /** Returns the JSON for a value. Durations and instants are written as milliseconds. */
     public static String write(@Nullable Object value) {
         var text = new StringWriter();
         try (var out = FACTORY.createGenerator(text)) {

@@ -16,25 +16,24 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which classes of actors send which messages to which. It listens only while somebody looks; and where there are many messages, for some milliseconds in two seconds,
- * because each of them is held up a little.
+ * Samples the message rates between actor classes for the dashboard's flow graph. Listening slows down every message,
+ * so it runs only while the graph is being viewed, and pauses for two seconds between samples under heavy traffic.
  */
 final class MessageFlow implements AutoCloseable {
-    /** So long it listens at a time where little happens. */
+    /** The maximum duration of a sampling window. */
     private static final long WINDOW_MILLIS = 2_000;
-    /** So many are enough for one time. */
+    /** A window ends early after this many messages. */
     private static final long MANY = 20_000;
-    /** How soon it sees that there were so many. */
     private static final long STEP_MILLIS = 20;
 
     private static final long PAUSE_MILLIS = 2_000;
-    /** What is shown is of so much time, or of so many windows: what comes every few seconds is to be seen. */
+    /** Rates are averaged over this period, so that messages sent every few seconds remain visible. */
     private static final long SHOWN_NANOS = Duration.ofSeconds(5).toNanos();
 
     private static final int MOST_SHOWN = 10;
-    /** Whoever looks asks every few seconds. */
+    /** Sampling stops after this long without a request. An open page polls every few seconds. */
     private static final long UNWATCHED_NANOS = Duration.ofSeconds(20).toNanos();
-    /** Classes and their messages are few; names that somebody makes up are not. */
+    /** Bounds memory if message names are generated dynamically. */
     private static final int MOST_EDGES = 1_000;
 
     private static final String OUTSIDE = "";
@@ -42,7 +41,7 @@ final class MessageFlow implements AutoCloseable {
     private final ActorSystem system;
     private final AtomicBoolean running = new AtomicBoolean();
     private volatile long lastLook;
-    /** The newest first. */
+    /** Newest first. */
     private volatile List<Window> last = List.of();
 
     private volatile boolean closed;
@@ -51,7 +50,7 @@ final class MessageFlow implements AutoCloseable {
         this.system = system;
     }
 
-    /** A message from one class to another. By the classes: they are looked up for each message, and named for those who look. */
+    /** An edge of the graph. It holds classes rather than names, because it is looked up for every message. */
     private record Edge(@Nullable Class<?> from, Class<?> to, String message) {
         String sender() {
             return from == null ? OUTSIDE : nameOf(from);
@@ -69,9 +68,9 @@ final class MessageFlow implements AutoCloseable {
         }
     }
 
-    /** What was sent in some time. */
+    /** Counts the messages sent during one sampling window. */
     private static final class Window implements MessageListener {
-        /** Whose handler runs on the current thread. */
+        /** The class of the actor whose handler is running on this thread. */
         private static final ThreadLocal<@Nullable Class<?>> SENDER = new ThreadLocal<>();
 
         private final Map<Edge, LongAdder> counts = new ConcurrentHashMap<>();
@@ -105,7 +104,7 @@ final class MessageFlow implements AutoCloseable {
         }
     }
 
-    /** What was sent lately. The first look begins to listen, and sees nothing yet. */
+    /** Returns the recent message rates. The first call starts sampling and returns no edges. */
     Object look() {
         lastLook = System.nanoTime();
         if (!closed && running.compareAndSet(false, true)) {

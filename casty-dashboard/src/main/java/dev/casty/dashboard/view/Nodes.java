@@ -10,7 +10,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Lets the dashboard of one node show the others: it asks theirs, over the connections that the nodes have. */
+/** Forwards dashboard requests to other nodes over the cluster's connections, and serves their requests. */
 final class Nodes {
     private static final String NODE = "node";
     private static final int STATUS_DIGITS = 3;
@@ -27,12 +27,12 @@ final class Nodes {
         });
     }
 
-    /** Whether another node is to answer. */
+    /** Returns whether the request is addressed to another node. */
     boolean isForOther(Query query) {
         return !query.text(NODE).isEmpty() && !query.text(NODE).equals(self);
     }
 
-    /** The answer of another node. */
+    /** Forwards the request and blocks until the response arrives. */
     Answer ask(Query query) {
         var question = query.parameters().entrySet().stream()
                 .filter(each -> !each.getKey().equals(NODE))

@@ -16,13 +16,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The form that things have in several views. Values of a state are plain JSON, but for two objects: {@code {"$hidden": true}} stands for what nobody is
- * to see, and {@code "$more"} for the number of what was left out.
+ * Converts inspection results to the JSON structures that several views share. Actor state is plain JSON with two
+ * markers: {@code {"$hidden": true}} replaces a sensitive value, and {@code "$more"} counts omitted elements.
  */
 final class Shapes {
     private static final String HIDDEN = "$hidden";
     private static final String MORE = "$more";
-    /** Of so many digits JavaScript keeps all. */
+    /** Integers that JavaScript can represent exactly. */
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,15}");
 
     private Shapes() {}

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** All views of one system. Each is looked up when somebody asks for it, and at no other time. */
+/** The dashboard's JSON endpoints under {@code /api/}. Each view is computed on request. */
 public final class Views implements AutoCloseable {
     private static final int MOST_HANDLERS = 500;
 
@@ -28,7 +28,6 @@ public final class Views implements AutoCloseable {
     private final Optional<Nodes> nodes;
     private final Map<String, Function<Query, Optional<Object>>> views = new LinkedHashMap<>();
 
-    /** Those of this system. */
     public Views(ActorSystem system) {
         inspector = system.inspector();
         events = new EventHistory(system);
@@ -44,7 +43,7 @@ public final class Views implements AutoCloseable {
         nodes = inspector.others().map(others -> new Nodes(others, system.name(), this::answerForThisNode));
     }
 
-    /** The view that somebody asks for; with a parameter {@code node}, that of another node. */
+    /** Returns the requested view. The {@code node} parameter selects another node of the cluster. */
     public Answer answer(Query query) {
         return nodes.filter(each -> each.isForOther(query))
                 .map(each -> each.ask(query))
@@ -54,14 +53,14 @@ public final class Views implements AutoCloseable {
     private Answer answerForThisNode(Query query) {
         var view = views.get(query.path());
         if (view == null) {
-            return Answer.notFound("there is no such view: there are " + String.join(", ", views.keySet()));
+            return Answer.notFound("unknown view; the available views are " + String.join(", ", views.keySet()));
         }
         return view.apply(query)
                 .map(found -> Answer.json(Json.write(found)))
                 .orElseGet(() -> Answer.notFound(
                         query.text("path").isEmpty()
-                                ? "this system is part of no cluster"
-                                : "there is nothing of " + query.text("path")));
+                                ? "this system is not part of a cluster"
+                                : "nothing was found for " + query.text("path")));
     }
 
     private Object overview() {

@@ -1,4 +1,4 @@
-/** What the page shows, as data: one class for each view. */
+/** Computes the JSON data that the dashboard's page displays. */
 @NullMarked
 package dev.casty.dashboard.view;
 

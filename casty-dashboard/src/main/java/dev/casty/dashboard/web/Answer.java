@@ -2,7 +2,7 @@ package dev.casty.dashboard.web;
 
 import java.nio.charset.StandardCharsets;
 
-/** What a request gets. */
+/** The status, content type and body of a response from the dashboard. */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record Answer(int status, String type, byte[] body) {
     public static final int OK = 200;
@@ -11,17 +11,17 @@ public record Answer(int status, String type, byte[] body) {
     static final int NOT_FOUND = 404;
     static final int FAILED = 500;
 
-    /** Data for programs. */
+    /** Creates a successful JSON response. */
     public static Answer json(String text) {
         return new Answer(OK, "application/json", text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** There is nothing for it, and why. */
+    /** Creates a plain-text error response. */
     public static Answer text(int status, String why) {
         return new Answer(status, "text/plain; charset=utf-8", (why + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
-    /** No such thing is here. */
+    /** Creates a 404 response. */
     public static Answer notFound(String why) {
         return text(NOT_FOUND, why);
     }

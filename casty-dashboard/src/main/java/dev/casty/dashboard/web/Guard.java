@@ -10,8 +10,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who may see the page. Whoever has the token may. Where there is none the page is on this machine alone, and then only for those who call it by a name of this
- * machine: another page in somebody's browser could else have its own name lead here, and read what there is (DNS rebinding).
+ * Decides whether an HTTP request may access the dashboard. If a token is configured, the request must carry it.
+ * Otherwise the server listens only on a loopback address, and the {@code Host} header must be local too, which
+ * prevents other sites from reading the dashboard through DNS rebinding.
  */
 final class Guard {
     static final int UNAUTHORIZED = 401;
@@ -24,20 +25,20 @@ final class Guard {
         this.token = token == null ? null : token.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Why a request gets nothing; empty if it may see all. */
+    /** Returns an error response if the request is not allowed. */
     Optional<Answer> refuse(String method, Headers headers) {
         if (!method.equals("GET")) {
-            return Optional.of(Answer.text(NO_SUCH_METHOD, "the dashboard is read only: use GET"));
+            return Optional.of(Answer.text(NO_SUCH_METHOD, "the dashboard is read-only: use GET"));
         }
         if (token != null) {
             return hasToken(headers, token)
                     ? Optional.empty()
-                    : Optional.of(Answer.text(UNAUTHORIZED, "the dashboard needs its token"));
+                    : Optional.of(Answer.text(UNAUTHORIZED, "a valid token is required"));
         }
         return isOfThisMachine(String.valueOf(headers.getFirst("Host")))
                 ? Optional.empty()
                 : Optional.of(
-                        Answer.text(FORBIDDEN, "call the dashboard by the name localhost, or start it with a token"));
+                        Answer.text(FORBIDDEN, "open the dashboard as localhost, or start it with a token"));
     }
 
     private static boolean hasToken(Headers headers, byte[] token) {
@@ -52,7 +53,7 @@ final class Guard {
         };
     }
 
-    /** The name before it may be any. */
+    /** Extracts the password from Basic credentials, ignoring the user name. */
     private static byte[] password(String encoded) {
         try {
             var pair = new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8);
@@ -68,7 +69,7 @@ final class Guard {
         return name.equalsIgnoreCase("localhost") || isLoopback(name);
     }
 
-    /** Of an address; a name is not looked up. */
+    /** Accepts only IP address literals, and never resolves a host name. */
     private static boolean isLoopback(String text) {
         var address = NetUtil.createInetAddressFromIpAddressString(text);
         return address != null && address.isLoopbackAddress();

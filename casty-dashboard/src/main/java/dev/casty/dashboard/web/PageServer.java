@@ -19,7 +19,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** The HTTP server of the page: the JDK's own. */
+/** The dashboard's embedded HTTP or HTTPS server, based on the JDK's {@link HttpServer}. */
 public final class PageServer implements AutoCloseable {
     private static final int PORTS_TO_TRY = 100;
 
@@ -41,15 +41,12 @@ public final class PageServer implements AutoCloseable {
         server.createContext("/", this::handle);
     }
 
-    /**
-     * Starts one that shows this site.
-     */
+    /** Starts a server for the site. */
     public static PageServer start(Settings settings, Site site) {
         var host = resolve(settings.host());
         var tls = tlsOf(settings);
         if (!host.isLoopbackAddress() && (tls == null || settings.token() == null)) {
-            throw new IllegalStateException("others could see the dashboard at " + settings.host()
-                    + ": give it tls(certificate, key) and token(text), or leave it at localhost");
+            throw new IllegalStateException("the dashboard would be reachable from other machines at " + settings.host() + ": configure tls(certificate, key) and token(text), or bind it to localhost");
         }
         var server = new PageServer(open(host, settings.port(), tls), settings, site);
         server.begin();
@@ -91,13 +88,13 @@ public final class PageServer implements AutoCloseable {
             try {
                 return open(new InetSocketAddress(host, next), tls);
             } catch (BindException taken) {
-                // the next one
+                // try the next port
             } catch (IOException e) {
                 throw new IllegalStateException("the dashboard can't listen at " + host + ":" + next + ": " + e, e);
             }
         }
         throw new IllegalStateException("the dashboard can't listen at " + host.getHostAddress() + ": "
-                + (isGiven ? "port " + port + " is taken" : "the ports " + first + " to " + last + " are taken"));
+                + (isGiven ? "port " + port + " is in use" : "ports " + first + " to " + last + " are in use"));
     }
 
     private static HttpServer open(InetSocketAddress address, @Nullable SSLContext tls) throws IOException {
@@ -109,7 +106,7 @@ public final class PageServer implements AutoCloseable {
         return server;
     }
 
-    /** Its thread is a daemon as the one is that starts it: so the page keeps no process alive. */
+    /** The server's thread inherits daemon status from the thread that starts it, and must not keep the JVM alive. */
     private void begin() {
         var starter = Thread.ofPlatform().name("casty-dashboard").daemon().start(server::start);
         boolean interrupted = false;
@@ -125,7 +122,7 @@ public final class PageServer implements AutoCloseable {
         }
     }
 
-    /** Where the page is. */
+    /** Returns the dashboard's URL. */
     public URI address() {
         return address;
     }

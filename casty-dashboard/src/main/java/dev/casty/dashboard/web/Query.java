@@ -7,13 +7,13 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What a request asks for.
+ * The path and query parameters of a request to the dashboard.
  *
  * @param path such as {@code /api/actors}
- * @param parameters by name; of one that comes twice the last
+ * @param parameters the decoded parameters. If a name is repeated, its last value is used
  */
 public record Query(String path, Map<String, String> parameters) {
-    /** That of an address, as browsers write it. */
+    /** Parses a request URI. */
     public static Query of(URI address) {
         var parameters = new HashMap<String, String>();
         var raw = address.getRawQuery();
@@ -30,22 +30,22 @@ public record Query(String path, Map<String, String> parameters) {
         return URLDecoder.decode(text, StandardCharsets.UTF_8);
     }
 
-    /** A parameter; empty if there is none. */
+    /** Returns a parameter, or an empty string if it is absent. */
     public String text(String name) {
         return parameters.getOrDefault(name, "");
     }
 
     /**
-     * A parameter that is a number.
+     * Returns an integer parameter, or the default if it is absent.
      *
-     * @throws IllegalArgumentException if it is none
+     * @throws IllegalArgumentException if the value is not an integer
      */
     public int number(String name, int otherwise) {
         var text = text(name);
         try {
             return text.isEmpty() ? otherwise : Integer.parseInt(text);
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException(name + " is a number, not '" + text + "'", e);
+            throw new IllegalArgumentException(name + " must be a number, but was '" + text + "'", e);
         }
     }
 }

@@ -4,11 +4,11 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the page is to be, and who may see it.
+ * The bind address, TLS files and access token of the dashboard's server.
  *
- * @param port 0 for any, {@link #ANY_FROM_FIRST} for the first that is free from {@link #FIRST_PORT} on
- * @param certificate null for no TLS
- * @param token null if nobody is asked for one
+ * @param port 0 for any free port, or {@link #ANY_FROM_FIRST} for the first free port from {@link #FIRST_PORT}
+ * @param certificate null to disable TLS
+ * @param token null to disable authentication
  */
 public record Settings(
         String host,
@@ -16,7 +16,6 @@ public record Settings(
         @Nullable Path certificate,
         @Nullable Path key,
         @Nullable String token) {
-    /** Where people look first. */
     public static final int FIRST_PORT = 7070;
 
     public static final int ANY_FROM_FIRST = -1;

@@ -6,9 +6,9 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What the dashboard shows under each address, whoever serves it. */
+/** Routes a dashboard URL to a JSON endpoint or a static file, independently of the HTTP server. */
 public final class Site {
-    /** Nothing is loaded from elsewhere, nothing is told elsewhere, and nobody puts the page into his own. */
+    /** Security headers that forbid external resources, referrers, caching and embedding in other sites. */
     public static final Map<String, String> HEADERS = Map.of(
             "Content-Security-Policy",
             "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self';"
@@ -28,15 +28,15 @@ public final class Site {
     private final Function<Query, Answer> data;
 
     /**
-     * The site with these data.
+     * Creates a site.
      *
-     * @param data answers what begins with {@code /api/}
+     * @param data handles the paths that start with {@code /api/}
      */
     public Site(Function<Query, Answer> data) {
         this.data = data;
     }
 
-    /** What a request for this address gets. */
+    /** Returns the response to a GET request. Failures become error responses. */
     public Answer answer(URI requested) {
         try {
             var query = Query.of(requested);
@@ -44,8 +44,8 @@ public final class Site {
         } catch (IllegalArgumentException e) {
             return Answer.text(Answer.BAD_REQUEST, String.valueOf(e.getMessage()));
         } catch (RuntimeException | StackOverflowError e) {
-            LOG.warn("the dashboard can't answer {}", requested, e);
-            return Answer.text(Answer.FAILED, "this can't be shown: " + e);
+            LOG.warn("The dashboard failed to serve {}", requested, e);
+            return Answer.text(Answer.FAILED, "internal error: " + e);
         }
     }
 }

@@ -1,4 +1,4 @@
-/** Serves the page and its data over HTTP, to those who may see them. */
+/** The dashboard's HTTP layer: server, access control, routing and static files. */
 @NullMarked
 package dev.casty.dashboard.web;
 

@@ -290,7 +290,7 @@ public final class DatabaseConnection implements ConnectionHolder {
         }
     }
 
-    // ---- the end
+    // ---- closing
 
     private void closeStatements() throws SQLException {
         for (var cache : List.of(standalone, transactional)) {

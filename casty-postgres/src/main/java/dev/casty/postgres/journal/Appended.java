@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** An appended entry and its outcome. */
+/** An entry that has been appended to the journal and waits to be committed or rejected. */
 final class Appended implements Task {
     private static final Logger LOG = LoggerFactory.getLogger(Appended.class);
 

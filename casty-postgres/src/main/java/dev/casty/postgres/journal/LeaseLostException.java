@@ -2,7 +2,7 @@ package dev.casty.postgres.journal;
 
 import dev.casty.journal.JournalException;
 
-/** This process must never write again, because its memory no longer matches the tables. */
+/** Signals that this process has lost its writer lease or its commits, and must never write to the journal again. */
 final class LeaseLostException extends JournalException {
     private static final long serialVersionUID = 1;
 

@@ -9,9 +9,9 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * An idempotent request, which is retried until its deadline.
+ * An idempotent database request, such as a read, that is retried until its deadline.
  *
- * @param <T> the result
+ * @param <T> the result type
  */
 abstract class Query<T> implements Task {
     private final CompletableFuture<T> result = new CompletableFuture<>();

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Consecutive entries of one key, which are written atomically. */
+/** Consecutive journal entries of one key, which are written atomically. */
 final class Run {
     private static final int MAX_KEY_BYTES = 2_000;
     /** The end of the year 9999. A later wake time counts as never. */

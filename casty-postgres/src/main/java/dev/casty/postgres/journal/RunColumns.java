@@ -5,7 +5,7 @@ import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
 
-/** Runs as one array per column, which are the parameters of {@link BatchStatement#RUNS}. */
+/** Converts runs of entries to one array per column, as the parameters of {@link BatchStatement#RUNS}. */
 final class RunColumns {
     private final List<Run> runs;
     private final byte[][] payloads;

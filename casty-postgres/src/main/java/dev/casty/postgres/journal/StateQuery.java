@@ -5,7 +5,7 @@ import dev.casty.postgres.database.DatabaseConnection;
 import java.sql.SQLException;
 import java.util.List;
 
-/** Reads the state of a key. */
+/** A queued request for the stored entries of one key. */
 final class StateQuery extends Query<Stored> {
     private final String key;
 

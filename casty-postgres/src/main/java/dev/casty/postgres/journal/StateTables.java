@@ -58,8 +58,7 @@ public final class StateTables {
         var query = uri.getRawQuery() == null ? "" : uri.getRawQuery();
         var user = uri.getRawUserInfo();
         if (query.contains("password=") || user != null && user.contains(":")) {
-            throw new IllegalArgumentException("the URL has a password, which others can see in the list of processes."
-                    + " Leave it out, and set PGPASSWORD, or write it into ~/.pgpass");
+            throw new IllegalArgumentException("the URL must not contain a password, because other users can see it in the" + " process list. Set PGPASSWORD, or add the password to ~/.pgpass");
         }
         for (var each : query.isEmpty() ? new String[0] : query.split("&", -1)) {
             var parts = each.split("=", 2);
@@ -90,9 +89,9 @@ public final class StateTables {
                 return uri;
             }
         } catch (URISyntaxException e) {
-            // Its message has the URL, and perhaps a password.
+            // Its message contains the URL, which may include a password.
         }
-        throw new IllegalArgumentException("the URL of a database is like postgresql://user@host:5432/database");
+        throw new IllegalArgumentException("the database URL must have the form postgresql://user@host:5432/database");
     }
 
     private static DataSource source(String address, List<String> parameters, Map<String, String> environment) {

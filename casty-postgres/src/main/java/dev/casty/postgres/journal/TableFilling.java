@@ -17,8 +17,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fills the tables in one transaction, so that an interrupted copy leaves nothing behind. The transaction locks the
- * writer lease: a system that starts meanwhile waits, and fails to start if the copy takes too long. Not thread-safe.
+ * Imports actor states into the tables in one transaction, so that an interrupted copy leaves nothing behind. The
+ * transaction locks the writer lease: a system that starts meanwhile waits, and fails to start if the copy takes too
+ * long. Not thread-safe.
  */
 public final class TableFilling implements AutoCloseable {
     private static final int MAX_RUNS = 1_000;
@@ -55,7 +56,7 @@ public final class TableFilling implements AutoCloseable {
             var session = WriterLease.acquireExclusive(connection, lease);
             connection.beginUnlimited("ISOLATION LEVEL READ COMMITTED");
             if (!session.lease().hold(connection)) {
-                throw new JournalException("another process came at the same moment. Try again");
+                throw new JournalException("another process opened the tables at the same time. Try again");
             }
             connection.update("DELETE FROM {actor} WHERE deleted_at IS NOT NULL");
             return new TableFilling(connection, session);
@@ -126,10 +127,10 @@ public final class TableFilling implements AutoCloseable {
         } catch (SQLException e) {
             throw DUPLICATE.equals(e.getSQLState())
                     ? new JournalException(
-                            "two actors would be one: "
+                            "two actors have the same key: "
                                     + String.valueOf(e.getMessage()).replaceAll("(?s).*Detail: ", ""),
                             e)
-                    : new JournalException("the database did not take the states: " + SqlErrorKind.describe(e), e);
+                    : new JournalException("the database rejected the states: " + SqlErrorKind.describe(e), e);
         }
         waiting.clear();
         waitingBytes = 0;

@@ -1,6 +1,6 @@
 package dev.casty.postgres.journal;
 
-/** Checks strings against the limits of the type {@code text}. */
+/** Checks strings against the limits of PostgreSQL's {@code text} type. */
 final class Texts {
     private Texts() {}
 

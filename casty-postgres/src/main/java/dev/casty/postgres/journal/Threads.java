@@ -1,6 +1,6 @@
 package dev.casty.postgres.journal;
 
-/** Joins threads. */
+/** Joins threads without being interrupted. */
 final class Threads {
     private Threads() {}
 

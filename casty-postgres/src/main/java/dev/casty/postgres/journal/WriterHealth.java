@@ -10,7 +10,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The problem that keeps the journal from writing, if any. Updated by the writer thread and read by any thread. */
+/**
+ * Tracks the problem, if any, that keeps the journal from writing. Updated by the writer thread, read by any thread.
+ */
 final class WriterHealth {
     private static final Logger LOG = LoggerFactory.getLogger(WriterHealth.class);
 

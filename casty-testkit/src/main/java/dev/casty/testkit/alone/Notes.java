@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What a handler has done, and what it is answered. */
+/** Records the effects of a handler under test, and holds the stubbed replies to its asks. */
 final class Notes {
     private final List<Effect> effects = new ArrayList<>();
-    /** The newest first. */
+    /** Newest first. */
     private final List<Rule<?>> rules = new ArrayList<>();
 
     private record Rule<M>(Class<M> type, Answer<? super M> answer) {
@@ -29,7 +29,7 @@ final class Notes {
         effects.add(effect);
     }
 
-    /** Adds something that is taken back if it is cancelled. */
+    /** Records an effect that is removed again if it is canceled. */
     Cancellable addUntilCancelled(Effect effect) {
         add(effect);
         return () -> effects.removeIf(each -> each == effect);
@@ -53,6 +53,6 @@ final class Notes {
         }
         var name = message.getClass().getSimpleName();
         throw new IllegalStateException(
-                "nobody answers the " + name + " for " + path + ": say how, with answer(" + name + ".class, ...)");
+                "the ask of " + path + " with " + name + " has no stubbed reply: add one with answer(" + name + ".class, ...)");
     }
 }

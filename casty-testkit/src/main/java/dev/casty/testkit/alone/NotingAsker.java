@@ -4,9 +4,9 @@ import dev.casty.ReplyTo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An asker that only notes what it is answered.
+ * A {@link ReplyTo} that records the reply or failure as an effect.
  *
- * @param <R> the replies
+ * @param <R> the reply type
  */
 record NotingAsker<R extends @Nullable Object>(Notes notes) implements ReplyTo<R> {
     @Override

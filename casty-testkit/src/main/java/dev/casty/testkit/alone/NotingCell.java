@@ -21,7 +21,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** The runtime's side of a context that is alone: it only notes what it is told. */
+/** The cell behind the context of {@link Alone}, which records context calls as effects instead of executing them. */
 final class NotingCell implements ActorCell {
     private static final String SELF = "/self";
 
@@ -91,7 +91,7 @@ final class NotingCell implements ActorCell {
     }
 
     @Override
-    @SuppressWarnings("unchecked") // a type makes refs of the class that it had
+    @SuppressWarnings("unchecked") // the receiver's actor type creates refs of class C
     public <C extends ActorRef> C deliverTo(C receiver) {
         var path = receiver.path();
         var type = GeneratedRef.of(receiver).actorType();
@@ -213,7 +213,7 @@ final class NotingCell implements ActorCell {
         return Outcome.LATER;
     }
 
-    /** At once if the stage is done; else when a test completes it. */
+    /** Runs the callback immediately if the stage is complete, otherwise when the test completes it. */
     @Override
     public <R, T extends @Nullable Object> void pipeToSelf(
             R self, CompletionStage<T> stage, BiConsumer<R, T> done, BiConsumer<R, Throwable> failed) {
@@ -226,7 +226,7 @@ final class NotingCell implements ActorCell {
         });
     }
 
-    // ---- behaviours
+    // ---- behaviors
 
     @Override
     public <B extends Behavior> void become(B behavior, Handlers<B> handlers) {

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Where a ref of {@code deliverTo} leads: what is sent is noted as a delivery. */
+/** The target of a ref from {@code deliverTo}, which records each message as an {@link Effect.Delivered}. */
 record NotingDelivery(NotingTarget to) implements Target {
     @Override
     public void tell(Object message) {
@@ -15,12 +15,12 @@ record NotingDelivery(NotingTarget to) implements Target {
 
     @Override
     public @Nullable Object ask(Object message, @Nullable Duration timeout) {
-        throw new UnsupportedOperationException("deliverTo(...) gives a ref for send alone");
+        throw new UnsupportedOperationException("a ref from deliverTo(...) supports only send");
     }
 
     @Override
     public <T extends @Nullable Object> CompletableFuture<T> askAsync(Object message, @Nullable Duration timeout) {
-        throw new UnsupportedOperationException("deliverTo(...) gives a ref for send alone");
+        throw new UnsupportedOperationException("a ref from deliverTo(...) supports only send");
     }
 
     @Override

@@ -6,7 +6,7 @@ import dev.casty.ActorSystem;
 import dev.casty.Events;
 import java.time.InstantSource;
 
-/** The system of a context that is alone: its actors only note what they are given. */
+/** The actor system behind the context of {@link Alone}, whose refs only record the messages sent to them. */
 record NotingSystem(Notes notes, InstantSource clock) implements ActorSystem {
     @Override
     public String name() {
@@ -30,7 +30,7 @@ record NotingSystem(Notes notes, InstantSource clock) implements ActorSystem {
 
     @Override
     public Events events() {
-        throw new UnsupportedOperationException("a context that is alone has no events: use a Simulation");
+        throw new UnsupportedOperationException("a context from Alone has no events: use a Simulation");
     }
 
     @Override

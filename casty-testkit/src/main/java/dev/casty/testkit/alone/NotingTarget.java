@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Where a ref leads that only notes what it is given. */
+/** The target of a ref that records sends and asks as effects instead of delivering them. */
 record NotingTarget(Notes notes, String path, Supplier<ActorSystem> owner) implements Target {
     @Override
     public void tell(Object message) {
@@ -20,7 +20,7 @@ record NotingTarget(Notes notes, String path, Supplier<ActorSystem> owner) imple
     }
 
     @Override
-    @SuppressWarnings({"unchecked", "NullAway"}) // the reply is what the test says
+    @SuppressWarnings({"unchecked", "NullAway"}) // the test's stub determines the reply
     public <T extends @Nullable Object> CompletableFuture<T> askAsync(Object message, @Nullable Duration timeout) {
         try {
             return CompletableFuture.completedFuture((T) notes.ask(path, message));

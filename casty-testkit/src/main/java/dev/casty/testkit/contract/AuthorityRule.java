@@ -15,17 +15,17 @@ public enum AuthorityRule {
 
     /** Each successful write increments the version, and is visible to later reads. */
     A_CHANGE_COUNTS_THE_VERSION_UP(authority -> {
-        Check.same("the first change", new Register(1, bytes("a")), change(authority, 0, "a"));
-        Check.same("the second one", new Register(2, bytes("b")), change(authority, 1, "b"));
-        Check.same("what is read", new Register(2, bytes("b")), read(authority));
+        Check.same("the result of the first write", new Register(1, bytes("a")), change(authority, 0, "a"));
+        Check.same("the result of the second write", new Register(2, bytes("b")), change(authority, 1, "b"));
+        Check.same("the register after both writes", new Register(2, bytes("b")), read(authority));
     }),
 
     /** A write with the wrong expected version has no effect, and returns the register's current content. */
     AN_OLD_VERSION_CHANGES_NOTHING(authority -> {
         change(authority, 0, "a");
-        Check.same("a change of an old version", new Register(1, bytes("a")), change(authority, 0, "b"));
-        Check.same("a change of a version to come", new Register(1, bytes("a")), change(authority, 2, "c"));
-        Check.same("what is read", new Register(1, bytes("a")), read(authority));
+        Check.same("the result of a write with an old version", new Register(1, bytes("a")), change(authority, 0, "b"));
+        Check.same("the result of a write with a future version", new Register(1, bytes("a")), change(authority, 2, "c"));
+        Check.same("the register after the rejected writes", new Register(1, bytes("a")), read(authority));
     }),
 
     /** Of several concurrent writes with the same expected version, exactly one succeeds. */
@@ -37,8 +37,8 @@ public enum AuthorityRule {
                             CompletableFuture.supplyAsync(() -> change(authority, version, version + "/" + each)))
                     .toList();
             var results = changes.stream().map(Check::get).distinct().toList();
-            Check.same("what eight were told who wrote at once", 1, results.size());
-            Check.same("the version then", version + 1, results.getFirst().version());
+            Check.same("the number of distinct results of eight concurrent writes", 1, results.size());
+            Check.same("the version after the concurrent writes", version + 1, results.getFirst().version());
         }
     }),
 
@@ -53,7 +53,7 @@ public enum AuthorityRule {
         for (var value : List.of(new byte[64 * 1024], new byte[0])) {
             long version = read(authority).version();
             Check.get(authority.change("a", version, value));
-            Check.same("what is read", new Register(version + 1, value), read(authority));
+            Check.same("the register after the write", new Register(version + 1, value), read(authority));
         }
     });
 

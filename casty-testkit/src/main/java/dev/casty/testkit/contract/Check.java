@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** What rules find out. */
+/** Assertions for the contract tests, which don't depend on a test framework. */
 final class Check {
     private static final long PATIENCE_SECONDS = 30;
 
@@ -15,7 +15,7 @@ final class Check {
 
     static void same(String what, @Nullable Object expected, @Nullable Object found) {
         if (!Objects.equals(expected, found)) {
-            throw new AssertionError(what + ": expected " + expected + ", found " + found);
+            throw new AssertionError(what + ": expected " + expected + ", but was " + found);
         }
     }
 
@@ -25,14 +25,14 @@ final class Check {
         }
     }
 
-    /** What a future brings. */
+    /** Waits for a future's result, and turns a failure or timeout into an {@link AssertionError}. */
     static <T> T get(CompletableFuture<T> future) {
         try {
             return future.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
-            throw new AssertionError("expected a result, and it failed: " + e.getCause(), e.getCause());
+            throw new AssertionError("the operation failed: " + e.getCause(), e.getCause());
         } catch (TimeoutException e) {
-            throw new AssertionError("nothing came within " + PATIENCE_SECONDS + " s", e);
+            throw new AssertionError("the operation did not complete within " + PATIENCE_SECONDS + " s", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new AssertionError("interrupted", e);

@@ -109,7 +109,7 @@ public enum JournalRule {
             var refusal = open.refusal("/a", wrong, "wrong");
             Check.that(
                     String.valueOf(refusal.getMessage()).contains("entry " + wrong + " of /a"),
-                    "a refusal names the entry and its key, and not only: " + refusal.getMessage());
+                    "the rejection must name the entry and its key, but was: " + refusal.getMessage());
         }
         open.refusal("/unknown", 2, "wrong");
         open.append("/a", 2, Kind.CHANGE, "two");
@@ -127,13 +127,13 @@ public enum JournalRule {
         });
         for (int i = 0; i < 100; i++) {
             Check.same(
-                    "whether entry " + i + " is safe",
+                    "whether entry " + i + " was acknowledged",
                     i % 10 != 0,
                     Check.get(outcomes.get(i)).isEmpty());
         }
         JournalUse.in(
                 journal,
-                open -> Check.same("how many there are", 90, open.keys().size()));
+                open -> Check.same("the number of keys", 90, open.keys().size()));
     }),
 
     /** Receipts are notified in append order, including those of rejected entries. */
@@ -146,7 +146,7 @@ public enum JournalRule {
                         .thenAccept(any -> told.add(number));
             }
         });
-        Check.same("who was told", IntStream.range(0, 1000).boxed().toList(), List.copyOf(told));
+        Check.same("the order of the receipts", IntStream.range(0, 1000).boxed().toList(), List.copyOf(told));
     }),
 
     /** Only one actor system at a time can have the journal open. */
@@ -157,12 +157,12 @@ public enum JournalRule {
             } catch (JournalException e) {
                 Check.that(
                         String.valueOf(e.getMessage()).matches("(?s).*(open already|is locked).*"),
-                        "whoever comes second is told that the journal is open already, or locked, and not: "
+                        "a second open must report that the journal 'is locked' or is 'open already', but was: "
                                 + e.getMessage());
                 open.append("/a", 1, Kind.CHANGE, "still here");
                 return;
             }
-            throw new AssertionError("a journal that is open can't be opened once more");
+            throw new AssertionError("opening a journal that is already open must fail");
         });
         journal.open().close();
     }),
@@ -175,7 +175,7 @@ public enum JournalRule {
         var message = open.refusal("/a", 1, "late").getMessage();
         Check.that(
                 String.valueOf(message).contains("closed"),
-                "a refusal says that the journal is closed, not: " + message);
+                "the rejection must state that the journal is closed, but was: " + message);
     }),
 
     /** A large entry, of more than 2 MB, is read back unchanged. */
@@ -204,17 +204,17 @@ public enum JournalRule {
                 open.appendWaking("/soon", 1, 1_000);
                 open.appendWaking("/changed", 1, 1_000);
                 open.append("/changed", 2, Kind.CHANGE, "never");
-                Check.same("who is due before all", new Due(List.of(), 1_000), open.due(999, 9_000, 10));
-                Check.same("who is due first", new Due(List.of("/soon"), 3_000), open.due(2_000, 9_000, 10));
-                Check.same("who is due then", new Due(List.of("/late"), 9_000), open.due(3_000, 9_500, 1));
+                Check.same("the due keys before any wake-up time", new Due(List.of(), 1_000), open.due(999, 9_000, 10));
+                Check.same("the first due keys", new Due(List.of("/soon"), 3_000), open.due(2_000, 9_000, 10));
+                Check.same("the next due keys", new Due(List.of("/late"), 9_000), open.due(3_000, 9_500, 1));
                 open.append("/soon", 2, Kind.CHANGE, "done");
             }
         });
         JournalUse.in(journal, open -> {
             if (open.journal().wakesActors()) {
-                Check.same("who is due again", new Due(List.of("/late"), 10_500), open.due(9_500, 10_500, 10));
+                Check.same("the keys due again", new Due(List.of("/late"), 10_500), open.due(9_500, 10_500, 10));
                 open.append("/late", 2, Kind.DELETION, "");
-                Check.same("who is due in the end", new Due(List.of(), WakeTime.NEVER), open.due(20_000, 30_000, 10));
+                Check.same("the due keys after the deletion", new Due(List.of(), WakeTime.NEVER), open.due(20_000, 30_000, 10));
             }
         });
     });

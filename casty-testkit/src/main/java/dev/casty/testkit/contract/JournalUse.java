@@ -15,43 +15,43 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** An open journal, with texts for payloads. */
+/** Wraps an open journal for the contract tests, with string payloads and assertions on its contents. */
 record JournalUse(OpenJournal journal) {
-    /** Opens a journal, and closes it again. */
+    /** Opens the journal for the duration of the action. */
     static void in(Journal journal, Consumer<JournalUse> use) {
         try (var open = journal.open()) {
             use.accept(new JournalUse(open));
         }
     }
 
-    /** Writes an entry that has to be safe. */
+    /** Appends an entry and asserts that it is acknowledged. */
     void append(String key, long sequence, Kind kind, String text) {
         requireSafe(key, sequence, appendAsync(key, sequence, kind, text));
     }
 
-    /** The same of an actor that wants to be woken. */
+    /** Appends an entry with a wake-up time and asserts that it is acknowledged. */
     void appendWaking(String key, long sequence, long wakeMillis) {
         requireSafe(key, sequence, append(key, sequence, Kind.CHANGE, WakeTime.put(wakeMillis, bytes("x"))));
     }
 
     private static void requireSafe(String key, long sequence, CompletableFuture<Optional<JournalException>> told) {
         Check.get(told).ifPresent(cause -> {
-            throw new AssertionError("entry " + sequence + " of " + key + " was refused: " + cause, cause);
+            throw new AssertionError("entry " + sequence + " of " + key + " was rejected: " + cause, cause);
         });
     }
 
-    /** Why an entry is refused. */
+    /** Asserts that an entry is rejected, and returns the reason. */
     JournalException refusal(String key, long sequence, String text) {
         return Check.get(appendAsync(key, sequence, Kind.CHANGE, text))
-                .orElseThrow(() -> new AssertionError("entry " + sequence + " of " + key + " has to be refused"));
+                .orElseThrow(() -> new AssertionError("entry " + sequence + " of " + key + " must be rejected"));
     }
 
-    /** Writes an entry, and does not wait for it. */
+    /** Appends an entry without waiting for the result. */
     void submit(String key, long sequence, Kind kind, String text) {
         var unused = appendAsync(key, sequence, kind, text);
     }
 
-    /** Writes an entry, and tells what became of it. */
+    /** Appends an entry. The future holds the reason for a rejection, or is empty on success. */
     CompletableFuture<Optional<JournalException>> appendAsync(String key, long sequence, Kind kind, String text) {
         return append(key, sequence, kind, bytes(text));
     }
@@ -76,12 +76,12 @@ record JournalUse(OpenJournal journal) {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Makes sure of the state of a key: the number of the last entry, and the kind and text of each. */
+    /** Asserts a key's last sequence number, and the kind and text of each of its entries. */
     void has(String key, long sequence, String... entries) {
-        Check.same("the last number of " + key, sequence, has(key, entries).sequence());
+        Check.same("the last sequence number of " + key, sequence, has(key, entries).sequence());
     }
 
-    /** The same, whatever the number. */
+    /** Asserts a key's entries, regardless of their sequence numbers. */
     Stored has(String key, String... entries) {
         var stored = Check.get(journal.readAsync(key));
         Check.same(

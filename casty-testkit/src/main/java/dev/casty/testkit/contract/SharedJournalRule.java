@@ -21,10 +21,10 @@ public enum SharedJournalRule {
     NODES_SEE_WHAT_OTHERS_WROTE((one, other) -> {
         one.fence(3, 1);
         one.append(3, 1, "cart", 1, Kind.SNAPSHOT, "a");
-        Check.same("what the other node reads", List.of("a"), other.read("cart"));
+        Check.same("the entries that the other node reads", List.of("a"), other.read("cart"));
         other.fence(3, 2);
         other.append(3, 2, "cart", 2, Kind.CHANGE, "b");
-        Check.same("what the first node reads then", List.of("a", "b"), one.read("cart"));
+        Check.same("the entries that the first node reads", List.of("a", "b"), one.read("cart"));
     }),
 
     /** After a fence, an entry with an older token is rejected and leaves no trace. */
@@ -34,24 +34,24 @@ public enum SharedJournalRule {
         other.fence(3, 2);
         Check.that(
                 one.isSuperseded(3, 1, "cart", 2, "b"),
-                "an entry with an older token fails with a SupersededException");
-        Check.that(one.isSuperseded(3, 1, "another", 1, "b"), "so does the first entry of a key");
-        Check.same("what is left", List.of("a"), other.read("cart"));
+                "an entry with an older token must fail with a SupersededException");
+        Check.that(one.isSuperseded(3, 1, "another", 1, "b"), "a first entry with an older token must also fail");
+        Check.same("the remaining entries", List.of("a"), other.read("cart"));
         other.append(3, 2, "cart", 2, Kind.CHANGE, "c");
     }),
 
     /** Fencing is idempotent. A fence with an older token has no effect, and returns the current token. */
     THE_GREATEST_TOKEN_COUNTS((one, other) -> {
         Check.same("the first fence", 5L, one.fence(3, 5));
-        Check.same("the same once more", 5L, one.fence(3, 5));
-        Check.same("an older one", 5L, other.fence(3, 4));
+        Check.same("the repeated fence", 5L, one.fence(3, 5));
+        Check.same("a fence with an older token", 5L, other.fence(3, 4));
         one.append(3, 5, "cart", 1, Kind.SNAPSHOT, "a");
     }),
 
     /** A range that has never been fenced rejects all entries. */
     NOTHING_IS_WRITTEN_BEFORE_A_FENCE((one, other) -> Check.that(
             one.isSuperseded(3, 1, "cart", 1, "a"),
-            "an entry of a range without a token fails with a SupersededException")),
+            "an entry of a range without a token must fail with a SupersededException")),
 
     /** Rejecting an entry of one range doesn't affect entries of other ranges, even in the same batch. */
     A_FENCE_CONCERNS_ONE_RANGE((one, other) -> {
@@ -63,7 +63,7 @@ public enum SharedJournalRule {
                 .toList();
         for (int each = 0; each < entries.size(); each++) {
             Check.same(
-                    "whether entry " + each + " is safe",
+                    "whether entry " + each + " was acknowledged",
                     each % 2 == 1,
                     Check.get(entries.get(each)).isEmpty());
         }
@@ -83,8 +83,8 @@ public enum SharedJournalRule {
             var read = other.read(key);
             long safe =
                     entries.stream().map(Check::get).filter(Optional::isEmpty).count();
-            Check.same("what was acknowledged, and what the next owner has read", safe, (long) read.size());
-            Check.same("what there is in the end", read, one.read(key));
+            Check.same("the number of entries that the next owner reads", safe, (long) read.size());
+            Check.same("the final entries", read, one.read(key));
         }
     }),
 
@@ -96,10 +96,10 @@ public enum SharedJournalRule {
             var second = CompletableFuture.supplyAsync(() -> Check.get(other.appendAsync("lease", next, "other")));
             boolean isFirst = Check.get(first).isEmpty();
             boolean isSecond = Check.get(second).isEmpty();
-            Check.that(isFirst != isSecond, "exactly one of two nodes writes entry " + number + " of a key");
+            Check.that(isFirst != isSecond, "exactly one of two nodes must write entry " + number + " of a key");
             var expected = List.of(isFirst ? "one" : "other");
-            Check.same("what the first node reads", expected, one.read("lease"));
-            Check.same("what the second node reads", expected, other.read("lease"));
+            Check.same("the entries that the first node reads", expected, one.read("lease"));
+            Check.same("the entries that the second node reads", expected, other.read("lease"));
         }
     }),
 
@@ -117,10 +117,10 @@ public enum SharedJournalRule {
                 List.of("account"),
                 Check.get(other.journal().keys(Set.of(4, 5))));
         Check.same(
-                "those of both",
+                "the keys of both ranges",
                 Set.of("account", "cart"),
                 Set.copyOf(Check.get(other.journal().keys(Set.of(3, 4)))));
-        Check.same("those of no range", List.of(), Check.get(other.journal().keys(Set.of())));
+        Check.same("the keys of no ranges", List.of(), Check.get(other.journal().keys(Set.of())));
     }),
 
     /** A query for due actors covers only the given ranges, so each actor is woken by the owner of its range. */
@@ -131,17 +131,17 @@ public enum SharedJournalRule {
         one.appendWaking(4, 1, "account", 2_000);
         one.appendWaking(4, 1, "session", 9_000);
         var journal = other.journal();
-        Check.same("who is due in another range", Due.NOTHING, Check.get(journal.due(Set.of(5), 5_000, 6_000, 10)));
+        Check.same("the due keys of another range", Due.NOTHING, Check.get(journal.due(Set.of(5), 5_000, 6_000, 10)));
         Check.same(
-                "who is due in one range",
+                "the due keys of one range",
                 new Due(List.of("account"), 6_000),
                 Check.get(journal.due(Set.of(4), 5_000, 6_000, 10)));
         Check.same(
-                "who is due in both",
+                "the due keys of both ranges",
                 new Due(List.of("cart"), 6_000),
                 Check.get(journal.due(Set.of(3, 4), 5_000, 7_000, 10)));
         Check.same(
-                "who is due again",
+                "the keys that are due again",
                 new Due(List.of("account"), 7_000),
                 Check.get(journal.due(Set.of(3, 4), 6_500, WakeTime.NEVER - 1, 1)));
     }),
@@ -151,7 +151,7 @@ public enum SharedJournalRule {
         one.fence(3, 1);
         one.append(3, 1, "cart", 1, Kind.SNAPSHOT, "a");
         one.journal().close();
-        Check.same("what the other node reads", List.of("a"), other.read("cart"));
+        Check.same("the entries that the other node reads", List.of("a"), other.read("cart"));
         other.fence(3, 2);
         other.append(3, 2, "cart", 2, Kind.CHANGE, "b");
     });

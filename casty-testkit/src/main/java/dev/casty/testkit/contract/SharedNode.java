@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** One of the nodes that have a shared journal open, with texts for payloads. */
+/** Wraps one node's handle to a shared journal for the contract tests, with string payloads. */
 record SharedNode(OpenSharedJournal journal) {
     long fence(int range, long token) {
         return Check.get(journal.fence(range, token));
@@ -24,29 +24,29 @@ record SharedNode(OpenSharedJournal journal) {
                 .toList();
     }
 
-    /** Writes an entry that has to be safe. */
+    /** Appends an entry and asserts that it is acknowledged. */
     void append(int range, long token, String key, long sequence, Kind kind, String text) {
         var outcome = Check.get(appendAsync(new Claim(range, token), key, sequence, kind, text));
         outcome.ifPresent(cause -> {
-            throw new AssertionError("entry " + sequence + " of " + key + " was refused: " + cause, cause);
+            throw new AssertionError("entry " + sequence + " of " + key + " was rejected: " + cause, cause);
         });
     }
 
-    /** Whether an entry is refused because the range has another token. */
+    /** Appends an entry, and returns whether it was rejected because the range has another token. */
     boolean isSuperseded(int range, long token, String key, long sequence, String text) {
         return Check.get(appendAsync(new Claim(range, token), key, sequence, Kind.SNAPSHOT, text))
                 .filter(SupersededException.class::isInstance)
                 .isPresent();
     }
 
-    /** Writes the first entry of an actor that wants to be woken. */
+    /** Appends the first entry of a key, with a wake-up time. */
     void appendWaking(int range, long token, String key, long wakeMillis) {
         var outcome = new Outcome();
         journal.append(new Claim(range, token), key, 1, Kind.SNAPSHOT, WakeTime.put(wakeMillis, bytes("a")), outcome);
-        Check.that(Check.get(outcome.told).isEmpty(), "an entry with a time to wake is written");
+        Check.that(Check.get(outcome.told).isEmpty(), "an entry with a wake-up time must be accepted");
     }
 
-    /** Writes an entry, and tells why it was refused; nothing if it is safe. */
+    /** Appends an entry. The future holds the reason for a rejection, or is empty on success. */
     CompletableFuture<Optional<JournalException>> appendAsync(
             Claim claim, String key, long sequence, Kind kind, String text) {
         var outcome = new Outcome();
@@ -54,7 +54,7 @@ record SharedNode(OpenSharedJournal journal) {
         return outcome.told;
     }
 
-    /** The same without a claim, of a whole state. */
+    /** Appends a snapshot without a claim. */
     CompletableFuture<Optional<JournalException>> appendAsync(String key, long sequence, String text) {
         var outcome = new Outcome();
         journal.append(key, sequence, Kind.SNAPSHOT, bytes(text), outcome);

@@ -51,7 +51,7 @@ public final class History<I, O> {
          */
         public synchronized void ended(Outcome<O> with) {
             if (ended != 0) {
-                throw new IllegalStateException(operation() + " has ended already, and again with " + with);
+                throw new IllegalStateException(operation() + " has already ended, and can't end again with " + with);
             }
             outcome = with;
             ended = clock.incrementAndGet();

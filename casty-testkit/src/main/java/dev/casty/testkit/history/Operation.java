@@ -22,7 +22,7 @@ public record Operation<I, O>(String key, I input, Outcome<O> outcome, long bega
     public Operation {
         if (ended < began) {
             throw new IllegalArgumentException(
-                    input + " of " + key + " ended at " + ended + ", before it began at " + began);
+                    input + " of " + key + " must not end before it begins, but ended at " + ended + " and began at " + began);
         }
     }
 

@@ -47,13 +47,13 @@ public record Report(int keys, int operations, long steps, List<Violation> viola
     public String toString() {
         var text = new StringBuilder(operations + " operations on " + keys + " keys, " + steps + " steps: ");
         if (isExplained()) {
-            return text.append("each answer is explained").toString();
+            return text.append("linearizable").toString();
         }
-        text.append(violations.size()).append(" keys are not explained");
+        text.append(violations.size()).append(" keys are not linearizable");
         if (!undecided.isEmpty()) {
-            text.append("; undecided, because their search got too long, are ")
+            text.append("; the search reached its step limit for ")
                     .append(undecided)
-                    .append(": read more often, or let answers say more of the state");
+                    .append(": read more often, or make the replies reveal more of the state");
         }
         return text.append(violations.stream()
                         .map(each -> "\n" + each.explanation())

@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A search for an order that explains all answers of one key: depth first, and never twice from the same place. */
+/** Searches depth-first for a linearization of one key's operations, skipping configurations it has already visited. */
 final class Search<S, I, O> {
-    /** So many operations before what can't be explained are shown. */
+    /** The number of linearized operations that a violation report shows. */
     private static final int LAST = 10;
 
     private final Model<S, I, O> model;
     private final String key;
-    /** The answered operations by their beginnings, then those that may be left out, by theirs. */
+    /** The completed operations, followed by those with an unknown outcome, each sorted by start time. */
     private final List<Operation<I, O>> operations;
 
     private final int answered;
@@ -26,7 +26,7 @@ final class Search<S, I, O> {
     private final Set<Place<S>> been = new HashSet<>();
     private final Deque<Placed<S>> order = new ArrayDeque<>();
     private long steps;
-    /** The longest explanation that was found. */
+    /** The longest partial linearization found so far. */
     private List<Integer> best = List.of();
 
     private S bestState;
@@ -38,19 +38,19 @@ final class Search<S, I, O> {
     }
 
     /**
-     * Where the search can be.
+     * A point in the search.
      *
-     * @param first the first of those that were answered that has no place
-     * @param later which ones after that have one
-     * @param guessed which of the unknown ones have one
-     * @param state what the state is
+     * @param first the first completed operation that is not linearized yet
+     * @param later the completed operations after {@code first} that are linearized
+     * @param guessed the operations with an unknown outcome that are linearized
+     * @param state the model's state
      */
     private record Place<S>(int first, BitSet later, BitSet guessed, S state) {}
 
-    /** An operation in the order, with the state before it and the other choices at its place. */
+    /** A linearized operation, with the state before it and the alternatives to try when backtracking. */
     private record Placed<S>(int operation, S before, Choices choices) {}
 
-    /** The operations that can come next, and how many of them were tried. */
+    /** The operations that can come next, and how many of them have been tried. */
     private static final class Choices {
         private final int[] operations;
         private int tried;
@@ -114,14 +114,17 @@ final class Search<S, I, O> {
         return Result.EXPLAINED;
     }
 
-    /** The state after an operation has got its place; null, and no place, if its answer was another or nothing new comes of it. */
+    /**
+     * Linearizes an operation and returns the next state. Returns null and changes nothing if the model's reply
+     * differs, or if the resulting configuration was already visited or is a dead end.
+     */
     private @Nullable S place(int chosen, S state) {
         steps++;
         var operation = operations.get(chosen);
         var step = model.apply(state, operation.input());
         boolean isAsAnswered = operation.outcome() instanceof Outcome.Returned<O>(var answer)
                 ? answer.equals(step.answer())
-                : !step.state().equals(state); // else it may as well be left out
+                : !step.state().equals(state); // without an effect, it can be omitted
         if (!isAsAnswered) {
             return null;
         }
@@ -134,7 +137,7 @@ final class Search<S, I, O> {
         return null;
     }
 
-    /** Whether the first of those that were answered may still get a place. */
+    /** Returns whether the model may still produce the reply of the first completed operation not yet linearized. */
     private boolean isHopeful(Place<S> here) {
         if (here.first() == answered) {
             return true;
@@ -150,8 +153,8 @@ final class Search<S, I, O> {
     }
 
     /**
-     * The operations to try next in a state. If one is answered as it was and changes nothing, it can come now as well
-     * as later, so nothing else is tried.
+     * Returns the operations to try next. An operation that gets its observed reply without changing the state can
+     * always go first, so it is then the only choice.
      */
     private Choices choices(S state) {
         int[] next = next();
@@ -167,7 +170,7 @@ final class Search<S, I, O> {
         return new Choices(next);
     }
 
-    /** Nothing comes next that has begun after another one, that has no place yet, had ended. */
+    /** Returns the remaining operations that real time allows next: those that began before any of them ended. */
     private int[] next() {
         var next = new ArrayList<Integer>();
         long firstEnd = Long.MAX_VALUE;
@@ -188,7 +191,7 @@ final class Search<S, I, O> {
         return next.stream().mapToInt(Integer::intValue).toArray();
     }
 
-    /** Before a step back: as long as it goes on there is nothing to copy. */
+    /** Saves the current order if it is the longest so far. Called only before backtracking, to avoid copying. */
     private void remember(S state) {
         if (order.size() > best.size()) {
             best = order.stream().map(Placed::operation).toList().reversed();
@@ -196,35 +199,34 @@ final class Search<S, I, O> {
         }
     }
 
-    /** How far an explanation gets, and what it can't explain. */
+    /** Describes the longest partial linearization, and why no operation can follow it. */
     String explanation() {
         placed.clear();
         best.forEach(placed::set);
-        var text = new StringBuilder("No order of the " + operations.size() + " operations of " + key
-                + " explains their answers. An explanation gets as far as ");
+        var text = new StringBuilder("No order of the " + operations.size() + " operations of " + key + " explains their replies. The longest valid order has ");
         text.append(best.size()).append(" of them");
         best.stream()
                 .skip(Math.max(0, best.size() - LAST))
                 .forEach(each -> text.append("\n    ").append(operations.get(each)));
-        text.append("\n  when the state is ").append(bestState).append("; then comes none of");
+        text.append("\n  when the state is ").append(bestState).append(". None of these can come next:");
         for (int each : next()) {
             text.append("\n    ").append(operations.get(each)).append(objection(each));
         }
         return text.toString();
     }
 
-    /** Why an operation leads nowhere after the longest explanation. */
+    /** Describes why an operation can't follow the longest partial linearization. */
     private String objection(int chosen) {
         var operation = operations.get(chosen);
         var step = model.apply(bestState, operation.input());
         if (operation.outcome() instanceof Outcome.Returned<O>(var answer) && !answer.equals(step.answer())) {
-            return ", would be answered with " + step.answer();
+            return ", but the model replies " + step.answer();
         }
         placed.set(chosen);
         var here = here(step.state());
         placed.clear(chosen);
         return isHopeful(here)
                 ? ""
-                : ", would lead to nothing that could be answered as " + operations.get(here.first());
+                : ", but no later state could explain " + operations.get(here.first());
     }
 }

@@ -33,7 +33,7 @@ final class FailedRun {
 
     private static String blindSpots(TestRun run) {
         var all = run.blindSpots().stream().map(each -> "    " + each + "\n").collect(Collectors.joining());
-        return all.isEmpty() ? "" : "\nWhat virtual time can't see:\n" + all;
+        return all.isEmpty() ? "" : "\nCalls that the simulation can't control:\n" + all;
     }
 
     /** Keeps the failure's stack trace, and its expected and actual values for the diff view of an IDE. */

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** The actor classes of the program, found by what a test knows of them: their refs, or the messages that they take. */
+/** Looks up the generated actor types on the class path by ref class, context class or accepted messages. */
 public final class KnownActors {
     private static final List<ActorType<?, ?>> ALL = TypeIndex.load().all().values().stream()
             .sorted(Comparator.<ActorType<?, ?>>comparingInt(
@@ -28,21 +28,19 @@ public final class KnownActors {
         return ALL;
     }
 
-    /** The type of the actors to which refs of this class lead. */
-    @SuppressWarnings("unchecked") // the type makes refs of this class
+    /** Returns the actor type that has the given generated ref class. */
+    @SuppressWarnings("unchecked") // the type creates refs of this class
     public static <R extends ActorRef> ActorType<?, R> byRef(Class<R> ref) {
         for (var type : ALL) {
             if (type.ref(Nowhere.HERE).getClass() == ref) {
                 return (ActorType<?, R>) type;
             }
         }
-        throw new IllegalArgumentException("there is no actor class with the refs " + ref.getName()
-                + ": name the ref class that is generated for an @Actor, such as CartRef.class, and compile the actor"
-                + " with casty-processor");
+        throw new IllegalArgumentException("no actor class has the ref class " + ref.getName() + ": pass the ref class that is generated for an @Actor, such as CartRef.class, and compile the actor" + " with casty-processor");
     }
 
     /**
-     * Makes a context for this cell.
+     * Creates a context for the cell.
      *
      * @param context the context class that is generated for an actor, such as {@code CartContext.class}
      */
@@ -53,12 +51,10 @@ public final class KnownActors {
                 return context.cast(made);
             }
         }
-        throw new IllegalArgumentException("there is no actor class with the context " + context.getName()
-                + ": name the context class that is generated for an @Actor, such as CartContext.class, and compile the"
-                + " actor with casty-processor");
+        throw new IllegalArgumentException("no actor class has the context class " + context.getName() + ": pass the context class that is generated for an @Actor, such as CartContext.class, and compile the" + " actor with casty-processor");
     }
 
-    /** An actor class that takes all of these messages, the one with the fewest others; null if there is none. */
+    /** Returns the actor type that accepts all these messages and the fewest others, or null if there is none. */
     public static @Nullable ActorType<?, ?> taking(Class<?> messages) {
         return ALL.stream()
                 .filter(each -> each.messages().takesAll(messages))
@@ -66,7 +62,7 @@ public final class KnownActors {
                 .orElse(null);
     }
 
-    /** Where refs lead that are only looked at. */
+    /** The target of refs that are created only to find out their class. */
     private enum Nowhere implements Target {
         HERE;
 

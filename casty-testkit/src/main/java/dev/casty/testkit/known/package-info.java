@@ -1,4 +1,4 @@
-/** The actor classes of the program under test. */
+/** Looks up the generated actor types of the application under test. */
 @NullMarked
 package dev.casty.testkit.known;
 

@@ -10,13 +10,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Where PostgreSQL is installed. */
+/** Locates the installed PostgreSQL binaries. */
 final class PostgresPrograms {
     private static final Path DEBIAN = Path.of("/usr/lib/postgresql");
 
     private PostgresPrograms() {}
 
-    /** The directory with {@code initdb} and {@code postgres}: on the {@code PATH}, or where Debian puts the newest version. */
+    /**
+     * Returns the directory of {@code initdb} and {@code postgres}, from the {@code PATH} or Debian's newest version.
+     */
     static Optional<Path> directory() {
         var path = Optional.ofNullable(System.getenv("PATH")).orElse("");
         return Stream.concat(Stream.of(path.split(File.pathSeparator)).map(Path::of), debian().stream())

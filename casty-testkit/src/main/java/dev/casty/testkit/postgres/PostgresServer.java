@@ -148,7 +148,7 @@ public final class PostgresServer implements AutoCloseable {
                 .filter(each -> known.lines().anyMatch(line -> line.startsWith(each + ":")))
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException(
-                        "PostgreSQL does not run as root, and this machine has no other user of " + OTHER_USERS));
+                        "PostgreSQL can't run as root, and this machine has none of the users " + OTHER_USERS));
     }
 
     private Process run(String program, String... arguments) throws IOException {
@@ -202,7 +202,7 @@ public final class PostgresServer implements AutoCloseable {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
         while (!isReady(state, started.pid())) {
             if (!started.isAlive() || System.nanoTime() - end > 0) {
-                throw new IllegalStateException("PostgreSQL does not start: " + log());
+                throw new IllegalStateException("PostgreSQL failed to start: " + log());
             }
             sleep();
         }
@@ -224,7 +224,7 @@ public final class PostgresServer implements AutoCloseable {
             Thread.sleep(10);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while PostgreSQL was to start or to end", e);
+            throw new IllegalStateException("interrupted while waiting for PostgreSQL to start or stop", e);
         }
     }
 
@@ -286,12 +286,12 @@ public final class PostgresServer implements AutoCloseable {
     private static int await(Process ending) {
         try {
             if (!ending.waitFor(SECONDS, TimeUnit.SECONDS)) {
-                throw new IllegalStateException(ending.info() + " does not end");
+                throw new IllegalStateException(ending.info() + " did not exit within " + SECONDS + " s");
             }
             return ending.exitValue();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while PostgreSQL was to end", e);
+            throw new IllegalStateException("interrupted while waiting for a PostgreSQL process to exit", e);
         }
     }
 

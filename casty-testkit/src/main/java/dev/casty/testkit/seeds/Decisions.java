@@ -3,8 +3,9 @@ package dev.casty.testkit.seeds;
 import java.util.BitSet;
 
 /**
- * Counts what is decided in a run, and says of each decision whether chance makes it, or it takes the plainest way: the oldest first, nothing lost,
- * nothing broken. For one thread at a time.
+ * Numbers the random decisions of a run, and determines whether each stays random or takes its default: oldest step
+ * first, no loss and no fault. <em>Choices</em> are the test's own decisions, and <em>events</em> are the simulator's.
+ * Not thread-safe.
  */
 public final class Decisions {
     private final Kept kept;
@@ -12,39 +13,39 @@ public final class Decisions {
     private int events;
     private final BitSet large = new BitSet();
 
-    /** The decisions of a run in which these are left to chance. */
+    /** Creates the decisions of a run in which only those in the mask are random. */
     public Decisions(Kept kept) {
         this.kept = kept;
     }
 
-    /** Whether the next choice of the test is left to chance. */
+    /** Returns whether the test's next choice is random. */
     public boolean chooseByChance() {
         return Kept.contains(kept.choices(), choices++);
     }
 
-    /** A number that the test lets the seed choose: what chance says, a smaller one, or 0. */
+    /** Returns the value of the test's next choice: the random value, or 1 or 0 if it has been shrunk. */
     public int choose(int byChance) {
         int number = choices;
         large.set(number, byChance > 1);
         return chooseByChance() ? Math.min(byChance, kept.small().get(number) ? 1 : byChance) : 0;
     }
 
-    /** Whether the next decision of the simulation is left to chance. */
+    /** Returns whether the simulator's next decision is random. */
     public boolean byChance() {
         return Kept.contains(kept.events(), events++);
     }
 
-    /** How many choices the test has had. */
+    /** Returns the number of choices that the test has made. */
     int choices() {
         return choices;
     }
 
-    /** Those for which chance said more than 1. */
+    /** Returns the choices whose random value was greater than 1. */
     BitSet large() {
         return large;
     }
 
-    /** How many other decisions there were. */
+    /** Returns the number of decisions that the simulator has made. */
     int events() {
         return events;
     }

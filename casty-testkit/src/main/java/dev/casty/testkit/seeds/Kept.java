@@ -4,22 +4,23 @@ import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which decisions of a run are left to chance, by their numbers from 0. All others take the plainest way. Nobody changes the sets.
+ * Selects, by zero-based index, the decisions of a run that stay random. All others take their defaults. The sets must
+ * not be modified.
  *
- * @param choices those that the test lets a seed make; null for all
- * @param small of these, those that are at most 1, so that less is done
- * @param events those of the simulation, such as who is next; null for all
+ * @param choices the test's random choices, or null for all
+ * @param small the choices whose values are capped at 1
+ * @param events the simulator's random decisions, such as which step runs next, or null for all
  */
 public record Kept(
         @Nullable BitSet choices, BitSet small, @Nullable BitSet events) {
-    /** All of them, however many there are. */
+    /** Keeps every decision random. */
     public static final Kept ALL = new Kept(null, new BitSet(), null);
 
     static boolean contains(@Nullable BitSet numbers, int number) {
         return numbers == null || numbers.get(number);
     }
 
-    /** Reads what {@link #toString} writes. */
+    /** Parses the format of {@link #toString}. */
     static Kept parse(String text) {
         var parts = text.split("/", -1);
         return new Kept(
@@ -28,7 +29,7 @@ public record Kept(
                 Numbers.read(parts[1]));
     }
 
-    /** Such as {@code 0,2/17-20}: the choices, then the events, and behind another slash the small choices if there are any. */
+    /** Returns the choices, the events and any small choices, separated by slashes, such as {@code 0,2/17-20}. */
     @Override
     public String toString() {
         return choices == null || events == null

@@ -2,7 +2,7 @@ package dev.casty.testkit.seeds;
 
 import java.util.BitSet;
 
-/** Sets of numbers as people can copy them: {@code 3,17-20}, or {@code -} if there are none. */
+/** Formats and parses sets of integers as ranges, such as {@code 3,17-20}, or {@code -} for the empty set. */
 final class Numbers {
     private static final String NONE = "-";
 
@@ -24,7 +24,7 @@ final class Numbers {
         return text.toString();
     }
 
-    /** Reads what {@link #write} writes; any {@link RuntimeException} if it is something else. */
+    /** Parses the format of {@link #write}, and throws a {@link RuntimeException} for malformed input. */
     static BitSet read(String text) {
         var numbers = new BitSet();
         if (!text.equals(NONE)) {

@@ -71,7 +71,7 @@ public final class Reduction {
         return new Kept(choices, small, least(events, some -> fails(new Kept(choices, small, some))));
     }
 
-    /** Those of the choices that may as well be 1. */
+    /** Returns the choices that can be capped at 1 without losing the failure. */
     private BitSet small(BitSet choices, BitSet large, BitSet events) {
         var small = new BitSet();
         choices.stream().filter(large::get).limit(Math.max(0, runsLeft)).forEach(each -> {
@@ -97,7 +97,7 @@ public final class Reduction {
         return kept;
     }
 
-    /** Takes chance away from one group of so many after the other, where the run fails all the same. */
+    /** Removes each group of {@code size} decisions that the failure doesn't depend on, last group first. */
     private BitSet without(BitSet all, int size, Predicate<BitSet> fails) {
         var kept = all;
         int end = kept.length();

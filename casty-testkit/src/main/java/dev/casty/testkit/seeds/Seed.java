@@ -1,22 +1,21 @@
 package dev.casty.testkit.seeds;
 
 /**
- * What decides a run, as it is printed and given back: {@code 42}, or {@code 42:0,2/17-20} if chance has its say at those decisions
- * only.
+ * Identifies a reproducible run. It is printed as {@code 42}, or as {@code 42:0,2/17-20} if it has been shrunk.
  *
- * @param number where chance begins
- * @param kept the decisions that are left to chance
+ * @param number the seed of the random number generator
+ * @param kept the decisions that stay random
  */
 public record Seed(long number, Kept kept) {
-    /** A seed with all its chance. */
+    /** Returns a seed for which every decision is random. */
     public static Seed of(long number) {
         return new Seed(number, Kept.ALL);
     }
 
     /**
-     * Reads what {@link #toString} writes.
+     * Parses the format of {@link #toString}.
      *
-     * @throws IllegalArgumentException if it is something else
+     * @throws IllegalArgumentException if the text is malformed
      */
     public static Seed parse(String text) {
         try {
@@ -26,16 +25,16 @@ public record Seed(long number, Kept kept) {
                     : new Seed(Long.parseLong(text.substring(0, colon)), Kept.parse(text.substring(colon + 1)));
         } catch (IndexOutOfBoundsException | IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "casty.seed is a number, or what a failed test prints, such as 42:0,2/17-20; not " + text, e);
+                    "casty.seed must be a number or a seed from a failed test, such as 42:0,2/17-20, but was " + text, e);
         }
     }
 
-    /** The same with less chance. */
+    /** Returns a copy with another mask. */
     public Seed with(Kept fewer) {
         return new Seed(number, fewer);
     }
 
-    /** Whether all of its chance is left. */
+    /** Returns whether every decision is still random. */
     public boolean isWhole() {
         return kept.equals(Kept.ALL);
     }

@@ -1,4 +1,4 @@
-/** What a seed decides, and how little of that is enough for a failure. */
+/** Seeds, the random decisions that they determine, and the shrinking of a failing run to the decisions it needs. */
 @NullMarked
 package dev.casty.testkit.seeds;
 

@@ -9,16 +9,17 @@ import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds calls in actors that a simulation can't see, and says what to call in their place. It looks at the actor's class, at those nested in it,
- * and at its superclasses. The log has each class once.
+ * Scans an actor's bytecode for calls that a simulation can't control, such as the system clock, threads and I/O, and
+ * suggests replacements. It covers the actor's class, its nested classes and its superclasses, and logs each class
+ * once.
  */
 public final class BlindSpots {
-    private static final String TIME = "is the machine's time: ctx.clock() has the test's";
-    private static final String WAIT = "waits in real time: ctx.schedule(...) waits in the test's";
+    private static final String TIME = "reads the system clock: use ctx.clock() for virtual time";
+    private static final String WAIT = "waits in real time: use ctx.schedule(...) for virtual time";
     private static final String THREAD =
-            "leads to other threads, of which a simulation doesn't know when they are done: let another actor do it";
-    private static final String WORLD = "leads to the world outside: let an actor do it that a test can fake";
-    private static final String CHANCE = "is chance that no seed decides, so that a failure may not come again";
+            "uses other threads, which a simulation can't wait for: move the work to another actor";
+    private static final String WORLD = "reaches an external system: move the call to an actor that a test can fake";
+    private static final String CHANCE = "is not controlled by the seed, so a failure may not be reproducible";
 
     private static final List<Rule> RULES = List.of(
             new Rule("java/time/\\w+\\.now\\(\\).*", TIME),
@@ -52,7 +53,7 @@ public final class BlindSpots {
         }
     }
 
-    /** What is wrong with an actor's class in virtual time, a sentence for each call. */
+    /** Returns a warning for each nondeterministic call in an actor's class. */
     public static List<String> of(Class<?> actor) {
         return Objects.requireNonNull(KNOWN.get(actor));
     }

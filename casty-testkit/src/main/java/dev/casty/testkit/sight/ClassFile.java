@@ -7,12 +7,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** The constants and fields of a class file (JVMS 4.4 and 4.5). */
+/** A minimal class file parser that reads the constant pool and the fields (JVMS 4.4 and 4.5). */
 public final class ClassFile {
     private static final int UTF8 = 1;
     private static final int METHOD = 10;
     private static final int INTERFACE_METHOD = 11;
-    /** The bytes of a constant behind its tag, by the tag; those of a text are counted in it. */
+    /** The size in bytes of a constant after its tag, indexed by tag. A UTF-8 constant carries its own length. */
     private static final int[] LENGTHS = {0, 0, 0, 4, 4, 8, 8, 2, 2, 4, 4, 4, 4, 0, 0, 3, 2, 4, 4, 2, 2};
 
     private static final int LONG = 5;
@@ -26,10 +26,9 @@ public final class ClassFile {
     private final Object[] constants;
     private final List<String> instanceFieldTypes = new ArrayList<>();
 
-    /** A method of another class, or of the same. */
     record Called(String owner, String name, String descriptor) {}
 
-    /** Two numbers of other constants, or one in front. */
+    /** A constant that refers to one or two other constants. */
     private record Pair(int tag, int first, int second) {}
 
     private ClassFile(DataInputStream in) throws IOException {
@@ -49,7 +48,7 @@ public final class ClassFile {
             } else {
                 in.skipNBytes(length);
             }
-            number += tag == LONG || tag == DOUBLE ? 1 : 0; // these have two numbers
+            number += tag == LONG || tag == DOUBLE ? 1 : 0; // these occupy two slots
         }
         in.skipNBytes(CLASS_HEADER);
         in.skipNBytes(2L * in.readUnsignedShort()); // the interfaces

@@ -1,4 +1,4 @@
-/** What virtual time can't see: calls of actors that lead to the machine's own time, threads and chance. */
+/** Detects calls in actor classes that escape the simulation: real time, other threads, I/O and unseeded randomness. */
 @NullMarked
 package dev.casty.testkit.sight;
 

@@ -2,13 +2,13 @@ package dev.casty.testkit.story;
 
 import dev.casty.telemetry.MessageInfo.Kind;
 
-/** A message on its way, as far as it has got. */
+/** A message in a trace, with its sender, its receiver and whether it has been handled. */
 final class Exchange {
     final long number;
     final Kind kind;
     final String from;
 
-    /** Who is meant, and once the handler begins, who that is. */
+    /** The addressed path, replaced by the actual receiver when the handler starts. */
     String to;
 
     final Class<?> messageClass;

@@ -1,19 +1,18 @@
 package dev.casty.testkit.story;
 
-/** One thing that happened. */
+/** An entry in the trace of a simulation. */
 sealed interface Happening {
-    /** When, in nanoseconds since the beginning. */
+    /** Returns the virtual time of the event. */
     long nanos();
 
-    /** A message was sent. */
     record Sent(long nanos, Exchange exchange) implements Happening {}
 
     /** Its handler started in the given actor. A retried delivery may reach another node each time. */
     record Begun(long nanos, Exchange exchange, String receiver) implements Happening {}
 
-    /** Whoever asked has the outcome. */
+    /** An ask completed with a reply or a failure. */
     record Answered(long nanos, Exchange exchange, String outcome) implements Happening {}
 
-    /** Anything else, in words. */
+    /** Any other event, as free text. */
     record Noted(long nanos, String text) implements Happening {}
 }

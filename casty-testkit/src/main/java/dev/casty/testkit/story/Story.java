@@ -12,8 +12,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What happens in one run, in its order. Every run has one, so that all runs of a seed are the same; but only one that is to be told keeps
- * anything. For one thread at a time.
+ * The bounded log of messages and faults in one simulation run. An untraced run uses an instance that discards its
+ * events, so that tracing doesn't change what a seed does. Not thread-safe.
  */
 public final class Story {
     /** Bounds the memory of a long test. A trace shows far fewer lines. */
@@ -27,22 +27,22 @@ public final class Story {
     private long nextNumber;
 
     /**
-     * A story without a beginning.
+     * Creates an empty trace.
      *
-     * @param nanos the virtual time
-     * @param isKept whether it will be told
+     * @param nanos supplies the virtual time
+     * @param isKept whether events are recorded or discarded
      */
     public Story(LongSupplier nanos, boolean isKept) {
         this.nanos = nanos;
         this.isKept = isKept;
     }
 
-    /** Hears of everything that happens in a system. */
+    /** Returns a listener that adds one system's events to this trace. */
     public Witness witness(String place) {
         return new Witness(this, place);
     }
 
-    /** Adds something that happens outside of all systems, such as a crash. */
+    /** Adds a free-text event, such as a crash. */
     public void note(String text) {
         if (isKept) {
             add(new Happening.Noted(nanos.getAsLong(), text));
@@ -53,7 +53,7 @@ public final class Story {
         actors.add(actor);
     }
 
-    /** What a simulation can't see of what these actors do. */
+    /** Describes the nondeterministic calls in the classes of the actors that have started. */
     public List<String> blindSpots() {
         return actors.stream().flatMap(each -> BlindSpots.of(each).stream()).toList();
     }
@@ -97,7 +97,7 @@ public final class Story {
         add(new Happening.Answered(nanos.getAsLong(), exchange, outcome));
     }
 
-    /** All of it, a line for each thing that happened. */
+    /** Formats the trace with one line per event. */
     public String tell() {
         return new Teller(List.copyOf(happenings)).tell();
     }

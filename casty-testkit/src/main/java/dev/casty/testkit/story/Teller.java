@@ -9,20 +9,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Writes a story down. A message has one line, where its handler begins, for that is what the outcome depends on; the reply stands on the same line if nothing
- * happens in between. Only what is never handled stands where it was sent.
+ * Formats a trace as text. A message appears where its handler starts, because that order determines the outcome, and
+ * the reply is on the same line if nothing happened in between. Unhandled messages appear where they were sent.
  */
 final class Teller {
-    /** So many of the last lines are told. */
     private static final int LONGEST = 200;
 
-    /** Names are aligned up to this width. */
     private static final int WIDEST = 36;
 
     private final List<Happening> happenings;
     private final List<Line> lines = new ArrayList<>();
 
-    /** What happened, and when; the first part is who did it to whom. */
     private record Line(long nanos, String who, String what) {}
 
     Teller(List<Happening> happenings) {

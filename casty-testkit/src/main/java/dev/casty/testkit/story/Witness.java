@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Hears of everything that happens in one system, and adds it to a {@link Story}. */
+/** A listener that adds the messages and events of one actor system to a {@link Story}. */
 public final class Witness implements MessageListener {
     private static final String NUMBER = "casty-story";
 
@@ -23,7 +23,7 @@ public final class Witness implements MessageListener {
         this.place = place;
     }
 
-    /** A path as everybody writes it: that of a clustered actor has its scope in front. */
+    /** Removes the scope that precedes the path of a clustered actor. */
     private static String plain(String path) {
         return path.substring(path.indexOf('/'));
     }
@@ -36,7 +36,7 @@ public final class Witness implements MessageListener {
         return Runner.currentTask() instanceof ActorInfo actor ? name(actor.path()) : "test" + place;
     }
 
-    /** Events are a part of the story, or the test expects them. */
+    /** Suppresses the default logging of events, since they appear in the trace or the test expects them. */
     @Override
     public boolean logsEvents() {
         return true;
@@ -123,7 +123,7 @@ public final class Witness implements MessageListener {
                 story.note(name + " has no handler for "
                         + unhandled.message().getClass().getSimpleName());
             case SystemEvent.VersionOverwritten lost -> story.note(name + " loses changes: " + lost.lost());
-            case SystemEvent.ActorRestarted restarted -> {} // It begins anew, which is told.
+            case SystemEvent.ActorRestarted restarted -> {} // actorStarted() records the restart
             case SystemEvent.MailboxHighWater full -> {}
         }
     }

@@ -4,7 +4,7 @@ import dev.casty.ActorFailedException;
 import dev.casty.telemetry.MessageInfo;
 import java.util.concurrent.CompletionException;
 
-/** Values as a story shows them. */
+/** Formats messages, replies and exceptions for a line of a trace. */
 final class Words {
     private static final int LONGEST = 160;
 
@@ -23,7 +23,7 @@ final class Words {
         return text.length() <= LONGEST ? text : text.substring(0, LONGEST) + "...";
     }
 
-    /** An exception in one line; of one that only says that another actor has failed, with what. */
+    /** Describes an exception in one line, unwrapping exceptions that only report another actor's failure. */
     static String of(Throwable failure) {
         var reason = failure;
         while (reason.getCause() != null

@@ -1,6 +1,6 @@
 /**
- * What happened in a run, told to people: {@link dev.casty.testkit.story.Story} hears of it, and {@link dev.casty.testkit.story.Teller}
- * writes it down.
+ * The trace that a failed simulation prints. {@link dev.casty.testkit.story.Story} collects the events, and
+ * {@link dev.casty.testkit.story.Teller} formats them.
  */
 @NullMarked
 package dev.casty.testkit.story;
