@@ -26,7 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A Chromium without a window, driven by its DevTools protocol. */
+/** A headless Chromium, controlled through the DevTools protocol. */
 final class Browser implements AutoCloseable {
     private static final JsonFactory JSON = new JsonFactory();
     private static final List<String> NAMES = List.of("chromium", "chromium-browser", "google-chrome", "chrome");
@@ -46,7 +46,7 @@ final class Browser implements AutoCloseable {
                 .join();
     }
 
-    /** Where Chromium is on this machine; the property {@code casty.chromium} says it where no path does. */
+    /** Returns the Chromium executable, from the property {@code casty.chromium} or the {@code PATH}. */
     static Optional<String> installed() {
         var named = System.getProperty("casty.chromium");
         return named != null
@@ -58,7 +58,7 @@ final class Browser implements AutoCloseable {
                         .findFirst();
     }
 
-    /** Starts one, with a profile of its own that is deleted at the end. */
+    /** Starts a browser with a profile directory that is deleted on close. */
     static Browser start(Path profile) throws IOException, InterruptedException {
         var command = new ArrayList<>(List.of(
                 installed().orElseThrow(),
@@ -74,7 +74,7 @@ final class Browser implements AutoCloseable {
                 "--user-data-dir=" + profile,
                 "about:blank"));
         if (System.getProperty("user.name").equals("root")) {
-            command.add(1, "--no-sandbox"); // else Chromium does not start as root
+            command.add(1, "--no-sandbox"); // required when running as root
         }
         var process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
@@ -114,7 +114,7 @@ final class Browser implements AutoCloseable {
                         .orElseThrow();
     }
 
-    /** Answers come in pieces. */
+    /** Reassembles fragmented responses. */
     private final class Listener implements WebSocket.Listener {
         private final StringBuilder text = new StringBuilder();
 
@@ -133,7 +133,7 @@ final class Browser implements AutoCloseable {
         }
     }
 
-    /** Gives a command, and waits for what comes of it. */
+    /** Sends a command and waits for its result. */
     synchronized Map<String, @Nullable Object> send(String method, Map<String, ?> parameters) {
         int number = ++lastNumber;
         var answer = new CompletableFuture<Map<String, @Nullable Object>>();
@@ -151,7 +151,7 @@ final class Browser implements AutoCloseable {
         send("Page.navigate", Map.of("url", address.toString()));
     }
 
-    /** Makes the window so large, and its page dark or light. */
+    /** Sets the viewport size and the color scheme. */
     void look(int width, int height, boolean dark) {
         send(
                 "Emulation.setDeviceMetricsOverride",
@@ -161,7 +161,7 @@ final class Browser implements AutoCloseable {
                 Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", dark ? "dark" : "light"))));
     }
 
-    /** The value of an expression of JavaScript; a text or a boolean. */
+    /** Evaluates a JavaScript expression that yields a string, number or boolean. */
     @Nullable
     Object evaluate(String expression) {
         var answer = send("Runtime.evaluate", Map.of("expression", expression, "awaitPromise", true));
@@ -171,12 +171,12 @@ final class Browser implements AutoCloseable {
         return object(answer.get("result")).get("value");
     }
 
-    /** What people read on the page. */
+    /** Returns the visible text of the page. */
     String text() {
         return String.valueOf(evaluate("document.querySelector('main')?.innerText ?? ''"));
     }
 
-    /** Follows the first link whose text has this in it. False if there is none. */
+    /** Clicks the first link that contains the text, or returns false if there is none. */
     boolean click(String text) {
         var link = "[...document.querySelectorAll('a[href]')].find(each => each.textContent.includes(%s))"
                 .formatted(Json.write(text));
@@ -195,7 +195,7 @@ final class Browser implements AutoCloseable {
         send("Input.insertText", Map.of("text", text));
     }
 
-    /** Writes what there is to see, as the file's name says: a PNG, or a WebP, which is smaller. */
+    /** Saves a screenshot as PNG or WebP, depending on the file's extension. */
     void picture(Path file) throws IOException {
         var picture = send(
                 "Page.captureScreenshot",
@@ -215,14 +215,14 @@ final class Browser implements AutoCloseable {
         }
     }
 
-    // ---- what comes back
+    // ---- JSON parsing
 
-    @SuppressWarnings("unchecked") // that is what read() makes
+    @SuppressWarnings("unchecked") // read() creates maps of this type
     private static Map<String, @Nullable Object> object(@Nullable Object value) {
         return (Map<String, @Nullable Object>) value;
     }
 
-    /** As maps, lists, texts, longs, doubles and booleans. */
+    /** Parses JSON into maps, lists, strings, longs, doubles and booleans. */
     static @Nullable Object read(String text) {
         try (var in = JSON.createParser(text)) {
             in.nextToken();

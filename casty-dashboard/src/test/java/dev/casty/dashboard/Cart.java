@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Something to look at, with a state that not everybody may see. */
+/** A durable shopping cart whose state has a sensitive field. */
 @Actor
 @Durable
 @Supervised(maxRestarts = Integer.MAX_VALUE)

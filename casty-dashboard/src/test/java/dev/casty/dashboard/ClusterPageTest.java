@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The page of one node in a real browser, while something is wrong on the others. */
+/** Tests one node's dashboard in a real browser while other nodes have problems. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Slow
 class ClusterPageTest {
@@ -73,7 +73,7 @@ class ClusterPageTest {
     }
 
     @Test
-    void aHandlerThatHangsOnAnotherNodeIsOneClickFromTheFirstPage() throws IOException {
+    void aHandlerThatHangsOnAnotherNodeIsOneClickFromTheOverview() throws IOException {
         visit("overview");
         VISITOR.reads("on 3 nodes", "/printer has been busy with Worker.Hang");
         VISITOR.takesPicture("overview");
@@ -136,8 +136,8 @@ class ClusterPageTest {
     }
 
     @Test
-    @Order(Integer.MAX_VALUE) // the others need all nodes
-    void anOpenPageTellsThatANodeWasKilledAndWhichCopiesAreMissing() throws IOException {
+    @Order(Integer.MAX_VALUE) // kills a node that the other tests need
+    void anOpenPageReportsAKilledNodeAndTheMissingReplicas() throws IOException {
         var killed = cluster.node(2).nodeId();
         visit("cluster");
         VISITOR.reads("3 nodes", "founder", "Replicated actors", killed);

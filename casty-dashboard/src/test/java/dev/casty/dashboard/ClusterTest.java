@@ -18,10 +18,10 @@ import java.time.Duration;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** The dashboards of several nodes. */
+/** Tests the dashboard's JSON endpoints across the nodes of a cluster. */
 @Slow
 class ClusterTest {
-    /** For machines that have much else to do. */
+    /** Generous timeouts for a busy machine. */
     static final UnaryOperator<ClusterConfig.Builder> PATIENT = each -> each.askTimeout(Duration.ofSeconds(30))
             .lease(Duration.ofSeconds(10))
             .suspicionMultiplier(20);
@@ -34,13 +34,13 @@ class ClusterTest {
     }
 
     @Test
-    void anyNodeShowsAllNodesAndWhatHasChanged() throws IOException, InterruptedException {
+    void anyNodeShowsAllNodesAndMembershipChanges() throws IOException, InterruptedException {
         try (var cluster = DevelopmentCluster.start(3, PATIENT);
                 var one = Dashboard.builder().bind("localhost", 0).start(cluster.node(0));
                 var other = Dashboard.builder().bind("localhost", 0).start(cluster.node(1))) {
             var cart = cluster.node(1).actor("cart", CartRef.spec().scope(ClusterScope.replicas(3)));
             cart.ask(new Cart.Add("pen", 1, BigDecimal.ONE));
-            // So many that the nodes with a dashboard own some.
+            // Enough actors for the nodes with a dashboard to own some.
             for (int i = 0; i < 20; i++) {
                 cluster.node(1)
                         .actor("cart-" + i, CartRef.spec().scope(ClusterScope.replicas(3)))
@@ -60,7 +60,7 @@ class ClusterTest {
                     .untilAsserted(() -> assertThat(get(one, "cluster") + get(one, "cluster?node=" + second))
                             .contains("\"behind\":0"));
 
-            // There is no dashboard on the third node, and soon no third node.
+            // The third node has no dashboard, and is about to be killed.
             var third = cluster.node(2).nodeId();
             cluster.kill(2);
             await().atMost(Duration.ofSeconds(30))

@@ -9,18 +9,18 @@ import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The page of a system with a million actors, in a real browser. */
+/** Tests the page of a system with a million actors in a real browser. */
 @Slow
 class CrowdedPageTest {
     private static final int WORKERS = Math.min(1_000_000, Depth.scaled(1_000_000));
-    /** Two carts, the till, and the one that hangs. */
+    /** Two carts, the till and the hanging worker. */
     private static final int OTHERS = 4;
 
     @RegisterExtension
     static final Visitor VISITOR = new Visitor();
 
     @Test
-    void oneOfThemIsFoundByItsNameOrByItsMailAndTheOthersComePageByPage() throws InterruptedException, IOException {
+    void aLongActorListCanBePagedSortedAndSearched() throws InterruptedException, IOException {
         try (var shop = new Shop(WORKERS);
                 var dashboard = Dashboard.builder().bind("localhost", 0).start(shop.system)) {
             shop.hang("zebra").send(new Worker.Ping());

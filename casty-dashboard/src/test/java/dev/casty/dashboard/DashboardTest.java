@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What the dashboard gives over HTTP, and to whom. */
+/** Tests the dashboard's HTTP responses and access control. */
 class DashboardTest {
     private static final String TOKEN = "correct horse battery";
 
@@ -53,7 +53,7 @@ class DashboardTest {
         return client.send(request.build(), BodyHandlers.ofString());
     }
 
-    @SuppressWarnings("unchecked") // an object is a map of names
+    @SuppressWarnings("unchecked") // JSON objects have string keys
     private static Map<String, Object> view(String path) {
         try {
             var response = get(dashboard, "/api/" + path);
@@ -69,7 +69,7 @@ class DashboardTest {
     }
 
     @Test
-    void allFilesOfThePageAreThere() throws IOException, InterruptedException {
+    void allStaticFilesAreServed() throws IOException, InterruptedException {
         var page = get(dashboard, "/");
         assertThat(page.body()).contains("app.js");
         assertThat(page.headers().firstValue("Content-Security-Policy").orElseThrow())
@@ -84,7 +84,7 @@ class DashboardTest {
     }
 
     @Test
-    void theOverviewCountsWhatThereIs() {
+    void theOverviewCountsTheActors() {
         assertThat(view("overview")).containsEntry("name", "shop").containsEntry("ready", true);
         assertThat((Long) view("overview").get("actors")).isGreaterThanOrEqualTo(102);
     }
@@ -105,7 +105,7 @@ class DashboardTest {
     }
 
     @Test
-    void whatIsSensitiveIsShownNowhere() {
+    void sensitiveValuesAreNeverShown() {
         assertThat(String.valueOf(view("actor?path=" + encode("/cart-ada")).get("state")))
                 .contains("ink", "card", "$hidden")
                 .doesNotContain("4111");
@@ -115,7 +115,7 @@ class DashboardTest {
     }
 
     @Test
-    void whatAnActorHasStillToDoIsShown() {
+    void pendingRemindersAndDeliveriesAreShown() {
         shop.cart("edsger").ask(new Cart.Add("pen", 1, BigDecimal.ONE));
         shop.cart("edsger").ask(new Cart.Pay(" "));
         await().atMost(Duration.ofSeconds(30))
@@ -138,7 +138,7 @@ class DashboardTest {
     }
 
     @Test
-    void aCircleIsOneFinding() {
+    void aDeadlockIsOneFinding() {
         shop.makeCircle(Duration.ofSeconds(30));
         await().atMost(Duration.ofSeconds(25))
                 .untilAsserted(() -> assertThat((List<?>) view("overview").get("findings"))
@@ -149,8 +149,8 @@ class DashboardTest {
     }
 
     @Test
-    void whatCanNotBeIsRefusedWithTheReason() throws IOException, InterruptedException {
-        assertThat(get(dashboard, "/api/actors?from=many").body()).contains("from is a number, not 'many'");
+    void invalidRequestsAreRejectedWithAReason() throws IOException, InterruptedException {
+        assertThat(get(dashboard, "/api/actors?from=many").body()).contains("from must be a number, but was 'many'");
         assertThat(get(dashboard, "/api/actors?from=20000").body()).contains("the first 10000 actors");
         assertThat(get(dashboard, "/api/actor?path=/nobody").statusCode()).isEqualTo(404);
         var change = HttpRequest.newBuilder(dashboard.address())
@@ -160,7 +160,7 @@ class DashboardTest {
     }
 
     @Test
-    void whoKnowsTheTokenGetsIn() throws IOException, InterruptedException {
+    void onlyRequestsWithTheTokenAreServed() throws IOException, InterruptedException {
         try (var closed = Dashboard.builder().bind("127.0.0.1", 0).token(TOKEN).start(shop.system)) {
             assertThat(get(closed, "/").statusCode()).isEqualTo(401);
             assertThat(get(closed, "/", "Authorization", "Bearer " + TOKEN + "?")
@@ -174,11 +174,11 @@ class DashboardTest {
                     .isEqualTo(200);
         }
         assertThatThrownBy(() -> Dashboard.builder().token("secret"))
-                .hasMessage("a token that nobody guesses has at least 16 characters, not 6");
+                .hasMessage("token must have at least 16 characters, but has 6");
     }
 
     @Test
-    void othersSeeItOnlyWithTlsAndAToken() {
+    void aPublicAddressRequiresTlsAndAToken() {
         assertThatThrownBy(() ->
                         Dashboard.builder().bind("0.0.0.0", 0).token(TOKEN).start(shop.system))
                 .isInstanceOf(IllegalStateException.class)
@@ -186,14 +186,14 @@ class DashboardTest {
     }
 
     @Test
-    void aPortThatIsTakenIsNamed() {
+    void aPortInUseIsNamedInTheError() {
         int port = dashboard.address().getPort();
         assertThatThrownBy(() -> Dashboard.builder().bind("localhost", port).start(shop.system))
-                .hasMessageContaining("port " + port + " is taken");
+                .hasMessageContaining("port " + port + " is in use");
     }
 
     @Test
-    void withoutAPortTwoFindTheirOwn() {
+    void twoDashboardsWithoutAPortFindDifferentPorts() {
         try (var one = Dashboard.start(shop.system);
                 var other = Dashboard.start(shop.system)) {
             assertThat(one.address().getPort())
@@ -203,8 +203,8 @@ class DashboardTest {
     }
 
     @Test
-    void aNameThatIsNotOfThisMachineIsRefused() throws IOException, InterruptedException {
-        // The client sets the header itself, so the name has to be one that leads here.
+    void aForeignHostHeaderIsRejected() throws IOException, InterruptedException {
+        // HttpClient sets the Host header itself, so the foreign name needs a raw socket.
         var address = dashboard.address();
         var byAddress = URI.create("http://127.0.0.1:" + address.getPort() + "/");
         assertThat(client.send(HttpRequest.newBuilder(byAddress).build(), BodyHandlers.ofString())

@@ -3,7 +3,7 @@ package dev.casty.dashboard;
 import dev.casty.ActorSystem;
 import java.nio.file.Path;
 
-/** How a dashboard is started that others see. */
+/** The guide's example of a dashboard that other machines can reach. */
 final class Deployment {
     private Deployment() {}
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The page of one system in a real browser. */
+/** Tests the page of a single system in a real browser. */
 class PageTest {
     private static final String MARKUP = "<img src=x onerror=\"document.title='owned'\">";
 
@@ -55,13 +55,13 @@ class PageTest {
     }
 
     @Test
-    void theFirstPageSaysWhatIsThereAndWhatNeedsALook() {
+    void theOverviewShowsTotalsAndFindings() {
         visit("overview");
         VISITOR.reads("20,00", "Messages waiting", "Needs a look", "/printer has been busy with Worker.Hang");
     }
 
     @Test
-    void anotherServerMayHaveThePageInAFolder() throws IOException {
+    void anotherServerCanServeThePageUnderAPathPrefix() throws IOException {
         var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         try (var pages = DashboardPages.of(shop.system)) {
             server.createContext("/store/casty/", request -> {
@@ -83,7 +83,7 @@ class PageTest {
     }
 
     @Test
-    void whatTheSystemSaysStaysText() {
+    void markupInActorDataIsRenderedAsText() {
         visit("actors?text=onerror");
         VISITOR.reads("/" + MARKUP);
         visit("actor?path=%2Fcart-mallory");
@@ -93,7 +93,7 @@ class PageTest {
     }
 
     @Test
-    void theKeyboardIsEnough() {
+    void thePageCanBeUsedWithTheKeyboardAlone() {
         visit("overview");
         browser.press("2");
         VISITOR.reads("Actors", "of 20,00");
@@ -125,7 +125,7 @@ class PageTest {
                 .isEqualTo(true);
     }
 
-    /** Made anew with {@code -Dcasty.rewrite=true}. */
+    /** {@code -Dcasty.rewrite=true} regenerates the screenshot. */
     @Test
     void theGuideHasAPicture() throws IOException {
         var picture = Path.of("../docs/dashboard.webp");

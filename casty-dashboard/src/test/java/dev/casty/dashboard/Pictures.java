@@ -5,7 +5,10 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Takes pictures of a dashboard: {@code Pictures ADDRESS FOLDER NAME=WIDTHxHEIGHT[d]=VIEW...}, with {@code d} for a dark page. */
+/**
+ * Takes screenshots of a dashboard: {@code Pictures ADDRESS FOLDER NAME=WIDTHxHEIGHT[d]=VIEW...}, where {@code d}
+ * selects dark mode.
+ */
 final class Pictures {
     private Pictures() {}
 

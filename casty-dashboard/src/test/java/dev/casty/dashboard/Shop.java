@@ -6,13 +6,13 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 
-/** A system in which something goes on, and something is wrong. */
+/** A sample system with carts and workers, into which tests inject hangs, deadlocks and failures. */
 final class Shop implements AutoCloseable {
     final ActorSystem system =
             ActorSystem.builder().name("shop").journal(new MemoryJournal()).build();
     private final CountDownLatch end = new CountDownLatch(1);
 
-    /** With this many idle workers. */
+    /** Creates a shop with the given number of idle workers. */
     Shop(int workers) {
         for (int i = 0; i < workers; i++) {
             system.actor("worker-" + i, WorkerRef.spec());
@@ -33,7 +33,7 @@ final class Shop implements AutoCloseable {
         return system.actor(name, WorkerRef.spec());
     }
 
-    /** One whose handler runs until the shop closes. */
+    /** Returns a worker whose handler blocks until the shop is closed. */
     WorkerRef hang(String name) throws InterruptedException {
         var begun = new CountDownLatch(1);
         var worker = worker(name);
@@ -42,7 +42,7 @@ final class Shop implements AutoCloseable {
         return worker;
     }
 
-    /** Three that wait for each other, for so long. */
+    /** Deadlocks three workers until their asks time out. */
     void makeCircle(Duration patience) {
         var names = new String[] {"billing", "stock", "shipping"};
         var begun = new CountDownLatch(names.length);
@@ -51,7 +51,7 @@ final class Shop implements AutoCloseable {
         }
     }
 
-    /** A message that no cart can take. */
+    /** Sends a message that makes a cart fail. */
     void poison(String customer) {
         cart(customer).send(new Cart.Add("nothing", 0, BigDecimal.ONE));
     }

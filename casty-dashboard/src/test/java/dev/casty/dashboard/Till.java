@@ -5,7 +5,7 @@ import dev.casty.annotation.On;
 import dev.casty.annotation.Retry;
 import dev.casty.annotation.Sensitive;
 
-/** Takes the money, but not with each card. */
+/** Charges a card, and rejects a blank one. */
 @Actor
 final class Till {
     record Charge(@Sensitive String card) {}

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Somebody who looks at dashboards in a real browser, the same one for all tests. They are skipped where there is no Chromium, or with
- * {@code -Dcasty.browser=none}; with {@code -Dcasty.browser=required} they fail.
+ * A JUnit extension that drives dashboard pages in one browser shared by all tests. Tests are skipped if Chromium is
+ * missing or with {@code -Dcasty.browser=none}. With {@code -Dcasty.browser=required}, a missing Chromium fails them.
  */
 final class Visitor implements BeforeAllCallback, BeforeEachCallback {
     private static final String MISSING =
@@ -58,29 +58,29 @@ final class Visitor implements BeforeAllCallback, BeforeEachCallback {
         return browser;
     }
 
-    /** Loads the page anew, at a view. */
+    /** Reloads the page with the given view. */
     void visit(Dashboard dashboard, String view) {
         browser.open(URI.create("about:blank"));
         browser.open(URI.create(dashboard.address() + "#/" + view));
         await().atMost(PATIENCE).until(() -> browser.text().length() > 20);
     }
 
-    /** Waits until the page says all of this. */
+    /** Waits until the page contains all these strings. */
     void reads(String... parts) {
         await().atMost(PATIENCE).untilAsserted(() -> assertThat(browser.text()).contains(parts));
     }
 
-    /** Follows the first link that has this text, as soon as there is one. */
+    /** Waits for a link with this text, and clicks it. */
     void clicks(String text) {
         await().atMost(PATIENCE).alias("a link with " + text).until(() -> browser.click(text));
     }
 
-    /** How many elements of the page are such. */
+    /** Counts the elements that match a CSS selector. */
     long counts(String selector) {
         return (Long) browser.evaluate("document.querySelectorAll('" + selector + "').length");
     }
 
-    /** Where the link at the top of a view leads. */
+    /** Returns the target of the view's JSON link. */
     String linkToJson() {
         return (String)
                 browser.evaluate("[...document.querySelectorAll('.head a')].find(each => each.text === 'JSON').href");
@@ -91,7 +91,7 @@ final class Visitor implements BeforeAllCallback, BeforeEachCallback {
                 .equals(true);
     }
 
-    /** Keeps what there is to see in {@code target/pictures}, for whoever changes the page. */
+    /** Saves a screenshot in {@code target/pictures} for manual review. */
     void takesPicture(String name) throws IOException {
         browser.picture(Files.createDirectories(PICTURES).resolve(name + ".png"));
     }

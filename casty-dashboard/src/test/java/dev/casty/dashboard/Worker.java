@@ -5,12 +5,12 @@ import dev.casty.annotation.On;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 
-/** Can hang, wait for another one, and have children. */
+/** An actor that can hang, wait for another worker, and spawn children. */
 @Actor
 final class Worker {
     record Hang(CountDownLatch begun, CountDownLatch end) {}
 
-    /** Not before all of the circle have begun: one that has not would answer. */
+    /** Asks only after all workers of the cycle have started, because an idle worker would reply. */
     record AskOther(WorkerRef other, CountDownLatch begun, Duration patience) {}
 
     record Hire(String name) {}
@@ -23,7 +23,7 @@ final class Worker {
         order.end().await();
     }
 
-    /** In a way in which no circle is refused. */
+    /** Uses askAsync and join, which the runtime's deadlock detection doesn't reject. */
     @On
     void askOther(AskOther order) throws InterruptedException {
         order.begun().countDown();

@@ -1,4 +1,4 @@
-/** The dashboard as browsers and programs see it. */
+/** Tests of the dashboard through HTTP and in a browser. */
 @NullMarked
 package dev.casty.dashboard;
 

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a system does is found in the registry. */
+/** Tests that a system's activity appears in the meter registry. */
 class CastyMetricsTest {
     private final MeterRegistry registry = new SimpleMeterRegistry();
 
@@ -33,7 +33,7 @@ class CastyMetricsTest {
         }
     }
 
-    /** As after a look at all meters, which finds new classes of actors. */
+    /** Reads all meters, as a scrape does, which registers the meters of new actor classes. */
     private MeterRegistry scraped() {
         registry.forEachMeter(meter -> meter.measure().forEach(each -> each.getValue()));
         return registry;
@@ -60,9 +60,9 @@ class CastyMetricsTest {
         });
     }
 
-    /** Each worker counts for itself, and those whose handlers wait are replaced by others. */
+    /** Counts are kept per worker thread, and workers are replaced while their handlers block. */
     @Test
-    void noMessageIsMissedOrCountedTwiceWhenManySendAtATime() {
+    void noMessageIsMissedOrCountedTwiceWithConcurrentSenders() {
         try (var system = ActorSystem.create();
                 var metrics = new CastyMetrics(system)) {
             metrics.bindTo(registry);
@@ -94,7 +94,7 @@ class CastyMetricsTest {
     }
 
     @Test
-    void failuresAreCountedWithWhatWasThrown() {
+    void failuresAreCountedByExceptionClass() {
         measured(till -> {
             assertThat(catchThrowable(() -> till.ask(new Till.Break()))).isNotNull();
             await().atMost(Duration.ofMinutes(1))
@@ -130,7 +130,7 @@ class CastyMetricsTest {
     }
 
     @Test
-    void whatIsReadFromASystemIsGoneWhenItIsMeasuredNoMore() {
+    void polledMetersAreRemovedOnClose() {
         measured(till -> till.ask(new Till.Pay(1)));
         assertThat(registry.find("casty.actors").gauge()).isNull();
         assertThat(registry.find("casty.workers").gauge()).isNull();

@@ -3,7 +3,7 @@ package dev.casty.micrometer;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 
-/** Knows who is there by its thread alone. */
+/** Replies with the user in its thread-local variable. */
 @Actor
 final class Doorman {
     record WhoIsThere() {}

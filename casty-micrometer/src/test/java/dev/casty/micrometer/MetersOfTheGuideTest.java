@@ -28,14 +28,14 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The table of meters in the guide has all of them, with their types, units and tags. */
+/** Checks that the guide's table lists every meter with its type, unit and tags. */
 class MetersOfTheGuideTest {
     private static final Path PAGE = Path.of("../docs/guide/see-what-runs.md");
 
     @TempDir
     Path directory;
 
-    /** A message, as the runtime would show it. */
+    /** A stub of the message information that the runtime passes to listeners. */
     private record Seen() implements MessageInfo, ActorInfo {
         @Override
         public Kind kind() {
@@ -94,7 +94,7 @@ class MetersOfTheGuideTest {
             ofNode.bindTo(registry);
 
             var lines = registry.getMeters().stream()
-                    .filter(each -> !each.getId().getName().endsWith(".histogram")) // as this registry keeps buckets
+                    .filter(each -> !each.getId().getName().endsWith(".histogram")) // this registry's histogram buckets
                     .map(MetersOfTheGuideTest::line)
                     .collect(Collectors.toCollection(TreeSet::new));
             var listed = Files.readAllLines(PAGE).stream()
@@ -104,7 +104,7 @@ class MetersOfTheGuideTest {
         }
     }
 
-    /** A node with a replicated actor, of which another node has a copy. */
+    /** Returns a node that owns an actor with a replica on another node. */
     private static ActorSystem ownerOfACopy(DevelopmentCluster cluster) {
         var scope = ClusterScope.replicas(2);
         cluster.node(0).actor("till", TillRef.spec().scope(scope)).ask(new Till.Pay(1));
@@ -145,7 +145,7 @@ class MetersOfTheGuideTest {
                 + tags + " | " + id.getDescription() + " |";
     }
 
-    /** Timeouts that a busy machine does not reach. */
+    /** Generous timeouts for a busy machine. */
     private static ClusterConfig.Builder patient(ClusterConfig.Builder config) {
         return config.lease(Duration.ofSeconds(15))
                 .quorumTimeout(Duration.ofSeconds(30))

@@ -8,7 +8,7 @@ import io.micrometer.context.ContextSnapshotFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Handlers have what is bound to the thread of whoever has sent the message. */
+/** Tests that handlers see the sender's thread-local values. */
 class ThreadContextTest {
     private final ActorSystem system = ActorSystem.create();
     private final DoormanRef doorman = system.actor("doorman", DoormanRef.spec());
@@ -28,14 +28,14 @@ class ThreadContextTest {
     }
 
     @Test
-    void fromActorToActor() {
+    void valuesPropagateFromActorToActor() {
         Doorman.USER.set("ada");
         assertThat(doorman.ask(new Doorman.WhoIsThere())).isEqualTo("ada");
         assertThat(doorman.ask(new Doorman.AskAnother())).isEqualTo("ada");
     }
 
     @Test
-    void nothingStaysForTheNextMessage() {
+    void valuesDoNotLeakIntoTheNextMessage() {
         Doorman.USER.set("ada");
         doorman.ask(new Doorman.WhoIsThere());
         Doorman.USER.remove();

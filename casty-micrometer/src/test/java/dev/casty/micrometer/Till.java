@@ -4,7 +4,7 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
 
-/** Counts money, and remembers it. */
+/** A durable actor that sums payments. */
 @Actor
 @Durable
 final class Till {

@@ -15,7 +15,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** What a span says of a message, and log lines of their span. */
+/** Tests the attributes of spans, and the MDC entries of log lines. */
 class CastyTracingTest {
     private final Recorded recorded = new Recorded();
 
@@ -31,7 +31,7 @@ class CastyTracingTest {
     }
 
     @Test
-    void aSpanNamesActorAndMessageAndNothingThatIsInIt() {
+    void aSpanNamesTheActorAndMessageTypeButNoContents() {
         assertThat(arrive(CastyTracing.of(recorded.sdk)).getAttributes().asMap())
                 .isEqualTo(Map.of(
                         stringKey("casty.actor.class"), "Walker",
@@ -80,7 +80,7 @@ class CastyTracingTest {
     }
 
     @Test
-    void logLinesHaveActorNodeMessageAndTraceIfWanted() {
+    void theLogContextAddsActorNodeMessageAndTraceIds() {
         var tracing = CastyTracing.of(recorded.sdk);
         assertThat(logged(tracing)).isEmpty();
 

@@ -9,13 +9,13 @@ import io.opentelemetry.api.trace.SpanKind;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** A trace goes on at another node. */
+/** Tests that a trace continues on another node. */
 class DistantTraceTest {
     @Test
     void aMessageFromAnotherNodeIsAChildOfItsSender() {
         var recorded = new Recorded();
         try (var cluster = DevelopmentCluster.start(2, DistantTraceTest::patient)) {
-            // Before the other node looks for it: else that one may make it.
+            // Activate the actor here first, or the other node's lookup might activate it there.
             cluster.node(1)
                     .actor("guest", GuestRef.spec().scope(ClusterScope.cluster().onThisNode()))
                     .ask(new Guest.Knock());
@@ -37,7 +37,7 @@ class DistantTraceTest {
         assertThat(recorded.span("Guest.Knock").getKind()).isEqualTo(SpanKind.SERVER);
     }
 
-    /** Timeouts that a busy machine does not reach. */
+    /** Generous timeouts for a busy machine. */
     private static ClusterConfig.Builder patient(ClusterConfig.Builder config) {
         return config.lease(Duration.ofSeconds(15))
                 .quorumTimeout(Duration.ofSeconds(30))

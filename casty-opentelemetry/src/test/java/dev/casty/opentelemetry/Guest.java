@@ -3,7 +3,7 @@ package dev.casty.opentelemetry;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 
-/** Lives on one node, and is visited from another. */
+/** An actor that receives messages from another node. */
 @Actor
 final class Guest {
     record Enter() {}

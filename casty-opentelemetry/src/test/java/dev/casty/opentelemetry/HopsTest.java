@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A trace goes on with each way on which an actor can cause the next message. */
+/** Tests that a trace continues through every way in which a handler can cause another message. */
 class HopsTest {
     private static final Walker.Arrive ARRIVE = new Walker.Arrive("4111");
 
@@ -42,7 +42,7 @@ class HopsTest {
         system.close();
     }
 
-    /** In a span called "request", an actor takes a step. */
+    /** Runs a step in the walker's handler, within a span named "request". */
     private void request(Walker.Step step) {
         var walker = system.actor("walker", WalkerRef.spec());
         recorded.request(() -> walker.send(new Walker.Go(step)));
@@ -67,7 +67,7 @@ class HopsTest {
 
     @ParameterizedTest
     @MethodSource("hops")
-    void aMessageIsAChildOfTheHandlerThatHasCausedIt(Walker.Step step) {
+    void aMessageIsAChildOfTheHandlerThatSentIt(Walker.Step step) {
         request(step);
         recorded.assertChild("Walker.Go", "request");
         recorded.assertChild("Walker.Arrive", "Walker.Go");
@@ -75,7 +75,7 @@ class HopsTest {
     }
 
     @Test
-    void whatPipeToSelfGoesOnWithIsAChildAndSoIsWhatItSends() {
+    void aPipeToSelfCallbackAndItsMessagesContinueTheTrace() {
         request(ctx -> ctx.pipeToSelf(
                 CompletableFuture.supplyAsync(() -> 1), (self, one) -> self.send(ARRIVE), (self, failure) -> {}));
         recorded.assertChild("Walker pipeToSelf", "Walker.Go");
@@ -83,7 +83,7 @@ class HopsTest {
     }
 
     @Test
-    void whatWaitsForTheDiskIsAChildOfTheHandlerWhoseChangeIsWritten(@TempDir Path folder) {
+    void aMessageHeldForTheJournalIsAChildOfItsHandler(@TempDir Path folder) {
         try (var durable = ActorSystem.builder().journal(FileJournal.at(folder)).build()) {
             durable.listen(CastyTracing.of(recorded.sdk));
             var walker = durable.actor("walker", WalkerRef.spec());
@@ -93,7 +93,7 @@ class HopsTest {
     }
 
     @Test
-    void aStashedMessageIsAChildOfItsSenderWhenItIsHandledAtLast() {
+    void aStashedMessageRemainsAChildOfItsSender() {
         var tries = new AtomicInteger();
         request(ctx -> {
             if (tries.getAndIncrement() == 0) {
@@ -109,7 +109,7 @@ class HopsTest {
     }
 
     @Test
-    void whatADeliveryBringsBackBelongsToItsTrace() {
+    void theReplyToADeliveryContinuesItsTrace() {
         request(ctx ->
                 ctx.deliverTo(ctx.system().actor("guest", GuestRef.spec())).send(new Guest.Fetch()));
         recorded.assertChild("Guest.Fetch", "Walker.Go");
@@ -117,7 +117,7 @@ class HopsTest {
     }
 
     @Test
-    void aTimerBeginsATraceWithALinkToWhoeverHasStartedIt() {
+    void aTimerStartsANewTraceLinkedToTheSpanThatSetIt() {
         request(ctx -> ctx.schedule(Duration.ofMillis(1), ARRIVE));
         var arrived = recorded.span("Walker.Arrive");
         var started = recorded.span("Walker.Go");
@@ -127,14 +127,14 @@ class HopsTest {
     }
 
     @Test
-    void aReminderBeginsATrace() {
+    void aReminderStartsANewTrace() {
         request(ctx -> ctx.remind("soon", Duration.ofMillis(1), ARRIVE));
         assertThat(recorded.span("Walker.Arrive").getParentSpanContext().isValid())
                 .isFalse();
     }
 
     @Test
-    void nothingIsLeftOnTheThreadForTheNextMessage() {
+    void theContextDoesNotLeakIntoTheNextMessage() {
         request(ctx -> {});
         system.actor("walker", WalkerRef.spec()).ask(ARRIVE);
         assertThat(recorded.span("Walker.Arrive").getParentSpanContext().isValid())

@@ -13,7 +13,7 @@ import io.opentelemetry.sdk.trace.data.SpanData;
 import io.opentelemetry.sdk.trace.export.SimpleSpanProcessor;
 import java.time.Duration;
 
-/** The SDK, and the spans that have ended. */
+/** An OpenTelemetry SDK that records finished spans in memory. */
 final class Recorded {
     private final InMemorySpanExporter spans = InMemorySpanExporter.create();
     final OpenTelemetrySdk sdk = OpenTelemetrySdk.builder()
@@ -23,14 +23,14 @@ final class Recorded {
             .setPropagators(ContextPropagators.create(W3CTraceContextPropagator.getInstance()))
             .build();
 
-    /** Runs this in a span called "request". */
+    /** Runs the work in a span named "request". */
     void request(Runnable work) {
         var span = sdk.getTracer("test").spanBuilder("request").startSpan();
         Context.root().with(span).wrap(work).run();
         span.end();
     }
 
-    /** The last span of this name, as soon as it has ended. */
+    /** Waits for a finished span with this name, and returns the latest. */
     SpanData span(String name) {
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(() -> assertThat(spans.getFinishedSpanItems())
@@ -42,7 +42,7 @@ final class Recorded {
                 .orElseThrow();
     }
 
-    /** Checks that a span is the child of another one, in the same trace. */
+    /** Asserts that one span is the child of another, in the same trace. */
     void assertChild(String child, String parent) {
         assertThat(span(child).getParentSpanContext().getSpanId())
                 .isEqualTo(span(parent).getSpanId());

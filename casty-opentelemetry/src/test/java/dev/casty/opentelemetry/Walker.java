@@ -6,7 +6,7 @@ import dev.casty.annotation.On;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Does in its handler what a test tells it to do. What comes of it arrives at the same actor, or another one. */
+/** A durable actor that runs a test's code in its handler, and receives the resulting messages. */
 @Actor
 @Durable
 final class Walker {
@@ -26,7 +26,7 @@ final class Walker {
     int steps;
     int arrived;
 
-    /** Each step is a change: what it sends waits for the journal. */
+    /** Each step changes the state, so its messages wait for the journal. */
     @On
     void go(Go msg, WalkerContext ctx) {
         steps++;

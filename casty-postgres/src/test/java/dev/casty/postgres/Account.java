@@ -4,7 +4,7 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
 
-/** An account that outlives the process. */
+/** A durable account with a balance. */
 @Actor
 @Durable
 final class Account {

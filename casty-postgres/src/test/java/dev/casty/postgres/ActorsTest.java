@@ -12,10 +12,10 @@ import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Durable actors live in a database as they do in files. */
+/** Tests that durable actors work with PostgreSQL as they do with files. */
 class ActorsTest {
     @Test
-    void actorsComeBackWithTheirState() {
+    void actorsRecoverTheirState() {
         var journal = TestDatabase.journal();
         try (var system = ActorSystem.builder().journal(journal).build()) {
             for (int i = 0; i < 100; i++) {
@@ -34,7 +34,7 @@ class ActorsTest {
 
     @Test
     @Slow
-    void actorsGoOnByThemselvesWhenTheDatabaseIsBack() {
+    void actorsResumeAutomaticallyAfterADatabaseOutage() {
         TestDatabase.assumeInstalled();
         try (var server = PostgresServer.start();
                 var system = ActorSystem.builder()
@@ -43,7 +43,7 @@ class ActorsTest {
             AccountRef account = system.actor("ada", AccountRef.spec());
             awaitAnswer(account);
             server.stop();
-            // More often than an actor may fail.
+            // More failures than the restart limit allows.
             for (int i = 0; i < 5; i++) {
                 assertThatThrownBy(() -> account.ask(new Account.Pay(1))).isInstanceOf(AskException.class);
             }

@@ -23,7 +23,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** An actor with a bit of everything in its state. */
+/** A queryable actor with a field of every supported type. */
 @Actor
 @Durable
 @Queryable

@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/** Has a field of every kind that people use, and another behaviour when it is closed. */
+/** A durable actor with fields of all common types, and a second behavior for when it is closed. */
 @Actor
 @Durable
 final class Basket {
@@ -38,7 +38,7 @@ final class Basket {
 
     record Fill(int seed) {}
 
-    /** As {@link Fill}, and then the handler fails. */
+    /** Like {@link Fill}, but the handler then fails. */
     record FillAndFail(int seed) {}
 
     record Read() {}
@@ -97,7 +97,7 @@ final class Basket {
         throw new IllegalStateException("out of " + order.seed());
     }
 
-    /** As one text: it compares and travels. */
+    /** Returns the state as one string, which is easy to compare and serialize. */
     @On
     String read(Read question) {
         return String.join(
@@ -117,7 +117,7 @@ final class Basket {
     @On
     void reopen(Reopen order) {}
 
-    /** Nothing is put in any more. */
+    /** Ignores further changes. */
     final class Closed implements Behavior {
         @On
         void fill(Fill order) {}

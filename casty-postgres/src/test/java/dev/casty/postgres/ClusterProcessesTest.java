@@ -13,11 +13,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Real processes that know nothing of each other but a database. */
+/** Tests a cluster of real processes that discover each other through the database. */
 @Slow
 class ClusterProcessesTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
-    /** Each turnstile sees some of them. */
+    /** Enough visits for each turnstile to get some. */
     private static final int MORE = Math.max(2 * Visitors.TURNSTILES, Depth.scaled(500));
 
     private final String schema = "casty_" + UUID.randomUUID().toString().replace("-", "");

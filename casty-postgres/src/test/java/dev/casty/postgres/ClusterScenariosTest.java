@@ -20,7 +20,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * What a {@link DevelopmentCluster} promises, with nodes that share a database. There is one state of each actor, whatever its scope says of replicas. So nothing is to be merged after a partition, and no minority refuses.
+ * Runs the scenarios of {@link DevelopmentCluster} with nodes that share a database. Each actor has one stored state
+ * regardless of its replica count, so there is nothing to merge after a partition, and no quorum to lose.
  */
 class ClusterScenariosTest {
     private static final Duration PATIENT = Duration.ofMinutes(1);
@@ -40,7 +41,7 @@ class ClusterScenariosTest {
                     .journal(journal)
                     .build()));
         }
-        // Nobody has told them of each other.
+        // The nodes have no seeds, and discover each other through the database.
         await().atMost(PATIENT)
                 .until(() -> nodes.stream().allMatch(each -> each.members().size() == 3));
     }
@@ -69,7 +70,7 @@ class ClusterScenariosTest {
     }
 
     @Test
-    void actorsSpreadOverTheNodesAndGoOnWhenOneLeaves() {
+    void actorsSpreadOverTheNodesAndStayAvailableWhenOneLeaves() {
         var hosts = new HashSet<String>();
         await().atMost(PATIENT).until(() -> {
             IntStream.range(0, 60)

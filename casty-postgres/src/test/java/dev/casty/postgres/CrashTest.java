@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
-/** Servers and processes that are killed in the middle of their work lose nothing that was acknowledged. */
+/** Tests that killing a server or a process under load loses no acknowledged entry. */
 class CrashTest {
     private static final int ROUNDS = Depth.scaled(10);
 
@@ -92,7 +92,8 @@ class CrashTest {
                 var writers = mine.write(open, 8, isOver::get);
                 awaitProgress(mine, 100);
                 signal("CONT", process);
-                // What it has written before is on its way to us. After that it says that it has lost the journal.
+                // Its earlier acknowledgments are still in the pipe, followed by the report that it has lost the
+                // journal.
                 for (var line = lines.readLine(); !line.startsWith("lost"); line = lines.readLine()) {
                     note(line, ledgers);
                 }

@@ -8,7 +8,10 @@ import dev.casty.ActorSystem;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** What any journal promises to the actors of one system, with a database. {@link KillsInTurnTest} and {@link CrashTest} kill processes. */
+/**
+ * Tests the guarantees of durable actors in a single system on PostgreSQL. {@link KillsInTurnTest} and
+ * {@link CrashTest} cover killed processes.
+ */
 class DurableScenariosTest {
     private final PostgresJournal journal = TestDatabase.journal();
 
@@ -24,7 +27,7 @@ class DurableScenariosTest {
     }
 
     @Test
-    void everyKindOfFieldAndTheBehaviourComeBack() {
+    void everyKindOfFieldAndTheBehaviorAreRecovered() {
         String before;
         try (var system = system()) {
             basket(system).ask(new Basket.Fill(7));
@@ -40,7 +43,7 @@ class DurableScenariosTest {
     }
 
     @Test
-    void aCrashedActorKeepsWhatItHadAndNothingOfTheHandlerThatFailed() {
+    void aFailedHandlersChangesAreDiscarded() {
         try (var system = system()) {
             basket(system).ask(new Basket.Fill(7));
             var before = basket(system).ask(new Basket.Read());

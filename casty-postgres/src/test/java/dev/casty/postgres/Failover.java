@@ -14,8 +14,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * Measures how long an actor is away whose process is killed while others work: with the arguments {@code local 100 1}, or {@code lan 100 1}, for 100 kills. So many nodes as the last number says are killed
- * one after the other, and then replaced; three are left.
+ * Measures how long actors are unavailable after their process is killed under load.
+ *
+ * <p>Arguments: the preset ({@code local} or {@code lan}), the number of kills, and how many nodes are killed in a row
+ * before they are replaced, such as {@code local 100 1}. Three nodes always remain.
  */
 final class Failover {
     private static final Duration BETWEEN_ASKS = Duration.ofMillis(50);
@@ -70,7 +72,7 @@ final class Failover {
                         times.size(), times.get(times.size() / 2), times.get(times.size() * 99 / 100), times.getLast());
     }
 
-    /** Those that answer, by their nodes. Some are on these ones. */
+    /** Returns the responding actors by node, as soon as some of them are on the given nodes. */
     private static Map<String, List<TurnstileRef>> awaitActors(Collection<NodeProcess> nodes, Visitors visitors) {
         while (true) {
             var found = new HashMap<String, List<TurnstileRef>>();
@@ -80,7 +82,7 @@ final class Failover {
                     found.computeIfAbsent(turnstile.ask(new Turnstile.Where()), node -> new ArrayList<>())
                             .add(turnstile);
                 } catch (AskException e) {
-                    // It moves.
+                    // The actor is moving.
                 }
             }
             if (nodes.stream().anyMatch(each -> found.containsKey(each.nodeId()))) {
@@ -89,7 +91,10 @@ final class Failover {
         }
     }
 
-    /** Asks all the time, and kills their node meanwhile. In milliseconds from then until each has answered from another one; those that had just moved don't count. */
+    /**
+     * Kills a node while asking its actors continuously. Returns the milliseconds until each has replied from another
+     * node, except for actors that had just moved.
+     */
     private static List<Long> kill(NodeProcess victim, List<TurnstileRef> turnstiles) throws InterruptedException {
         var answered = new ConcurrentHashMap<TurnstileRef, Long>();
         long killed = 0;

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a journal does when its database does not do its work. */
+/** Tests the journal's behavior when the database fails. */
 class FaultTest {
     private static PostgresServer server;
 
@@ -67,7 +67,7 @@ class FaultTest {
     }
 
     @Test
-    void whatWasCommittedIsNotWrittenTwiceIfTheAnswerIsLost() {
+    void aCommitWhoseResponseIsLostIsNotWrittenTwice() {
         try (var wire = new Wire(server.url());
                 var open = PostgresJournal.at(wire.url()).schema(schema).open()) {
             append(open, "/a", 1, Kind.CHANGE, "one").join();
@@ -149,10 +149,10 @@ class FaultTest {
 
     @Test
     @Slow
-    void nothingFollowsAnEntryOfWhichNobodyKnewInTimeThatItWasWritten() {
+    void noEntryFollowsACommitThatSucceededAfterItsTimeout() {
         try (var open = journal().timeout(Duration.ofSeconds(2)).open()) {
             append(open, "/a", 1, Kind.CHANGE, "one").join();
-            // Held up, and written in the end, when its owner has given up.
+            // The entry is blocked, and commits after its writer has timed out.
             try (var connection = DriverManager.getConnection(server.url());
                     var lock = connection.createStatement()) {
                 connection.setAutoCommit(false);
@@ -191,7 +191,7 @@ class FaultTest {
 
     @Test
     @Slow
-    void aLongAbsenceIsToldByNameAndAllGoesOnAfterIt() {
+    void aLongOutageIsReportedAndTheJournalRecovers() {
         try (var open = journal().timeout(Duration.ofSeconds(2)).open()) {
             append(open, "/a", 1, Kind.CHANGE, "one").join();
             server.stop();
@@ -210,7 +210,7 @@ class FaultTest {
     }
 
     @Test
-    void afterAFailoverToAServerThatCanOnlyBeReadItGoesOnAsSoonAsItCanBeWritten() {
+    void writesResumeWhenAReadOnlyServerBecomesWritable() {
         try (var open = journal().open()) {
             append(open, "/a", 1, Kind.CHANGE, "one").join();
             sql("ALTER ROLE casty SET default_transaction_read_only = on");
@@ -225,7 +225,7 @@ class FaultTest {
     }
 
     @Test
-    void whatWasDeletedLongAgoIsForgotten() {
+    void oldDeletedKeysArePurged() {
         try (var open = journal().open()) {
             append(open, "/old", 1, Kind.CHANGE, "one").join();
             append(open, "/old", 2, Kind.DELETION, "").join();
@@ -254,7 +254,7 @@ class FaultTest {
     }
 
     @Test
-    void aFullDiskRefusesEntriesUntilThereIsRoom() {
+    void aFullDiskRefusesEntriesUntilSpaceIsFreed() {
         try (var open = journal().open()) {
             append(open, "/a", 1, Kind.CHANGE, "one").join();
             failInserts("53100", "true");
@@ -277,7 +277,7 @@ class FaultTest {
     }
 
     @Test
-    void anEntryThatTheDatabaseRefusesHarmsNoOther() {
+    void aRefusedEntryDoesNotAffectOthers() {
         try (var open = journal().open()) {
             failInserts("22000", "NEW.key = '/13'");
             var entries = IntStream.range(0, 100)
@@ -295,7 +295,7 @@ class FaultTest {
     }
 
     @Test
-    void keysThatPostgresCantKeepAreRefusedByName() {
+    void keysThatPostgresCantStoreAreRefusedByName() {
         try (var open = journal().open()) {
             for (var key : List.of("/a\0", "/\ud83d", "/" + "k".repeat(2000))) {
                 assertThatThrownBy(() -> append(open, key, 1, Kind.CHANGE, "x").join())
@@ -310,7 +310,7 @@ class FaultTest {
     }
 
     @Test
-    void whatIsAcknowledgedIsOnDiskThoughTheUserCommitsOtherwise() {
+    void acknowledgedEntriesAreDurableEvenIfTheUserCommitsAsynchronously() {
         sql("ALTER ROLE casty SET synchronous_commit = off");
         try (var open = journal().open()) {
             for (int i = 1; i <= 20; i++) {
@@ -325,7 +325,7 @@ class FaultTest {
     }
 
     @Test
-    void whatOnlyOneServerHasIsNotAcknowledgedWhereAStandbyIsToHaveItToo() {
+    void anEntryIsNotAcknowledgedUntilTheSynchronousStandbyHasIt() {
         try (var open = journal().open()) {
             sql("ALTER ROLE casty SET statement_timeout = '1s'");
             sql("SELECT pg_terminate_backend(backend) FROM $.casty_writer");
@@ -413,7 +413,7 @@ class FaultTest {
     }
 
     @Test
-    void itWaitsForAConnectionWhileOthersHaveThemAll() throws SQLException {
+    void theJournalWaitsForAFreeConnectionSlot() throws SQLException {
         try (var open = journal().open()) {
             append(open, "/a", 1, Kind.CHANGE, "one").join();
             sql("SELECT pg_terminate_backend(backend) FROM $.casty_writer");
@@ -444,7 +444,7 @@ class FaultTest {
     }
 
     @Test
-    void theTablesCanBeMadeByHand() {
+    void theTablesCanBeCreatedManually() {
         sql(journal().script());
         try (var open = journal().open()) {
             append(open, "/a", 1, Kind.CHANGE, "one").join();
@@ -452,7 +452,7 @@ class FaultTest {
     }
 
     @Test
-    void aDatabaseThatCantBeReachedIsToldAtTheBeginning() {
+    void anUnreachableDatabaseFailsTheOpen() {
         server.stop();
         try {
             assertThatThrownBy(() -> journal().timeout(Duration.ofSeconds(1)).open())

@@ -19,13 +19,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * A cluster under load whose processes and whose database are killed in turn, or stand still. Each visitor of an actor is told which one it was: two owners would tell two visitors the
- * same, and a lost change would be a visitor whom nobody knows.
+ * Kills and pauses the processes and the database of a cluster under load. Each visitor of an actor receives its
+ * position, so two owners would hand out the same position twice, and a lost change would drop a visitor.
  */
 @Slow
 class KillsInTurnTest {
     private static final int KILLS = Depth.scaled(40);
-    /** With {@code -Dcasty.test.pause.seconds=60} as long as a virtual machine may be suspended; a few seconds are longer than any lease here. */
+    /** A few seconds exceed every lease here. {@code -Dcasty.test.pause.seconds=60} simulates a suspended VM. */
     private static final Duration PAUSE = Duration.ofSeconds(Integer.getInteger("casty.test.pause.seconds", 3));
 
     private static final Duration PATIENCE = Duration.ofMinutes(3);
@@ -64,7 +64,7 @@ class KillsInTurnTest {
         await().atMost(PATIENCE).until(() -> visitors.passed() > before + 100);
     }
 
-    /** A node takes longer to start than a database, so this is not waited for. It may find no database at first. */
+    /** Asynchronous, because a node starts more slowly than the database. Retries if the database is down. */
     private Future<NodeProcess> replace(ExecutorService starter) {
         return starter.submit(() -> {
             while (true) {
@@ -107,7 +107,7 @@ class KillsInTurnTest {
     }
 
     @Test
-    void aNodeThatStoodStillWhileOthersTookOverWritesNothing() throws InterruptedException {
+    void aNodeThatWasPausedDuringAFailoverWritesNothing() throws InterruptedException {
         try (var visitors = new Visitors(system, 8)) {
             awaitMore(visitors);
             var paused = others.getFirst();

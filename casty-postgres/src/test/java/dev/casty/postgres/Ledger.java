@@ -13,7 +13,8 @@ import java.util.concurrent.CompletionException;
 import java.util.function.LongConsumer;
 
 /**
- * A list of growing numbers in the entries of a key, kept as an actor would: each change adds a number, a snapshot has all, and after a refusal the owner reads what there is.
+ * Stores a list of increasing numbers under one key, as an actor would: a change appends a number, a snapshot has all
+ * numbers, and a failed write is followed by a recovery.
  */
 final class Ledger {
     private static final int CHANGES = 20;
@@ -23,7 +24,7 @@ final class Ledger {
     private List<Long> numbers;
     private long sequence;
 
-    /** Reads what there is. */
+    /** Recovers the stored numbers. */
     Ledger(OpenJournal journal, String key) {
         this.journal = journal;
         this.key = key;
@@ -45,12 +46,11 @@ final class Ledger {
         }
     }
 
-    /** The numbers in the journal. */
     List<Long> numbers() {
         return List.copyOf(numbers);
     }
 
-    /** Adds the next number, and tells it when it is safe. */
+    /** Appends the next number, and passes it to the callback once it is durable. */
     void add(LongConsumer safe) {
         long next = numbers.isEmpty() ? 1 : numbers.getLast() + 1;
         numbers.add(next);
@@ -73,7 +73,7 @@ final class Ledger {
                 read();
                 return;
             } catch (JournalException e) {
-                // It comes back.
+                // Retry until the database is back.
             }
         }
     }

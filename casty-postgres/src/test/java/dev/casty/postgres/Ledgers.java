@@ -11,7 +11,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
-/** Several ledgers that are written at once, and the last number of each that was acknowledged. */
+/** Writes several ledgers concurrently, and tracks the last acknowledged number of each. */
 final class Ledgers {
     private final Map<String, Long> acknowledged = new ConcurrentHashMap<>();
 
@@ -23,7 +23,7 @@ final class Ledgers {
         return acknowledged.values().stream().mapToLong(each -> each).sum();
     }
 
-    /** Writes to so many ledgers until it is over. */
+    /** Starts one writer thread per ledger. */
     List<Thread> write(OpenJournal journal, int count, BooleanSupplier isOver) {
         return IntStream.range(0, count)
                 .mapToObj(each -> "/ledger-" + each)
@@ -46,7 +46,7 @@ final class Ledgers {
         }
     }
 
-    /** Makes sure that each ledger has all numbers up to the last one that was acknowledged, and each of them once. */
+    /** Asserts that each ledger has every acknowledged number exactly once. */
     void requireAll(OpenJournal journal) {
         assertThat(acknowledged).isNotEmpty();
         var lost = new ArrayList<String>();

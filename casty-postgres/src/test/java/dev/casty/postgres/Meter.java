@@ -4,7 +4,7 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
 
-/** An actor with a small state, for the long runs. */
+/** An actor with a small state, for the scale and soak tests. */
 @Actor
 @Durable
 final class Meter {

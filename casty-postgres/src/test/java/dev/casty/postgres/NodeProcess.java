@@ -20,7 +20,7 @@ final class NodeProcess implements AutoCloseable {
         this.nodeId = nodeId;
     }
 
-    /** The settings of all nodes: they know nothing but the database. */
+    /** Returns the configuration of every node, which has only the database and no seeds. */
     static ClusterConfig config(String preset, PostgresJournal journal) {
         return ("local".equals(preset) ? ClusterConfig.local() : ClusterConfig.lan())
                 .port(0)
@@ -28,18 +28,18 @@ final class NodeProcess implements AutoCloseable {
                 .build();
     }
 
-    /** Runs until its input ends, and leaves the cluster then. */
+    /** Runs a node until standard input is closed, and then leaves the cluster. */
     public static void main(String[] arguments) throws IOException {
         var journal = PostgresJournal.at(arguments[1]).schema(arguments[2]);
         try (var system = ClusterSystem.start(config(arguments[0], journal))) {
             System.out.println(system.nodeId());
             while (System.in.read() >= 0) {
-                // Nobody says anything.
+                // Only the end of the input matters.
             }
         }
     }
 
-    /** Starts one, and waits until it has joined the others. */
+    /** Starts a process, and waits until its node has joined the cluster. */
     static NodeProcess start(String preset, String url, String schema) {
         try {
             var process = new ProcessBuilder(List.of(
@@ -60,7 +60,7 @@ final class NodeProcess implements AutoCloseable {
             var output = new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
             var line = output.readLine();
             while (line != null && !line.matches("127\\.0\\.0\\.1:\\d+")) {
-                line = output.readLine(); // the log
+                line = output.readLine(); // skips log lines
             }
             if (line == null) {
                 throw new IllegalStateException("the node has ended before it had joined the others");
@@ -76,12 +76,11 @@ final class NodeProcess implements AutoCloseable {
         return nodeId;
     }
 
-    /** Ends it as {@code kill -9} does. */
     void kill() {
         process.destroyForcibly();
     }
 
-    /** Stops it where it is, or lets it go on. */
+    /** Suspends or resumes the process. */
     void pause(boolean on) {
         try {
             new ProcessBuilder("kill", on ? "-STOP" : "-CONT", "" + process.pid())
@@ -94,7 +93,7 @@ final class NodeProcess implements AutoCloseable {
         }
     }
 
-    /** Lets it leave the cluster, and waits until it has ended. */
+    /** Shuts the node down gracefully, and waits for the process to exit. */
     @Override
     public void close() {
         try {

@@ -12,7 +12,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Some of its fields can be asked for. */
+/** An actor of which only some fields are queryable. */
 @Actor
 @Durable
 @StableName("shop.Parcel")
@@ -73,7 +73,6 @@ final class Parcel {
         ctx.deleteState();
     }
 
-    /** On its way. */
     static final class Sent implements Behavior {
         @On
         void burn(Burn msg, ParcelContext ctx) {

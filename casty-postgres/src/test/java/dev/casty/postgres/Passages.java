@@ -10,13 +10,14 @@ import java.util.HashSet;
 import java.util.List;
 
 /**
- * A model of a {@link Turnstile} whose last state is known. Its state is the number of visitors so far, and only the visitor who is next in
- * that last state can pass. So the search for an order has no choices, however many visitors got no answer.
+ * A model of a {@link Turnstile} whose final state is known. The model's state is the number of visitors so far, and
+ * only the next visitor of the final state can pass. The search therefore never branches, however many outcomes are
+ * unknown.
  */
 record Passages(List<Long> all) implements Model<Integer, Long, Integer> {
     private static final int NO_PLACE = 0;
 
-    /** Makes sure that these visitors went through once each, and that their order explains all answers. */
+    /** Asserts that each of these visitors passed once, and that their order explains all replies. */
     static void check(List<Operation<Long, Integer>> asks, List<Long> all) {
         var known = new HashSet<>(all);
         assertThat(known).as("visitors, each counted once").hasSameSizeAs(all);

@@ -8,7 +8,10 @@ import dev.casty.testkit.history.Outcome;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The check of {@link KillsInTurnTest} finds what must not be. Visitors come one after the other, in the order of their numbers. */
+/**
+ * Tests that the check used by {@link KillsInTurnTest} detects violations. Visitors arrive sequentially, in numeric
+ * order.
+ */
 class PassagesTest {
     private static Operation<Long, Integer> visit(long visitor, Outcome<Integer> outcome) {
         return new Operation<>("turnstile", visitor, outcome, 2 * visitor, 2 * visitor + 1);

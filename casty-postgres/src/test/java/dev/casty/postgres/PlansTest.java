@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What the server makes of statements on the journal's connections. */
+/** Tests the query plans of statements on the journal's connections. */
 class PlansTest {
     @Test
     void aStatementThatReadsAllOfASmallTableIsNotCompiledToMachineCode() throws SQLException {

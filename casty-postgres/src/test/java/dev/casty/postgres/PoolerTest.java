@@ -46,19 +46,19 @@ class PoolerTest {
 
     @ParameterizedTest
     @EnumSource
-    void itKeeps(JournalRule rule) {
+    void obeysTheRule(JournalRule rule) {
         rule.check(pooled.journal());
     }
 
     @ParameterizedTest
     @EnumSource
-    void itKeeps(SharedJournalRule rule) {
+    void obeysTheRule(SharedJournalRule rule) {
         rule.check(pooled.journal());
     }
 
     @ParameterizedTest
     @EnumSource
-    void itKeeps(AuthorityRule rule) {
+    void obeysTheRule(AuthorityRule rule) {
         try (var journal = pooled.journal().openShared()) {
             rule.check(Authority.in(journal));
         }

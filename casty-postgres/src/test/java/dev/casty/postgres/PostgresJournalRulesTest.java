@@ -7,23 +7,23 @@ import dev.casty.testkit.contract.SharedJournalRule;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What holds of every journal, of this one. */
+/** Runs the contract tests against the PostgreSQL journal. */
 class PostgresJournalRulesTest {
     @ParameterizedTest
     @EnumSource
-    void itKeeps(JournalRule rule) {
+    void obeysTheRule(JournalRule rule) {
         rule.check(TestDatabase.journal());
     }
 
     @ParameterizedTest
     @EnumSource
-    void itKeeps(SharedJournalRule rule) {
+    void obeysTheRule(SharedJournalRule rule) {
         rule.check(TestDatabase.journal());
     }
 
     @ParameterizedTest
     @EnumSource
-    void itKeeps(AuthorityRule rule) {
+    void obeysTheRule(AuthorityRule rule) {
         try (var journal = TestDatabase.journal().openShared()) {
             rule.check(Authority.in(journal));
         }

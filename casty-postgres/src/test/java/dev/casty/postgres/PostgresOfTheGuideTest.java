@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-/** What the guide shows of PostgreSQL. */
+/** The PostgreSQL examples of the guide. */
 class PostgresOfTheGuideTest {
     @Test
     void aTestHasAServerOfItsOwn() {
@@ -25,7 +25,7 @@ class PostgresOfTheGuideTest {
     }
 
     @Test
-    void statesOfBeforeAreFilledIn() {
+    void existingStatesCanBeBackfilled() {
         var journal = TestDatabase.journal();
         // region refresh
         long changed = journal.refreshStates();
@@ -46,7 +46,7 @@ class PostgresOfTheGuideTest {
                 .isEqualTo("1.5");
     }
 
-    /** Never called: nobody is at this address. */
+    /** Only compiled, because the address is fictitious. */
     static ActorSystem shop() {
         // region journal
         var journal = PostgresJournal.at("jdbc:postgresql://db.example.com/shop?user=casty&password=secret");

@@ -17,11 +17,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 
-/** How states look to those who ask for them, without a database. */
+/** Tests the JSON form of queryable states, without a database. */
 class QueryableFormsTest {
     private final Map<String, QueryableState> states = new ConcurrentHashMap<>();
 
-    /** A journal in memory that remembers the last queryable state of each actor. */
+    /** An in-memory journal that records the last queryable state of each actor. */
     private final class Remembering implements OpenJournal {
         private final OpenJournal entries;
 
@@ -107,7 +107,7 @@ class QueryableFormsTest {
     }
 
     @Test
-    void aJournalWithoutADatabaseIgnoresWhatIsAskedFor() {
+    void aJournalWithoutADatabaseIgnoresQueryableStates() {
         try (var system = ActorSystem.builder().journal(new MemoryJournal()).build()) {
             CartRef cart = system.actor("cart", CartRef.spec());
             assertThat(cart.ask(new Cart.Add("tea", 2))).isEqualTo(2);

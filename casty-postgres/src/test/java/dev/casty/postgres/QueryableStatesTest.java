@@ -26,13 +26,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What a database can be asked for is what its actors have. */
+/** Tests that the table of queryable states matches the actors' state. */
 class QueryableStatesTest {
     private final String schema = TestDatabase.schema();
     private final PostgresJournal journal =
             PostgresJournal.at(TestDatabase.url()).schema(schema);
 
-    /** The first column of what a statement finds; {@code $} stands for the table. */
+    /** Returns the first column of a query's result; {@code $} stands for the table. */
     private List<String> ask(String statement, String... parameters) {
         try (var connection = DriverManager.getConnection(TestDatabase.url());
                 var question = connection.prepareStatement(statement.replace("$", schema + ".casty_state"))) {
@@ -71,7 +71,7 @@ class QueryableStatesTest {
     }
 
     @Test
-    void allCartsThatAreNotPaid() {
+    void theGuidesQueriesFindTheUnpaidCarts() {
         try (var system = system()) {
             for (int i = 0; i < 10; i++) {
                 CartRef cart = system.actor("cart-" + i, CartRef.spec());
@@ -103,7 +103,7 @@ class QueryableStatesTest {
     }
 
     @Test
-    void onlyWhatIsAskedForIsThereAndNothingSensitive() {
+    void onlyQueryableFieldsAreStoredAndNothingSensitive() {
         try (var system = system()) {
             parcel(system, "p").ask(new Parcel.Send("Oslo"));
         }
@@ -115,7 +115,7 @@ class QueryableStatesTest {
     }
 
     @Test
-    void aClassThatAsksForNothingHasNoRow() {
+    void aClassThatIsNotQueryableHasNoRow() {
         try (var system = system()) {
             AccountRef account = system.actor("a", AccountRef.spec());
             account.ask(new Account.Pay(1));
@@ -125,7 +125,7 @@ class QueryableStatesTest {
     }
 
     @Test
-    void theRowGoesWithTheStateAndComesWithTheNext() {
+    void theRowIsDeletedWithTheStateAndRecreatedWithTheNext() {
         try (var system = system()) {
             for (int i = 1; i <= 20; i++) {
                 parcel(system, "p").ask(new Parcel.Weigh(i));
@@ -143,7 +143,7 @@ class QueryableStatesTest {
             var random = new Random(seed);
             try (var system = system()) {
                 for (int round = 0; round < Depth.scaled(500); round++) {
-                    // Two keys may differ in nothing but what is replaced.
+                    // The prefix keeps keys distinct that differ only in replaced characters.
                     var key = round + strangeText(random);
                     var note = strangeText(random);
                     var name = "p" + round % 10;
@@ -188,7 +188,7 @@ class QueryableStatesTest {
         return text.toString();
     }
 
-    /** What PostgreSQL has no place for is replaced. */
+    /** Replaces the characters that PostgreSQL can't store. */
     private static String kept(String text) {
         var kept = new StringBuilder();
         text.codePoints()
@@ -210,7 +210,7 @@ class QueryableStatesTest {
     }
 
     @Test
-    void anActorGoesOnThoughTheDatabaseDoesNotTakeItsReadableState() {
+    void anActorContinuesIfTheDatabaseRejectsItsQueryableState() {
         try (var system = system()) {
             parcel(system, "p").ask(new Parcel.Write("1", "number"));
             ask("CREATE INDEX ON $ (((state->'notes'->>'number')::int))");
@@ -226,7 +226,7 @@ class QueryableStatesTest {
     }
 
     @Test
-    void statesOfBeforeCanBeFilledInWhileTheSystemRuns() {
+    void existingStatesCanBeBackfilledWhileTheSystemRuns() {
         try (var system = system()) {
             for (int i = 0; i < 120; i++) {
                 parcel(system, "p" + i).ask(new Parcel.Weigh(i + 1));
@@ -255,7 +255,7 @@ class QueryableStatesTest {
     }
 
     @Test
-    void tablesOfTheFirstVersionGetTheNewOne() {
+    void versionOneTablesAreMigrated() {
         var all = journal.script();
         ask(all.substring(0, all.length() - journal.script(1).length()));
         assertThat(ask("SELECT max(version) FROM " + schema + ".casty_version")).containsExactly("1");

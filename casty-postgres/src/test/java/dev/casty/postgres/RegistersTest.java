@@ -9,13 +9,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** The registers in which nodes keep who owns what. */
+/** Tests the registers in which nodes record leases and shard ownership. */
 class RegistersTest {
     private static final int RANGES = 200;
 
     /**
-     * When a node dies, another one looks at all its ranges, and has to renew its own lease meanwhile. On a busy machine each answer takes some milliseconds: with one for each range the lease would be over, and with it all that the
-     * node owns.
+     * After a node dies, another reads all its ranges while renewing its own lease. On a busy machine, one round trip
+     * per range would take long enough for that lease to expire.
      */
     @Test
     void manyAreReadWithAFewStatements() {

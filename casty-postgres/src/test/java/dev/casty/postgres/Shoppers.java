@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
-/** People who fill carts all the time, and say how much is in there at least. */
+/** Client threads that fill carts continuously, and report the acknowledged quantities. */
 final class Shoppers {
     private static final int CARTS = 8;
 
-    /** Who hears what is safe. */
+    /** Receives each acknowledged quantity. */
     interface Listener {
         void safe(String cart, int pieces);
     }
@@ -34,7 +34,7 @@ final class Shoppers {
                 .toList();
     }
 
-    /** A process in which they come until it is killed: the URL of the database, and the schema. */
+    /** Runs the clients until the process is killed. Arguments: the database URL and the schema. */
     public static void main(String... args) throws InterruptedException {
         var journal = PostgresJournal.at(args[0]).schema(args[1]);
         try (var system = ActorSystem.builder().journal(journal).build()) {

@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
-/** What the database can be asked for is what the journal has, whatever was killed in the middle of a commit. */
+/** Tests that queryable states match the journal after a server or process is killed during a commit. */
 class StatesAgreeTest {
     private static final int ROUNDS = Depth.scaled(20);
 
@@ -52,7 +52,7 @@ class StatesAgreeTest {
     }
 
     @Test
-    void whenTheServerIsKilled() throws SQLException {
+    void statesMatchTheJournalAfterTheServerIsKilled() throws SQLException {
         TestDatabase.assumeInstalled();
         try (var server = PostgresServer.start()) {
             var journal = PostgresJournal.at(server.url());
@@ -76,7 +76,7 @@ class StatesAgreeTest {
     }
 
     @Test
-    void whenTheProcessIsKilled() throws IOException, SQLException {
+    void statesMatchTheJournalAfterTheProcessIsKilled() throws IOException, SQLException {
         var schema = TestDatabase.schema();
         var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         for (int round = 0; round < ROUNDS; round++) {
@@ -98,7 +98,7 @@ class StatesAgreeTest {
         check(PostgresJournal.at(TestDatabase.url()).schema(schema), TestDatabase.url(), schema + ".casty_state");
     }
 
-    /** The log goes the same way, and the last line of a killed process may be cut off. */
+    /** The output also contains log lines, and the last line of a killed process may be cut off. */
     private void note(String line) {
         if (line.matches("/cart-\\d \\d+")) {
             var parts = line.split(" ");

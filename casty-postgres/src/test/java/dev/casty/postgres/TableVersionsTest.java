@@ -18,7 +18,10 @@ import java.sql.SQLException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Versions of Casty that share tables while a new one is rolled out, or is taken back. The programs of these tests have {@code @Queryable} actors, so some open a journal as others would. */
+/**
+ * Tests releases that share tables during a rolling upgrade or a rollback. This module has {@code @Queryable} actors,
+ * so some tests open the journal directly, as a program without them would.
+ */
 class TableVersionsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
@@ -26,14 +29,14 @@ class TableVersionsTest {
     private final PostgresJournal journal =
             PostgresJournal.at(TestDatabase.url()).schema(schema);
 
-    /** As a program does that has no {@code @Queryable} actors. */
+    /** Opens the journal as a program without {@code @Queryable} actors does. */
     private OpenJournal openWithoutStates() {
         return PostgresLog.open(
                 new Database(DataSources.of(TestDatabase.url()), new Tables(schema, "casty_"), PATIENCE),
                 new OpenOptions(PATIENCE, Schema.ACTORS, true, 1, false));
     }
 
-    /** What a statement finds; {@code $} stands for the schema. */
+    /** Returns the first value of a statement's result; {@code $} stands for the schema. */
     private String sql(String statement) {
         try (var connection = DriverManager.getConnection(TestDatabase.url());
                 var question = connection.createStatement()) {
@@ -60,7 +63,7 @@ class TableVersionsTest {
     }
 
     @Test
-    void tablesStayAsAnEarlierVersionKnowsThemUntilSomebodyNeedsMore() {
+    void tablesAreNotMigratedUntilAProgramNeedsTheNewVersion() {
         try (var open = openWithoutStates()) {
             Ledger.append(open, "/a", 1, Kind.CHANGE, "one").join();
             Ledger.append(open, "/a", 2, Kind.DELETION, "").join();
@@ -73,7 +76,7 @@ class TableVersionsTest {
     }
 
     @Test
-    void whoNeedsNoStatesRemovesThoseOfDeletedActors() {
+    void aProgramWithoutQueryableActorsStillRemovesTheRowsOfDeletedActors() {
         try (var open = openWithoutStates()) {
             Ledger.append(open, "/a", 1, Kind.CHANGE, "one").join();
         }
@@ -86,7 +89,7 @@ class TableVersionsTest {
     }
 
     @Test
-    void whatALaterVersionHasOnlyAddedDisturbsNobody() {
+    void additiveChangesOfALaterVersionAreTolerated() {
         fillCart();
         sql("ALTER TABLE $.casty_actor ADD COLUMN more text; ALTER TABLE $.casty_entry ADD COLUMN more integer"
                 + " DEFAULT 1; CREATE TABLE $.casty_more (key text REFERENCES $.casty_actor); INSERT INTO"
@@ -96,7 +99,7 @@ class TableVersionsTest {
     }
 
     @Test
-    void whatALaterVersionHasChangedIsLeftAlone() {
+    void incompatibleTablesOfALaterVersionAreRejected() {
         fillCart();
         sql("INSERT INTO $.casty_version (version) VALUES (3)");
         assertThatThrownBy(journal::open)

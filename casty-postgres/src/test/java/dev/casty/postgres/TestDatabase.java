@@ -6,15 +6,15 @@ import dev.casty.testkit.postgres.PostgresServer;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The database of tests that leave it alone: the one of {@code -Dcasty.test.postgres.url}, or a server of their own. Without any they are skipped; with
- * {@code -Dcasty.test.postgres=required} they fail.
+ * The database shared by tests that inject no faults: the one at {@code -Dcasty.test.postgres.url}, or a temporary
+ * server. If neither is available, tests are skipped, or fail with {@code -Dcasty.test.postgres=required}.
  */
 final class TestDatabase {
     private static final AtomicInteger JOURNALS = new AtomicInteger();
 
     private TestDatabase() {}
 
-    /** Started when it is needed, and ended with the JVM. */
+    /** Started lazily, and stopped when the JVM exits. */
     private static final class Shared {
         private static final String URL = url();
 
@@ -45,12 +45,12 @@ final class TestDatabase {
         return Shared.URL;
     }
 
-    /** A schema with nothing in it. */
+    /** Returns an unused schema name. */
     static String schema() {
         return "casty_" + ProcessHandle.current().pid() + "_" + JOURNALS.incrementAndGet();
     }
 
-    /** A journal with nothing in it. */
+    /** Returns an empty journal. */
     static PostgresJournal journal() {
         return PostgresJournal.at(url()).schema(schema());
     }

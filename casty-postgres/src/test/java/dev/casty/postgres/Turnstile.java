@@ -7,7 +7,7 @@ import dev.casty.cluster.ClusterSystem;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Remembers who went through, in this order. */
+/** A durable actor that records its visitors in order. */
 @Actor
 @Durable
 final class Turnstile {
@@ -19,7 +19,7 @@ final class Turnstile {
 
     List<Long> visitors = new ArrayList<>();
 
-    /** Returns how many went through, with this one. */
+    /** Returns the visitor's position, starting at 1. */
     @On
     int pass(Pass pass) {
         visitors.add(pass.visitor());

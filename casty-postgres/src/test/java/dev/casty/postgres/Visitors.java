@@ -14,11 +14,13 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Visitors who go through turnstiles all the time, and what they were told. */
+/** Client threads that pass through turnstiles continuously, and record a history of the replies. */
 final class Visitors implements AutoCloseable {
     static final int TURNSTILES = 30;
     private static final Duration PATIENCE = Duration.ofSeconds(20);
-    /** Between two turnstiles. In a quick build other tests need the processor, too, while a cluster takes its time to notice a failure. */
+    /**
+     * The pause between asks. In a quick build, it leaves CPU time to other tests while the cluster detects a failure.
+     */
     private static final long REST_NANOS = Depth.stride() == 1 ? 0 : 20_000_000;
 
     private final ClusterSystem system;
@@ -30,7 +32,7 @@ final class Visitors implements AutoCloseable {
     private final AtomicLong failures = new AtomicLong();
     private final List<Thread> threads = new ArrayList<>();
 
-    /** So many come at a time, by way of this node. */
+    /** Starts {@code count} concurrent clients on the given node. */
     Visitors(ClusterSystem system, int count) {
         this.system = system;
         IntStream.range(0, count)
@@ -58,7 +60,7 @@ final class Visitors implements AutoCloseable {
                             () -> turnstile(turnstile).ask(new Turnstile.Pass(visitor)));
             passed.incrementAndGet();
         } catch (AskException e) {
-            failures.incrementAndGet(); // it may have gone through or not
+            failures.incrementAndGet(); // the outcome is unknown
         }
     }
 
@@ -70,7 +72,7 @@ final class Visitors implements AutoCloseable {
         return failures.get();
     }
 
-    /** Makes sure that each turnstile was one actor all the time, which has forgotten nothing. */
+    /** Asserts that each turnstile's history is linearizable, and that no visitor was lost. */
     void check() {
         close();
         for (int each = 0; each < TURNSTILES; each++) {

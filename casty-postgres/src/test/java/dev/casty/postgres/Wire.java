@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** What lies between a program and its database, and can break there: a port of this machine from which all goes on to the server. */
+/** A TCP proxy between the journal and its database that injects network faults. */
 final class Wire implements AutoCloseable {
     private final ServerSocket door;
     private final String url;
@@ -39,7 +39,7 @@ final class Wire implements AutoCloseable {
 
     private record Panic(String payload, String sqlState) {}
 
-    /** To the server of this URL. */
+    /** Starts a proxy for the server with this JDBC URL. */
     Wire(String url) {
         this.url = url;
         port = URI.create(url.substring("jdbc:".length())).getPort();
@@ -53,7 +53,7 @@ final class Wire implements AutoCloseable {
         Thread.ofPlatform().daemon().start(this::accept);
     }
 
-    /** The URL of the same database, by this way. */
+    /** Returns the JDBC URL that leads through this proxy. */
     String url() {
         return url.replace(":" + port + "/", ":" + door.getLocalPort() + "/");
     }
@@ -69,7 +69,7 @@ final class Wire implements AutoCloseable {
                 Thread.ofPlatform().daemon().start(() -> copy(client, server, false));
                 Thread.ofPlatform().daemon().start(() -> copy(server, client, true));
             } catch (IOException e) {
-                // It is closed, or the server is.
+                // The proxy or the server is closed.
             }
         }
     }
@@ -82,12 +82,12 @@ final class Wire implements AutoCloseable {
             var buffer = new byte[1 << 16];
             for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
                 if (silent.contains(from) || !areAnswers && isCutBy(read)) {
-                    // Neither side is told, and nothing more is read.
+                    // Stop reading without closing either side.
                     closed.await();
                     return;
                 }
                 if (areAnswers && swallowsAnswers) {
-                    // The server has done it, and nobody hears of it.
+                    // The server has executed the request, but the client never learns of it.
                     swallowsAnswers = false;
                     return;
                 }
@@ -100,7 +100,7 @@ final class Wire implements AutoCloseable {
                 out.write(buffer, 0, read);
             }
         } catch (IOException | InterruptedException e) {
-            // One side has ended.
+            // One side has disconnected.
         }
     }
 
@@ -151,7 +151,7 @@ final class Wire implements AutoCloseable {
         return sockets.size() / 2;
     }
 
-    /** The next answer is lost, and its connection breaks. */
+    /** Drops the next response and closes its connection. */
     void swallowAnswer() {
         swallowsAnswers = true;
     }
@@ -160,7 +160,7 @@ final class Wire implements AutoCloseable {
         return !swallowsAnswers;
     }
 
-    /** How many answers have come, about: a large one counts several times. */
+    /** Returns the approximate number of responses; a large one counts several times. */
     int answers() {
         return answers.get();
     }

@@ -2,13 +2,13 @@ package dev.casty.postgres;
 
 import java.time.Duration;
 
-/** A process that writes until it is killed, and says what is safe. */
+/** A process that writes until it is killed, and prints each acknowledged entry. */
 final class WritingProcess {
     private static final int LEDGERS = 8;
 
     private WritingProcess() {}
 
-    /** The URL of the database, the schema, and the lease in milliseconds. */
+    /** Arguments: the database URL, the schema, and the lease in milliseconds. */
     public static void main(String... args) {
         var journal = PostgresJournal.at(args[0]).schema(args[1]).lease(Duration.ofMillis(Long.parseLong(args[2])));
         try (var open = journal.open()) {

@@ -20,12 +20,12 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** What an application context makes of its properties and beans, without a web server. */
+/** Tests how properties and beans configure the system, without a web server. */
 class ContextTest {
     private final ApplicationContextRunner contexts =
             new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(CastyAutoConfiguration.class));
 
-    /** A bank that says when it is gone, and needs the system itself. */
+    /** A bank that records its destruction, and depends on the actor system. */
     @Configuration(proxyBeanMethods = false)
     static class WithBank {
         static final List<String> EVENTS = Collections.synchronizedList(new ArrayList<>());
@@ -50,7 +50,7 @@ class ContextTest {
     }
 
     @Test
-    void whatWasSentIsHandledBeforeABeanIsGone() {
+    void pendingMessagesAreHandledBeforeBeansAreDestroyed() {
         WithBank.EVENTS.clear();
         contexts.withUserConfiguration(WithBank.class).run(context -> {
             var system = context.getBean(ActorSystem.class);
@@ -61,7 +61,7 @@ class ContextTest {
     }
 
     @Test
-    void anApplicationThatLacksABeanDoesNotStartIfItSaysSo() {
+    void requireProvidedFailsStartupIfABeanIsMissing() {
         contexts.withPropertyValues("casty.require-provided=true")
                 .run(context -> assertThat(context)
                         .hasFailed()
@@ -83,7 +83,7 @@ class ContextTest {
     }
 
     @Test
-    void twoApplicationsAreACluster() {
+    void twoApplicationsFormACluster() {
         var node = contexts.withUserConfiguration(WithBank.class)
                 .withPropertyValues(
                         "casty.cluster.enabled=true",
@@ -105,7 +105,7 @@ class ContextTest {
     }
 
     @Test
-    void aHandlerInWorkEndsBeforeTheContext() {
+    void aRunningHandlerFinishesBeforeTheContextCloses() {
         contexts.withUserConfiguration(WithBank.class).run(context -> {
             var begun = new CountDownLatch(1);
             var end = new CountDownLatch(1);

@@ -10,7 +10,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Spring Boot's DevTools start an application anew, in the same process, when its classes change. */
+/** Tests the in-process restart that Spring Boot's DevTools perform when classes change. */
 @Slow
 class DevToolsTest {
     private static final String SHOP = """
@@ -60,7 +60,7 @@ class DevToolsTest {
     @Test
     void actorsHaveTheNewClassesAndTheOldState() throws Exception {
         try (var program = new Program(folder.resolve("shop-classes"))) {
-            // In a build of this project Casty itself may be folders, which DevTools would load anew, too.
+            // In this project's build, Casty's own classes may be in directories, which DevTools would reload too.
             program.write("META-INF/spring-devtools.properties", "restart.exclude.others=^(?!.*shop-classes).*$");
             program.compile("reloaded/Shop", SHOP.formatted("teapots"));
             program.start(

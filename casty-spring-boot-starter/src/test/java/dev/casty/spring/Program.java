@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 
-/** A program in a process of its own, as an editor starts it: what its author writes is compiled into a folder of its class path. */
+/** Runs an application in its own process as an IDE does, with its sources compiled into a class path directory. */
 final class Program implements AutoCloseable {
     private static final String CLASS_PATH = System.getProperty("java.class.path");
 
@@ -57,7 +57,7 @@ final class Program implements AutoCloseable {
         Thread.ofPlatform().daemon().start(() -> process.inputReader().lines().forEach(printed::add));
     }
 
-    /** All lines until now. */
+    /** Returns the lines printed so far. */
     List<String> printed() {
         return List.copyOf(printed);
     }

@@ -18,7 +18,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
-/** An application with all that the starter adds, over HTTP. */
+/** Tests an application with all of the starter's features over HTTP. */
 @ExtendWith(OutputCaptureExtension.class)
 @SpringBootTest(
         webEnvironment = WebEnvironment.RANDOM_PORT,
@@ -47,13 +47,13 @@ class ShopTest {
     }
 
     @Test
-    void anActorHasTheBeansThatItTakes() throws Exception {
+    void anActorGetsItsBeansInjected() throws Exception {
         assertThat(system.name()).isEqualTo("shop");
         assertThat(call("POST", "/pay/ada/500").body()).isEqualTo("ada paid 500");
     }
 
     @Test
-    void aRefusalIsNoFaultOfTheServer() throws Exception {
+    void aDeclaredStatusIsReturnedToTheClient() throws Exception {
         var answer = call("POST", "/pay/ada/5000");
         assertThat(answer.statusCode()).isEqualTo(402);
         assertThat(answer.headers().firstValue("Content-Type")).hasValue("application/problem+json");
@@ -61,7 +61,7 @@ class ShopTest {
     }
 
     @Test
-    void aFaultTellsNothingOfItsActor() throws Exception {
+    void anInternalErrorRevealsNothingAboutTheActor() throws Exception {
         var answer = call("POST", "/pay/ada/-1");
         assertThat(answer.statusCode()).isEqualTo(500);
         assertThat(answer.body()).contains("This has failed").doesNotContain("secret", "ada paid");
@@ -87,7 +87,7 @@ class ShopTest {
     }
 
     @Test
-    void healthAndReadinessCountTheSystemIn() throws Exception {
+    void healthAndReadinessIncludeTheSystem() throws Exception {
         assertThat(call("GET", "/actuator/health").body()).contains("\"casty\"");
         var readiness = call("GET", "/actuator/health/readiness");
         assertThat(readiness.statusCode()).isEqualTo(200);
@@ -95,12 +95,12 @@ class ShopTest {
     }
 
     @Test
-    void metersOfActorsAreAmongTheOthers() throws Exception {
+    void actorMetersAreExported() throws Exception {
         assertThat(call("GET", "/actuator/metrics").body()).contains("casty.workers");
     }
 
     @Test
-    void theEndpointSaysWhatRuns() throws Exception {
+    void theEndpointSummarizesTheSystem() throws Exception {
         call("POST", "/pay/bob/1");
         assertThat(call("GET", "/actuator/casty").body()).contains("\"name\":\"shop\"", "Till");
     }

@@ -51,6 +51,6 @@ final class Unrest {
         return (stepsAtOnce > MAX_STEPS_AT_ONCE
                         ? "The simulation never becomes idle: no virtual time has passed in " + stepsAtOnce + " steps. Are actors sending messages to each other forever?"
                         : "The simulation has run " + steps + " steps without returning to the test.")
-                + " Of the last " + WATCHED + " turns" + busiest;
+                + " Of the last " + WATCHED + " turns:" + busiest;
     }
 }

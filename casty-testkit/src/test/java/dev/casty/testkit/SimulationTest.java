@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a simulation does not take. */
+/** Tests the argument checks of a simulation. */
 class SimulationTest {
     @Test
     void aJournalThatWritesInRealTimeIsRefused(@TempDir Path directory) {

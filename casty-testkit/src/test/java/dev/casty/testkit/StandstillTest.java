@@ -14,17 +14,17 @@ class StandstillTest {
     private final Standstill standstill = new Standstill(Run.untold(1), Thread.currentThread(), spent::get);
 
     @Test
-    void aTestThatGetsNoProcessorDoesNotStandStill() {
+    void aTestThatIsStarvedOfCpuIsNotStalled() {
         spent.set(new Spent(LONG, Duration.ofSeconds(1)));
         standstill.look();
     }
 
     @Test
-    void aTestThatComputesForLongStandsStill() {
+    void aTestThatComputesForTooLongIsStalled() {
         spent.set(new Spent(LONG, LONG));
         assertThatThrownBy(standstill::look)
                 .isInstanceOf(StandstillError.class)
-                .hasMessageContaining("for 300 s by now");
-        Thread.interrupted(); // so it was told to give up
+                .hasMessageContaining("has been computing for 300 s");
+        Thread.interrupted(); // clears the detector's interrupt
     }
 }

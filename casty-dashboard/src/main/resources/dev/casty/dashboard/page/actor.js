@@ -1,12 +1,12 @@
-/** One actor: what it does, knows and waits for, and how it has come to that. */
+/** The detail view of one actor: its current handler, state, pending work and history. */
 import { actorLink, card, facts, link, none, phase } from "./parts.js";
 import { eventList } from "./failures.js";
-import { elsewhere, nodeAt, place } from "./nodes.js";
+import { urlsForAllNodes, nodeAt, place } from "./nodes.js";
 import { h } from "./preact.js";
 import { ahead, bytes, duration, number } from "./text.js";
 import { difference, valueOf } from "./value.js";
 
-/** The lines of the program stand out among those of the JDK and of generated code. */
+/** Highlights application frames among those of the JDK and of generated code. */
 const frame = (line) => h("div", { class: /^(java\.|jdk\.)|Dispatch\$/.test(line) ? "muted" : "own" }, line);
 
 function now(data, node) {
@@ -72,7 +72,7 @@ function history(data) {
 
 const reminder = (each) => h("div", null, h("span", { class: "mono" }, each.message), ` ${ahead(each.due)}${each.interval ? `, every ${duration(each.interval)}` : ""} `, h("span", { class: "muted" }, each.name));
 
-/** A name without a path is known to all nodes: the list finds the actor. */
+/** A bare name belongs to a clustered actor on any node, so it links to a search. */
 const receiver = (name, node) => (name.includes("/") ? actorLink(name, node) : h("a", { class: "path mono", href: link("actors", { text: name, node: "" }) }, name));
 
 const delivery = (each, node) => h("div", null, h("span", { class: "mono" }, each.message), " for ", receiver(each.receiver, node));
@@ -80,15 +80,15 @@ const delivery = (each, node) => h("div", null, h("span", { class: "mono" }, eac
 const refused = (each, node) =>
   h("div", null, delivery(each, node), h("div", null, each.reason), h("div", { class: "muted" }, "It is kept as ", h("span", { class: "mono" }, each.id), " until casty-journal has it sent once more, or drops it."));
 
-/** What the journal says that the actor has still to do, also when it sleeps. */
+/** The reminders and deliveries stored in the journal, which are available even if the actor is passivated. */
 function pending(work, node) {
-  const facing = [
+  const rows = [
     ["To be woken for", work.reminders.length ? work.reminders.map(reminder) : null],
     ["To deliver", work.deliveries.length ? work.deliveries.map((each) => delivery(each, node)) : null],
     [h("span", { class: "chip bad" }, "refused"), work.refused.length ? work.refused.map((each) => refused(each, node)) : null],
     ["Not shown", work.omitted ? `${number(work.omitted)} more` : null],
   ];
-  return facing.some(([, value]) => value) ? card("Still to do", h("div", { class: "body" }, facts(facing))) : null;
+  return rows.some(([, value]) => value) ? card("Still to do", h("div", { class: "body" }, facts(rows))) : null;
 }
 
 const urls = (route) => {
@@ -96,8 +96,8 @@ const urls = (route) => {
   return [`/api/actor?${query}`, `/api/history?${query}`];
 };
 
-/** Whose answer counts: that of the node that was asked first, else of the first one that knows the actor. */
-function known([data, steps, ...others], route) {
+/** Selects the response of the first node that has the actor in memory, or else of the first that has its history. */
+function selectResponse([data, steps, ...others], route) {
   const answers = [{ data, steps, node: route.node }];
   for (let i = 0; i < others.length; i += 2) {
     answers.push({ data: others[i], steps: others[i + 1], node: nodeAt(i / 2) });
@@ -108,10 +108,10 @@ function known([data, steps, ...others], route) {
 export const actor = {
   title: (route) => route.path,
   urls,
-  more: ([data], route) => (data ? [] : elsewhere(urls(route), route)),
+  more: ([data], route) => (data ? [] : urlsForAllNodes(urls(route), route)),
   optional: [true, true],
   body(all, route) {
-    const { data, steps, node } = known(all, route);
+    const { data, steps, node } = selectResponse(all, route);
     const work = steps ? pending(steps.pending, node) : null;
     if (!data) {
       return h("div", { class: "stack" }, card("", none(steps ? "It is not in memory. A message or a reminder brings it back." : "No actor of this path runs.")), work, steps ? history(steps) : null);

@@ -1,17 +1,17 @@
-/** All actors: searched, sorted, page by page; or as a tree, level by level. */
+/** The actor list, with search, sorting, paging and navigation to children. */
 import { card, link, none, phase, row, table } from "./parts.js";
 import { answers, fromNodes } from "./nodes.js";
 import { h } from "./preact.js";
 import { number } from "./text.js";
 
 const PAGE = 50;
-/** As far as a query reads. */
-const LAST = 10_000;
+/** The server doesn't page beyond this many actors. */
+const MAX_ROWS = 10_000;
 
 const change = (route, changed) => link("actors", { ...route, from: "", ...changed });
 
 function search(route) {
-  let typed;
+  let debounce;
   return h("input", {
     type: "search",
     class: "search",
@@ -19,9 +19,9 @@ function search(route) {
     "aria-label": "Search path or class",
     value: route.text ?? "",
     onInput: (event) => {
-      clearTimeout(typed);
+      clearTimeout(debounce);
       const text = event.target.value;
-      typed = setTimeout(() => location.replace(change(route, { text })), 200);
+      debounce = setTimeout(() => location.replace(change(route, { text })), 200);
     },
   });
 }
@@ -36,12 +36,12 @@ function pages(route, found) {
   return [
     h("span", { class: "muted" }, found ? `${number(from + 1)} to ${number(Math.min(next, found))} of ${number(found)}` : "none"),
     button("Back", Math.max(0, from - PAGE), from > 0),
-    button("Next", next, next < found && next + PAGE <= LAST),
+    button("Next", next, next < found && next + PAGE <= MAX_ROWS),
   ];
 }
 
-/** One page of what several nodes have, each of which has given all that may be on it. */
-function together(all, route) {
+/** Merges the results of several nodes into one page. Each node returns all its rows up to the end of that page. */
+function mergePages(all, route) {
   const rows = all.flatMap(({ node, data }) => data.actors.map((actor) => ({ ...actor, node })));
   const found = all.reduce((sum, each) => sum + each.data.found, 0);
   if (all.length === 1 && all[0].node === "") {
@@ -53,15 +53,15 @@ function together(all, route) {
   return { found, rows: rows.slice(from, from + PAGE) };
 }
 
-const rowsOf = (actors, ofAll) =>
+const rowsOf = (actors, showsNode) =>
   table(
-    [["Path"], ...(ofAll ? [["Node", "wide"]] : []), ["Class", "wide"], ["Phase"], ["At hand", "wide"], ["Waiting", "number"]],
+    [["Path"], ...(showsNode ? [["Node", "wide"]] : []), ["Class", "wide"], ["Phase"], ["At hand", "wide"], ["Waiting", "number"]],
     actors.map((each) => {
       const href = link("actor", { path: each.path, node: each.node || undefined });
       return row(
         href,
         h("td", null, h("a", { class: "path", href }, each.path), " ", each.children ? h("a", { class: "chip", href: link("actors", { parent: each.path, node: each.node || undefined }) }, "children") : null),
-        ofAll ? h("td", { class: "wide mono" }, each.node) : null,
+        showsNode ? h("td", { class: "wide mono" }, each.node) : null,
         h("td", { class: "wide" }, each.type),
         h("td", null, phase(each.phase)),
         h("td", { class: "wide mono" }, each.message),
@@ -79,7 +79,7 @@ export const actors = {
   ),
   body(data, route) {
     const all = answers(data, route);
-    const { found, rows } = together(all, route);
+    const { found, rows } = mergePages(all, route);
     return h(
       "div",
       { class: "stack" },

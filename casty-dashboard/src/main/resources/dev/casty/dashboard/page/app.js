@@ -1,6 +1,6 @@
 /**
- * The frame, and the round that it goes: the address says what to show, its data are fetched, and after a while again. Nothing is fetched while nobody
- * looks, nor more often than costs the system a twentieth of its time.
+ * The page layout and its refresh loop. The URL fragment selects a view, whose data is fetched periodically. Polling
+ * stops while the tab is hidden, and slows down so that requests take about 5 % of the time at most.
  */
 import { actor } from "./actor.js";
 import { actors } from "./actors.js";
@@ -9,8 +9,8 @@ import { failures } from "./failures.js";
 import { flow } from "./flow.js";
 import { keys } from "./keys.js";
 import { overview } from "./overview.js";
-import { isCluster, meet } from "./nodes.js";
-import { link, nodeNow } from "./parts.js";
+import { isCluster, updateMembers } from "./nodes.js";
+import { link, selectedNode } from "./parts.js";
 import { h, render } from "./preact.js";
 import { running } from "./running.js";
 
@@ -23,19 +23,19 @@ const MENU = [
   ["flow", "Messages", "M4 7h11M12 4l3 3-3 3M20 17H9M12 14l-3 3 3 3"],
   ["cluster", "Cluster", "M12 3.500a3 3 0 1 1 0 6 3 3 0 0 1 0-6zM5.500 14.500a3 3 0 1 1 0 6 3 3 0 0 1 0-6zM18.500 14.500a3 3 0 1 1 0 6 3 3 0 0 1 0-6zM10.500 9l-3.500 6M13.500 9l3.500 6M8.500 17.500h7"],
 ];
-const SHORTEST_WAIT = 2_000;
-const SHARE = 20;
+const MIN_POLL_MILLIS = 2_000;
+const POLL_FACTOR = 20;
 
 const shown = { name: "", route: {}, data: null, error: "", paused: false, lost: false };
 let round = 0;
-let next;
+let timer;
 
-function read() {
+function parseRoute() {
   const [name, query] = location.hash.replace(/^#\/?/, "").split("?");
   return [VIEWS[name] ? name : "overview", Object.fromEntries(new URLSearchParams(query))];
 }
 
-/** Asks beside the page, which another server may have in a folder. */
+/** Uses a relative URL, because an application may serve the page under a path prefix. */
 async function get(url, isOptional) {
   const response = await fetch(`.${url}`);
   if (response.ok) {
@@ -48,11 +48,11 @@ async function get(url, isOptional) {
 }
 
 async function refresh() {
-  clearTimeout(next);
+  clearTimeout(timer);
   const current = ++round;
-  const [name, route] = read();
+  const [name, route] = parseRoute();
   const view = VIEWS[name];
-  const begun = performance.now();
+  const startTime = performance.now();
   try {
     const data = await Promise.all(view.urls(route).map((url, i) => get(url, view.optional?.[i])));
     const more = view.more?.(data, route) ?? [];
@@ -70,7 +70,7 @@ async function refresh() {
   }
   draw();
   if (!shown.paused && !document.hidden) {
-    next = setTimeout(refresh, Math.max(SHORTEST_WAIT, SHARE * (performance.now() - begun)));
+    timer = setTimeout(refresh, Math.max(MIN_POLL_MILLIS, POLL_FACTOR * (performance.now() - startTime)));
   }
 }
 
@@ -107,7 +107,7 @@ function draw() {
           "div",
           { class: "head" },
           h("h1", { class: shown.name === "actor" ? "mono" : "" }, title),
-          nodeNow() ? h("a", { class: "chip accent", href: link(shown.name, { ...shown.route, node: "" }), title: "Look at all nodes" }, `on ${nodeNow()} ✕`) : null,
+          selectedNode() ? h("a", { class: "chip accent", href: link(shown.name, { ...shown.route, node: "" }), title: "Look at all nodes" }, `on ${selectedNode()} ✕`) : null,
           h("span", { class: "grow" }),
           shown.data ? h("a", { class: "muted", href: `.${view.json?.(shown.route) ?? view.urls(shown.route)[0]}` }, "JSON") : null,
           h("button", { type: "button", class: `live ${state}`, onClick: pause, title: "Stop or go on" }, { lost: "No connection", off: "Paused" }[state] ?? "Live"),
@@ -124,4 +124,4 @@ function draw() {
 addEventListener("hashchange", refresh);
 document.addEventListener("visibilitychange", () => document.hidden || refresh());
 keys.listen(() => menu().map(([name]) => link(name)), pause);
-get("/api/cluster", true).then(meet, () => {}).then(refresh);
+get("/api/cluster", true).then(updateMembers, () => {}).then(refresh);

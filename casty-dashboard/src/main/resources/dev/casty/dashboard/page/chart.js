@@ -1,4 +1,4 @@
-/** Failures and dead letters over time. */
+/** The bar chart of failures and dead letters over time. */
 import { h } from "./preact.js";
 import { clock, count } from "./text.js";
 
@@ -9,7 +9,7 @@ const WIDTH = 900;
 const HEIGHT = 120;
 const FLOOR = 100;
 
-const several = (value, kind) => count(value, NAMES[kind], `${NAMES[kind]}s`);
+const countOf = (value, kind) => count(value, NAMES[kind], `${NAMES[kind]}s`);
 
 export const kindName = (kind) => NAMES[kind];
 
@@ -19,10 +19,10 @@ export const legend = (counts) =>
   h(
     "div",
     { class: "legend" },
-    KINDS.map((kind) => h("span", null, h("span", { class: `dot ${kind}` }), several(total(counts, kind), kind))),
+    KINDS.map((kind) => h("span", null, h("span", { class: `dot ${kind}` }), countOf(total(counts, kind), kind))),
   );
 
-/** The last hour, a bar for each minute. */
+/** Draws the last hour, with one bar per minute. */
 export function chart(counts, now = Date.now()) {
   const minute = 60_000;
   const first = Math.floor(now / minute) - BARS + 1;
@@ -32,20 +32,20 @@ export function chart(counts, now = Date.now()) {
     KINDS.forEach((kind) => bar && (bar[kind] += slot[kind]));
   }
   const sums = bars.map((bar) => KINDS.reduce((sum, kind) => sum + bar[kind], 0));
-  const most = Math.max(...sums, 1);
+  const max = Math.max(...sums, 1);
   const step = WIDTH / BARS;
   return h(
     "svg",
-    { class: "chart", viewBox: `0 0 ${WIDTH} ${HEIGHT}`, preserveAspectRatio: "none", role: "img", "aria-label": `at most ${most} events a minute in the last hour` },
+    { class: "chart", viewBox: `0 0 ${WIDTH} ${HEIGHT}`, preserveAspectRatio: "none", role: "img", "aria-label": `at most ${max} events a minute in the last hour` },
     h("line", { x1: 0, x2: WIDTH, y1: FLOOR, y2: FLOOR }),
     bars.map((bar, i) => {
       let top = FLOOR;
       return h(
         "g",
         null,
-        h("title", null, `${clock((first + i) * minute)}: ${KINDS.map((kind) => several(bar[kind], kind)).join(", ")}`),
+        h("title", null, `${clock((first + i) * minute)}: ${KINDS.map((kind) => countOf(bar[kind], kind)).join(", ")}`),
         KINDS.filter((kind) => bar[kind] > 0).map((kind) => {
-          const height = Math.max(2, (bar[kind] / most) * (FLOOR - 8));
+          const height = Math.max(2, (bar[kind] / max) * (FLOOR - 8));
           top -= height;
           return h("rect", { class: kind, x: i * step + 1, y: top, width: step - 3, height, rx: 1 });
         }),

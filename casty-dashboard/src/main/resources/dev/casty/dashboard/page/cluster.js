@@ -1,21 +1,21 @@
-/** The nodes, what belongs to whom, and what has moved. */
+/** The cluster view: members, replication status and membership changes. */
 import { card, link, none, row, table } from "./parts.js";
 import { total } from "./chart.js";
-import { meet } from "./nodes.js";
+import { updateMembers } from "./nodes.js";
 import { h } from "./preact.js";
 import { ago, count, duration, number } from "./text.js";
 
-/** Where each node has its part of the ring. In truth each has many small ones. */
+/** Draws each node's share of the hash ring as one arc, although it consists of many small ranges. */
 function ring(members) {
   const alive = members.filter((each) => each.share > 0);
-  const around = 2 * Math.PI * 40;
-  let begin = 0;
+  const circumference = 2 * Math.PI * 40;
+  let offset = 0;
   return h(
     "svg",
     { class: "ring", viewBox: "0 0 100 100", role: "img", "aria-label": alive.map((each) => `${each.address} ${Math.round(100 * each.share)} %`).join(", ") },
     alive.map((each, i) => {
-      const part = h("circle", { class: `part part-${i % 8}`, cx: 50, cy: 50, r: 40, "stroke-dasharray": `${Math.max(0, each.share * around - 1.5)} ${around}`, "stroke-dashoffset": -begin * around }, h("title", null, `${each.address}: ${Math.round(100 * each.share)} %`));
-      begin += each.share;
+      const part = h("circle", { class: `part part-${i % 8}`, cx: 50, cy: 50, r: 40, "stroke-dasharray": `${Math.max(0, each.share * circumference - 1.5)} ${circumference}`, "stroke-dashoffset": -offset * circumference }, h("title", null, `${each.address}: ${Math.round(100 * each.share)} %`));
+      offset += each.share;
       return part;
     }),
   );
@@ -36,7 +36,7 @@ const member = (each, report, own, i) => {
 
 const add = (sums, node, amount) => sums.set(node, (sums.get(node) ?? 0) + amount);
 
-/** What each node has of replicated actors. Owners know how far others are behind. */
+/** The replication status per node. A replica's lag is reported by the owners, so it is summed over all reports. */
 function replicated(members, reports) {
   const behind = new Map();
   const missing = new Map();
@@ -66,8 +66,8 @@ function replicated(members, reports) {
 export const cluster = {
   title: () => "Cluster",
   urls: () => ["/api/cluster"],
-  /** The same of each node, from the node itself. */
-  more: ([data]) => (meet(data) ? data.members.map((each) => (each.alive ? `/api/overview?node=${encodeURIComponent(each.address)}` : null)) : []),
+  /** Fetches the overview of each live node. */
+  more: ([data]) => (updateMembers(data) ? data.members.map((each) => (each.alive ? `/api/overview?node=${encodeURIComponent(each.address)}` : null)) : []),
   optional: [true],
   body([data, ...reports]) {
     if (!data) {

@@ -1,4 +1,4 @@
-/** What has gone wrong, and when. */
+/** The view of recent failures and dead letters. */
 import { actorLink, card, none } from "./parts.js";
 import { chart, kindName, legend } from "./chart.js";
 import { answers, fromNodes, place } from "./nodes.js";

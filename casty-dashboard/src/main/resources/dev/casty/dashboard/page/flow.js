@@ -1,4 +1,4 @@
-/** Which classes send what to which, as a graph from left to right. */
+/** The message flow between actor classes, drawn as a left-to-right graph. */
 import { answers, fromNodes } from "./nodes.js";
 import { card, link, none, table } from "./parts.js";
 import { h } from "./preact.js";
@@ -10,7 +10,7 @@ const OUTSIDE = "outside";
 
 const rate = (value) => (value >= 10 ? number(Math.round(value)) : value.toFixed(1));
 
-/** The edges between classes, whatever the messages. */
+/** Merges the edges between the same two classes, regardless of message type. */
 function arrows(edges) {
   const all = new Map();
   for (const { from, to, message, rate: each } of edges) {
@@ -23,15 +23,15 @@ function arrows(edges) {
   return [...all.values()];
 }
 
-/** In which column each class stands: behind those that send to it, where that is no circle. */
+/** Assigns each class a column to the right of its senders, ignoring edges that close a cycle. */
 function columns(all) {
   const column = new Map();
-  const visit = (name, at, above) => {
-    if (above.has(name) || at <= (column.get(name) ?? -1)) {
+  const visit = (name, at, ancestors) => {
+    if (ancestors.has(name) || at <= (column.get(name) ?? -1)) {
       return;
     }
     column.set(name, at);
-    const next = new Set(above).add(name);
+    const next = new Set(ancestors).add(name);
     all.filter((each) => each.from === name).forEach((each) => visit(each.to, at + 1, next));
   };
   const receivers = new Set(all.filter((each) => each.from !== each.to).map((each) => each.to));
@@ -41,7 +41,7 @@ function columns(all) {
   return column;
 }
 
-function places(all) {
+function layout(all) {
   const column = columns(all);
   const rows = [];
   const place = new Map();
@@ -54,29 +54,29 @@ function places(all) {
   return { place, width, height };
 }
 
-function arrow({ from, to, rate: each, messages }, place, most) {
+function arrow({ from, to, rate: each, messages }, place, maxRate) {
   const [a, b] = [place.get(from), place.get(to)];
   const forward = b.x > a.x;
-  const begin = { x: forward ? a.x + NODE.width : a.x + NODE.width / 2, y: forward ? a.y + NODE.height / 2 : a.y };
+  const start = { x: forward ? a.x + NODE.width : a.x + NODE.width / 2, y: forward ? a.y + NODE.height / 2 : a.y };
   const end = { x: forward ? b.x - 2 : b.x + NODE.width / 2 - (from === to ? 40 : 0), y: forward ? b.y + NODE.height / 2 : b.y - 2 };
   const lift = forward ? 0 : -Math.min(60, 18 + Math.abs(a.x - b.x) / 8);
-  const middle = (begin.x + end.x) / 2;
-  const path = forward ? `M${begin.x} ${begin.y}C${middle} ${begin.y} ${middle} ${end.y} ${end.x} ${end.y}` : `M${begin.x} ${begin.y}C${begin.x} ${begin.y + lift} ${end.x} ${end.y + lift} ${end.x} ${end.y}`;
+  const middle = (start.x + end.x) / 2;
+  const path = forward ? `M${start.x} ${start.y}C${middle} ${start.y} ${middle} ${end.y} ${end.x} ${end.y}` : `M${start.x} ${start.y}C${start.x} ${start.y + lift} ${end.x} ${end.y + lift} ${end.x} ${end.y}`;
   return [
-    h("path", { class: "edge", d: path, "stroke-width": 1 + 3 * (Math.log1p(each) / Math.log1p(most)), "marker-end": "url(#to)" }, h("title", null, `${from} to ${to}: ${messages.join(", ")}`)),
-    h("text", { class: "edge-label", x: middle, y: (begin.y + end.y) / 2 + lift * 0.7 - 6, "text-anchor": "middle" }, `${rate(each)}/s`),
+    h("path", { class: "edge", d: path, "stroke-width": 1 + 3 * (Math.log1p(each) / Math.log1p(maxRate)), "marker-end": "url(#to)" }, h("title", null, `${from} to ${to}: ${messages.join(", ")}`)),
+    h("text", { class: "edge-label", x: middle, y: (start.y + end.y) / 2 + lift * 0.7 - 6, "text-anchor": "middle" }, `${rate(each)}/s`),
   ];
 }
 
 function graph(edges) {
   const all = arrows(edges);
-  const { place, width, height } = places(all);
-  const most = Math.max(...all.map((each) => each.rate));
+  const { place, width, height } = layout(all);
+  const maxRate = Math.max(...all.map((each) => each.rate));
   return h(
     "svg",
     { class: "graph", viewBox: `0 0 ${width} ${height}`, style: { maxWidth: `${width}px` }, role: "img", "aria-label": "Messages between classes" },
     h("defs", null, h("marker", { id: "to", viewBox: "0 0 8 8", refX: 7, refY: 4, markerWidth: 7, markerHeight: 7, markerUnits: "userSpaceOnUse", orient: "auto" }, h("path", { d: "M0 0 8 4 0 8Z" }))),
-    all.map((each) => arrow(each, place, most)),
+    all.map((each) => arrow(each, place, maxRate)),
     [...place].map(([name, { x, y }]) =>
       h(
         name === OUTSIDE ? "g" : "a",
@@ -87,8 +87,8 @@ function graph(edges) {
   );
 }
 
-/** What the nodes have seen, together. Each sees what its own actors are sent, and what they send to other nodes. */
-function together(found) {
+/** Sums the rates of all nodes. Each node counts the messages to its own actors and those it sends to other nodes. */
+function mergeEdges(found) {
   const all = new Map();
   for (const each of found.flatMap(({ data }) => data.edges)) {
     const key = JSON.stringify([each.from, each.to, each.message]);
@@ -102,7 +102,7 @@ export const flow = {
   ...fromNodes("/api/flow"),
   body(data, route) {
     const found = answers(data, route);
-    const edges = together(found);
+    const edges = mergeEdges(found);
     if (!edges.length) {
       return card("", none(found.some((each) => each.data.listening) ? "Listening: this takes two seconds." : "No message was sent in the last seconds."));
     }

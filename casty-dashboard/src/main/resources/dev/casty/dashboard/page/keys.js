@@ -1,4 +1,4 @@
-/** The keyboard. */
+/** Keyboard shortcuts and their help dialog. */
 import { h } from "./preact.js";
 
 const HELP = [

@@ -1,47 +1,50 @@
-/** Views of a cluster show all its nodes together, unless the address names one of them. */
+/** Fetches a view's data from all nodes of a cluster, unless the route selects a single node. */
 import { h } from "./preact.js";
 
-/** The nodes that live; none if this system is part of no cluster. */
+/** The addresses of the live nodes; empty outside a cluster. */
 let members = [];
 
 export const isCluster = () => members.length > 0;
 
-/** Takes in who there is. */
-export function meet(cluster) {
+/** Updates the live nodes from a cluster report, and returns the report. */
+export function updateMembers(cluster) {
   members = cluster ? cluster.members.filter((each) => each.alive).map((each) => each.address) : [];
   return cluster;
 }
 
-const isOfAll = (route) => isCluster() && !route.node;
+const showsAllNodes = (route) => isCluster() && !route.node;
 
 const url = (path, route) => `${path}?${new URLSearchParams(Object.entries(route).filter(([, value]) => value !== ""))}`;
 
-/** What such a view fetches: its data, or first who there is, and then the data of each. Its link to JSON leads to the data of one node. */
+/**
+ * Defines a view's requests: either one for a single node, or the member list followed by one for each member. The
+ * view's JSON link always leads to the data of one node.
+ */
 export const fromNodes = (path, forOne = (route) => route, forEach = forOne) => ({
-  urls: (route) => [isOfAll(route) ? "/api/cluster" : url(path, forOne(route))],
+  urls: (route) => [showsAllNodes(route) ? "/api/cluster" : url(path, forOne(route))],
   json: (route) => url(path, forOne(route)),
   more: ([first], route) => {
-    if (!isOfAll(route)) {
+    if (!showsAllNodes(route)) {
       return [];
     }
-    meet(first);
+    updateMembers(first);
     return members.map((node) => url(path, { ...forEach(route), node }));
   },
 });
 
-/** What came: the data of each node that has answered, with its address; that is empty for a node that was named. */
+/** Pairs each response with its node's address, which is empty if only one node was queried. */
 export function answers([first, ...others], route) {
-  return isOfAll(route) ? others.map((data, i) => ({ node: members[i], data })).filter((each) => each.data !== null) : [{ node: "", data: first }];
+  return showsAllNodes(route) ? others.map((data, i) => ({ node: members[i], data })).filter((each) => each.data !== null) : [{ node: "", data: first }];
 }
 
-/** Which nodes live and have said nothing. */
-export const silent = ([, ...others], route) => (isOfAll(route) ? members.filter((_, i) => others[i] === null) : []);
+/** Returns the live nodes that didn't respond. */
+export const unresponsiveNodes = ([, ...others], route) => (showsAllNodes(route) ? members.filter((_, i) => others[i] === null) : []);
 
-/** Where something is, if several nodes are shown. */
+/** Labels an item with its node, if several nodes are shown. */
 export const place = (node) => (node ? h("span", { class: "place mono" }, node) : null);
 
-/** The same of each other node: for what is not where it was looked for. */
-export const elsewhere = (urls, route) => (isOfAll(route) ? members.flatMap((node) => urls.map((each) => `${each}&node=${encodeURIComponent(node)}`)) : []);
+/** Returns the same requests for every node, to find an actor that the first node doesn't have. */
+export const urlsForAllNodes = (urls, route) => (showsAllNodes(route) ? members.flatMap((node) => urls.map((each) => `${each}&node=${encodeURIComponent(node)}`)) : []);
 
-/** The address of the node whose answer this is, of those that {@link elsewhere} asks. */
+/** Returns the node at an index of the order that {@link urlsForAllNodes} uses. */
 export const nodeAt = (number) => members[number];

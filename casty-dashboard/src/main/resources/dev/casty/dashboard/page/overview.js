@@ -1,7 +1,7 @@
-/** What is there, and what needs a look: of one node, or of all together. */
+/** The overview of problems and totals, for one node or the whole cluster. */
 import { card, link, none, row, table } from "./parts.js";
 import { chart, legend, total } from "./chart.js";
-import { answers, fromNodes, place, silent } from "./nodes.js";
+import { answers, fromNodes, place, unresponsiveNodes } from "./nodes.js";
 import { h } from "./preact.js";
 import { ago, bytes, count, number, unbroken } from "./text.js";
 
@@ -24,17 +24,17 @@ function finding({ severity, text, count: times, about, target, since, nodes }) 
   );
 }
 
-/** What several nodes say is one finding. Some have each counted a part of it. */
-function together(one, other) {
+/** Merges equal findings from different nodes, and sums their counts. */
+function mergeFindings(one, other) {
   return { ...one, nodes: [...one.nodes, ...other.nodes], count: one.count && one.count + other.count, since: one.since && Math.min(one.since, other.since) };
 }
 
-/** Those of all nodes, the worst first. */
-function findings(all, quiet) {
+/** Returns the findings of all nodes, most severe first. */
+function findings(all, unresponsive) {
   const byText = new Map();
-  const add = (each) => byText.set(each.text, byText.has(each.text) ? together(byText.get(each.text), each) : each);
+  const add = (each) => byText.set(each.text, byText.has(each.text) ? mergeFindings(byText.get(each.text), each) : each);
   all.forEach(({ node, data }) => data.findings.forEach((each) => add({ ...each, nodes: [node] })));
-  quiet.forEach((node) => add({ severity: "doubtful", text: "nothing is known of a node that has no dashboard, or does not answer", about: "cluster", nodes: [node] }));
+  unresponsive.forEach((node) => add({ severity: "doubtful", text: "nothing is known of a node that has no dashboard, or does not answer", about: "cluster", nodes: [node] }));
   const isBad = (each) => each.severity === "bad";
   return [...byText.values()].sort((one, other) => isBad(other) - isBad(one));
 }
@@ -48,9 +48,9 @@ const tile = (label, value, { small, href, bad } = {}) =>
     small ? h("div", { class: "small" }, small) : null,
   );
 
-const sum = (all, of) => all.reduce((sofar, each) => sofar + of(each), 0);
+const sum = (all, of) => all.reduce((subtotal, each) => subtotal + of(each), 0);
 
-/** The classes of several nodes, the most numerous first. */
+/** Sums the actor classes of all nodes, and sorts them by number of actors. */
 function classesOf(all) {
   const byName = new Map();
   for (const each of all.flatMap(({ data }) => data.classes)) {
@@ -61,13 +61,13 @@ function classesOf(all) {
 }
 
 function classTable(classes) {
-  const most = Math.max(...classes.map((each) => each.actors), 1);
+  const max = Math.max(...classes.map((each) => each.actors), 1);
   return table(
     [["Class"], ["Actors", "number"], ["Waiting", "number"], ["Failed", "number"]],
     classes.map((each) =>
       row(
         link("actors", { type: each.name }),
-        h("td", null, h("a", { class: "path", href: link("actors", { type: each.name }) }, each.name), h("span", { class: "bar", style: { width: `${(100 * each.actors) / most}%` } })),
+        h("td", null, h("a", { class: "path", href: link("actors", { type: each.name }) }, each.name), h("span", { class: "bar", style: { width: `${(100 * each.actors) / max}%` } })),
         h("td", { class: "number" }, number(each.actors)),
         h("td", { class: "number" }, number(each.waiting)),
         h("td", { class: "number" }, number(each.troubled)),
@@ -101,7 +101,7 @@ export const overview = {
     const events = { slots: all.flatMap((each) => each.data.events.slots) };
     const failures = total(events, "failure");
     const letters = total(events, "dead-letter");
-    const found = findings(all, silent(data, route));
+    const found = findings(all, unresponsiveNodes(data, route));
     const written = all.filter((each) => each.data.journal);
     return h(
       "div",

@@ -1,14 +1,14 @@
-/** Pieces of several views. Whatever comes from the system becomes text here, and never markup. */
+/** Components that several views share. Data from the system is always rendered as text, never as markup. */
 import { h } from "./preact.js";
 
 const route = () => new URLSearchParams(location.hash.split("?")[1]);
 
-/** The node that is looked at; empty for all. */
-export const nodeNow = () => route().get("node") ?? "";
+/** Returns the selected node, or an empty string for all nodes. */
+export const selectedNode = () => route().get("node") ?? "";
 
-/** A link to a view, of the same node unless another one is named. */
+/** Returns a link to a view, which keeps the selected node unless the parameters name another. */
 export const link = (view, params = {}) => {
-  const all = { ...params, node: params.node ?? nodeNow() };
+  const all = { ...params, node: params.node ?? selectedNode() };
   const query = new URLSearchParams(Object.entries(all).filter(([, value]) => value !== "" && value != null));
   return `#/${view}${query.size ? `?${query}` : ""}`;
 };
@@ -25,7 +25,7 @@ const PHASES = { running: "good", failed: "bad", restarting: "bad", backing_off:
 
 export const phase = (name) => h("span", { class: `chip ${PHASES[name] ?? ""}` }, name.replace("_", " "));
 
-/** A row that is opened by a click anywhere, and by its link. */
+/** A table row that follows its link when it is clicked anywhere. */
 export const row = (href, ...cells) =>
   h(
     "tr",

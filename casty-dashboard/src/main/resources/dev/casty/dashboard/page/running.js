@@ -1,4 +1,4 @@
-/** The handlers that run, and who waits for whom. */
+/** The view of running handlers and their deadlocks. */
 import { actorLink, card, link, none, row, table } from "./parts.js";
 import { answers, fromNodes, place } from "./nodes.js";
 import { h } from "./preact.js";
@@ -6,13 +6,13 @@ import { duration, number } from "./text.js";
 
 const WIDTH = 760;
 
-/** The circles, each as the handlers in the order in which they wait. Over several nodes nobody but this page sees them. */
-function circles(handlers) {
+/** Returns each cycle of blocked handlers in waiting order. Only this page can detect cycles that span nodes. */
+function findCycles(handlers) {
   const waiting = Map.groupBy(
     handlers.filter((each) => each.waitsFor),
     (each) => each.path,
   );
-  // Each node may have an actor of the same path: the one on the asker's own node is nearest.
+  // Several nodes may have an actor with this path, so prefer the asker's own node.
   const next = (handler) => {
     const asked = waiting.get(handler.waitsFor.path) ?? [];
     return asked.find((each) => each.node === handler.node) ?? asked[0];
@@ -20,22 +20,22 @@ function circles(handlers) {
   const found = [];
   const seen = new Set();
   for (const first of [...waiting.values()].flat()) {
-    const way = [];
+    const chain = [];
     let at = first;
     for (; at && !seen.has(at); at = next(at)) {
       seen.add(at);
-      way.push(at);
+      chain.push(at);
     }
-    if (way.includes(at)) {
-      found.push(way.slice(way.indexOf(at)));
+    if (chain.includes(at)) {
+      found.push(chain.slice(chain.indexOf(at)));
     }
   }
   return found;
 }
 
-const short = (text, most) => (text.length <= most ? text : `…${text.slice(1 - most)}`);
+const short = (text, maxLength) => (text.length <= maxLength ? text : `…${text.slice(1 - maxLength)}`);
 
-/** One of them, drawn as it is. */
+/** Draws one deadlock as a ring. */
 function ring(circle) {
   const height = Math.min(440, 150 + 40 * circle.length);
   const places = circle.map((each, i) => {
@@ -50,14 +50,14 @@ function ring(circle) {
       const to = places[(i + 1) % places.length];
       const [dx, dy] = [to.x - from.x, to.y - from.y];
       const length = Math.hypot(dx, dy) || 1;
-      // Two that wait for each other have two arrows, side by side.
+      // Bend the arrows, so that the two of a mutual wait don't overlap.
       const [bendX, bendY] = [(dy / length) * 46, (-dx / length) * 46];
       const [x, y] = [(from.x + to.x) / 2 + bendX, (from.y + to.y) / 2 + bendY];
       const edge = (at, sign) => ({ x: at.x + sign * (dx / length) * 96 + bendX / 4, y: at.y + sign * (dy / length) * 22 + bendY / 4 });
-      const [begin, end] = [edge(from, 1), edge(to, -1)];
+      const [start, end] = [edge(from, 1), edge(to, -1)];
       return [
-        h("path", { class: "edge bad", d: `M${begin.x} ${begin.y}Q${x} ${y} ${end.x} ${end.y}`, "marker-end": "url(#bad)" }),
-        h("text", { class: "edge-label", x: (begin.x + end.x + 2 * x) / 4, y: (begin.y + end.y + 2 * y) / 4 - 8, "text-anchor": "middle" }, short(from.waitsFor.message, 30)),
+        h("path", { class: "edge bad", d: `M${start.x} ${start.y}Q${x} ${y} ${end.x} ${end.y}`, "marker-end": "url(#bad)" }),
+        h("text", { class: "edge-label", x: (start.x + end.x + 2 * x) / 4, y: (start.y + end.y + 2 * y) / 4 - 8, "text-anchor": "middle" }, short(from.waitsFor.message, 30)),
       ];
     }),
     places.map((each) =>
@@ -78,8 +78,8 @@ export const running = {
     const handlers = all
       .flatMap(({ node, data }) => data.handlers.map((each) => ({ ...each, node: node || undefined })))
       .sort((one, other) => other.time - one.time);
-    const rings = circles(handlers);
-    const inCircle = new Set(rings.flat());
+    const rings = findCycles(handlers);
+    const deadlocked = new Set(rings.flat());
     return h(
       "div",
       { class: "stack" },
@@ -95,7 +95,7 @@ export const running = {
                   h("td", null, actorLink(each.path, each.node), place(each.node)),
                   h("td", { class: "mono" }, each.message || "a hook or its constructor"),
                   h("td", { class: "number" }, duration(each.time)),
-                  h("td", { class: "wide" }, each.waitsFor ? [actorLink(each.waitsFor.path, each.node), " ", inCircle.has(each) ? h("span", { class: "chip bad" }, "circle") : null] : ""),
+                  h("td", { class: "wide" }, each.waitsFor ? [actorLink(each.waitsFor.path, each.node), " ", deadlocked.has(each) ? h("span", { class: "chip bad" }, "circle") : null] : ""),
                 ),
               ),
             )

@@ -1,4 +1,4 @@
-/** How numbers, times and amounts are written for people. A number stays on one line with its unit. */
+/** Formats numbers, times and sizes. A non-breaking space keeps each number with its unit. */
 
 const SPACE = "\u00a0";
 
@@ -18,7 +18,7 @@ export function bytes(value) {
   return `${unit === 0 || value >= 100 ? Math.round(value) : value.toFixed(1)}${SPACE}${units[unit]}`;
 }
 
-/** A duration in milliseconds, in the two largest units that it has. */
+/** Formats milliseconds using the two largest units. */
 export function duration(millis) {
   const seconds = Math.floor(millis / 1000);
   if (seconds < 1) {
@@ -35,7 +35,7 @@ export const ago = (time, now = Date.now()) => (now - time < 1000 ? "now" : `${d
 
 export const ahead = (time, now = Date.now()) => (time - now < 1000 ? "now" : `in ${duration(time - now)}`);
 
-/** A text of the system, in which times are written with plain spaces. */
+/** Keeps numbers with their time units in a message from the server. */
 export const unbroken = (text) => text.replace(/(\d) (s|min|h|d)\b/g, `$1${SPACE}$2`);
 
 export const clock = (time) => new Date(time).toLocaleTimeString("en-GB");

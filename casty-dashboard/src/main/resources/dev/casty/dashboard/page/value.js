@@ -1,4 +1,4 @@
-/** Values of a state, and what is different from one to the next. */
+/** Renders actor state as a tree, and the difference between two states. */
 import { h } from "./preact.js";
 import { number } from "./text.js";
 
@@ -10,7 +10,7 @@ const isMark = (value, mark) => isObject(value) && mark in value && Object.keys(
 const leaf = (value) =>
   typeof value === "string" ? h("span", { class: "text" }, value === "" ? "“”" : value) : h("span", { class: "literal" }, String(value));
 
-/** Names with values, whether they come from a map or a list. */
+/** Returns the name-value pairs of a map or a list. */
 function entries(value) {
   if (Array.isArray(value)) {
     return value.map((each, i) => (isMark(each, "$more") ? ["$more", each.$more] : [String(i), each]));
@@ -46,7 +46,7 @@ const text = (value) => (isMark(value, "$hidden") ? "hidden" : typeof value === 
 
 const change = (kind, sign, what) => h("div", { class: `change ${kind}` }, h("span", { class: "sign" }, sign), h("span", null, what));
 
-/** What a field holds now that it did not hold before. Without a value before it is shown whole. */
+/** Renders the changes to a field, or its whole value if there is no previous one. */
 export function difference(before, after) {
   if (before === undefined || before === null || after === null || typeof before !== "object" || typeof after !== "object") {
     return before === undefined || isObject(after) || Array.isArray(after)

@@ -51,9 +51,9 @@ public record Report(int keys, int operations, long steps, List<Violation> viola
         }
         text.append(violations.size()).append(" keys are not linearizable");
         if (!undecided.isEmpty()) {
-            text.append("; the search reached its step limit for ")
+            text.append("; undecided because the search reached its step limit: ")
                     .append(undecided)
-                    .append(": read more often, or make the replies reveal more of the state");
+                    .append(". To decide them, read more often or make the replies reveal more of the state");
         }
         return text.append(violations.stream()
                         .map(each -> "\n" + each.explanation())

@@ -7,20 +7,20 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Casty's own journals keep the rules that it asks of others. */
+/** Runs the journal contract tests against Casty's own journals. */
 class JournalRuleTest {
     @TempDir
     Path directory;
 
     @ParameterizedTest
     @EnumSource
-    void aFileJournalKeeps(JournalRule rule) {
+    void aFileJournalObeysTheRule(JournalRule rule) {
         rule.check(FileJournal.at(directory).segmentBytes(FileJournal.MIN_SEGMENT_BYTES));
     }
 
     @ParameterizedTest
     @EnumSource
-    void aMemoryJournalKeeps(JournalRule rule) {
+    void aMemoryJournalObeysTheRule(JournalRule rule) {
         rule.check(new MemoryJournal());
     }
 }

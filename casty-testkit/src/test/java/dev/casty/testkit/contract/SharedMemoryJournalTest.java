@@ -10,13 +10,13 @@ class SharedMemoryJournalTest {
 
     @ParameterizedTest
     @EnumSource
-    void itIsAJournalThatNodesShare(SharedJournalRule rule) {
+    void obeysTheSharedJournalRule(SharedJournalRule rule) {
         rule.check(journal);
     }
 
     @ParameterizedTest
     @EnumSource
-    void itHasRegistersOnWhichNodesAgree(AuthorityRule rule) {
+    void obeysTheAuthorityRule(AuthorityRule rule) {
         try (var opened = journal.openShared()) {
             rule.check(Authority.in(opened));
         }

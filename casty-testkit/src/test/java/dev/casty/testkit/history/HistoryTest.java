@@ -16,7 +16,7 @@ class HistoryTest {
     private final History<String, Integer> history = new History<>();
 
     @Test
-    void whatIsAskedWhileAnotherWaitsOverlapsIt() {
+    void anAskDuringAnotherAskOverlapsIt() {
         var reply = new CompletableFuture<Integer>();
         history.askAsync("a", "first", () -> reply);
         assertThat(history.ask("a", "second", () -> 2)).isEqualTo(2);
@@ -31,14 +31,14 @@ class HistoryTest {
     }
 
     @Test
-    void whatHasNoEndIsUnknown() {
+    void anUnfinishedOperationHasAnUnknownOutcome() {
         history.askAsync("a", "first", CompletableFuture::new);
 
         assertThat(history.operations()).extracting(Operation::outcome).containsExactly(new Unknown<>());
     }
 
     @Test
-    void aFailureThatPromisesThatNothingHappenedIsARefusal() {
+    void aFailureThatGuaranteesNoEffectIsARefusal() {
         var full = new MailboxFullException("full");
         assertThatThrownBy(() -> history.ask("a", "first", () -> {
                     throw full;

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class LinearizabilityTest {
     private static final int SEEDS = Depth.scaled(20_000);
 
-    /** A number that can be set, with the former for an answer, and read. */
+    /** The operations of a register. A write returns the previous value. */
     private sealed interface Input {
         record Write(int number) implements Input {}
 
@@ -60,13 +60,13 @@ class LinearizabilityTest {
     }
 
     @Test
-    void whatOneClientIsAnsweredInTurnIsExplained() {
+    void aCorrectSequentialHistoryIsLinearizable() {
         check(read(0, 1, 2), write(7, 0, 3, 4), read(7, 5, 6)).orThrow();
         check().orThrow();
     }
 
     @Test
-    void anOldAnswerIsNot() {
+    void aStaleReadIsAViolation() {
         var report = check(write(7, 0, 1, 2), read(0, 3, 4));
 
         assertThat(report.violations()).hasSize(1);
@@ -75,11 +75,11 @@ class LinearizabilityTest {
                 .hasMessageContaining("No order of the 2 operations of a")
                 .hasMessageContaining("Write[number=7] -> 0  [1, 2]")
                 .hasMessageContaining("when the state is 7")
-                .hasMessageContaining("Read[] -> 0  [3, 4], would be answered with 7");
+                .hasMessageContaining("Read[] -> 0  [3, 4], but the model replies 7");
     }
 
     @Test
-    void whatOverlapsMayHaveHappenedInAnyOrder() {
+    void overlappingOperationsMayTakeEffectInAnyOrder() {
         check(write(7, 0, 1, 4), read(0, 2, 3)).orThrow();
         check(write(7, 0, 1, 4), read(7, 2, 3)).orThrow();
         check(write(7, 8, 1, 4), write(8, 0, 2, 3), read(7, 5, 6)).orThrow();
@@ -92,7 +92,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void whatIsUnknownMayHappenLaterOrNever() {
+    void anUnknownOperationMayTakeEffectLaterOrNever() {
         check(unknown(7, 1), read(0, 2, 3)).orThrow();
         check(unknown(7, 1), read(0, 2, 3), read(7, 8, 9)).orThrow();
         assertThat(check(unknown(7, 1), read(7, 2, 3), read(0, 4, 5)).violations())
@@ -103,7 +103,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void whatWasRefusedHasNotHappened() {
+    void aRefusedOperationHasNoEffect() {
         var refused = new Operation<Input, Integer>("a", new Input.Write(7), new Refused<>(), 1, 2);
 
         check(refused, read(0, 3, 4)).orThrow();
@@ -111,7 +111,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void eachKeyIsJudgedByItself() {
+    void keysAreCheckedIndependently() {
         var other = new Operation<Input, Integer>("b", new Input.Read(), new Returned<>(7), 5, 6);
         var report = check(write(7, 0, 1, 2), read(7, 3, 4), other);
 
@@ -120,7 +120,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void aSearchThatGetsLongIsGivenUp() {
+    void aSearchBeyondTheStepLimitIsUndecided() {
         var operations = new ArrayList<Operation<Input, Integer>>();
         for (int number = 1; number < 20; number++) {
             operations.add(unknown(number, 1));
@@ -148,7 +148,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void manyWhoReadTheSameAtTheSameTimeAreQuick() {
+    void manyConcurrentEqualReadsNeedFewSteps() {
         var operations = new ArrayList<Operation<Input, Integer>>();
         for (int i = 0; i < 50; i++) {
             operations.add(read(0, i, 100));
@@ -161,7 +161,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void itSaysTheSameAsTryingAllOrders() {
+    void theCheckerAgreesWithABruteForceSearch() {
         var explained = new LongAdder();
         Seeds.forEach(SEEDS, seed -> {
             var operations = anyOperations(new SplittableRandom(seed));
@@ -174,7 +174,7 @@ class LinearizabilityTest {
         Seeds.checkSample(SEEDS, () -> assertThat(explained.sum()).isBetween(SEEDS / 10L, SEEDS * 9L / 10));
     }
 
-    /** Few values, so that a good part of them can be explained. */
+    /** Uses few distinct values, so that many histories are linearizable. */
     private static List<Operation<Input, Integer>> anyOperations(SplittableRandom random) {
         var operations = new ArrayList<Operation<Input, Integer>>();
         int count = 1 + random.nextInt(5);
@@ -191,7 +191,7 @@ class LinearizabilityTest {
         return operations;
     }
 
-    /** The definition, word by word. */
+    /** A brute-force implementation of the definition. */
     private static boolean anyOrderExplains(
             List<Operation<Input, Integer>> operations, List<Operation<Input, Integer>> order) {
         boolean isComplete = operations.stream().noneMatch(each -> isAnswered(each) && !containsSame(order, each));
@@ -238,7 +238,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void theOrderInWhichTheyAreToldDoesNotMatter() {
+    void theOrderOfTheInputListDoesNotMatter() {
         Seeds.forEach(500, seed -> {
             var random = new SplittableRandom(seed);
             var operations = anyOperations(random);

@@ -111,7 +111,7 @@ class TimeoutTest {
 
         assertThat(Results.of(Stalled.class).failures())
                 .extracting(Throwable::getMessage)
-                .allMatch(message -> message.contains("waits in real time") && message.contains("-Dcasty.seed=1"))
+                .allMatch(message -> message.contains("blocked in real time") && message.contains("-Dcasty.seed=1"))
                 .satisfiesExactlyInAnyOrder(
                         message -> assertThat(message).startsWith("The handler of"),
                         message -> assertThat(message).startsWith("The test itself"));

@@ -12,13 +12,13 @@ class ReductionTest {
     private static final int CHOICES = 20;
     private static final int EVENTS = 1000;
 
-    /** How many of these numbers a run left to chance. */
+    /** Counts the wanted decisions that were random in a run. */
     private static long byChance(IntStream numbers, IntStream wanted) {
         var kept = numbers.boxed().toList();
         return wanted.filter(kept::contains).count();
     }
 
-    /** A run that fails if chance has its say at all of these choices and events. */
+    /** Returns a run that fails if all these choices and events are random. */
     private static Predicate<Decisions> failingWith(int[] choices, int[] events, AtomicInteger runs) {
         return decisions -> {
             runs.incrementAndGet();
@@ -53,18 +53,18 @@ class ReductionTest {
     }
 
     @Test
-    void whatFailsInAnyCaseNeedsNoChance() {
+    void aDeterministicFailureShrinksToNoDecisions() {
         assertThat(reduced(new int[0], new int[0])).isEqualTo("-/-");
     }
 
     @Test
-    void onlyWhatMattersIsLeft() {
+    void onlyTheDecisionsThatCauseTheFailureRemain() {
         assertThat(reduced(new int[] {3}, new int[0])).isEqualTo("3/-");
         assertThat(reduced(new int[] {0, 19}, new int[] {17, 18, 700})).isEqualTo("0,19/17-18,700");
     }
 
     @Test
-    void numbersAreAsSmallAsTheyMayBe() {
+    void choicesShrinkToTheirSmallestFailingValues() {
         Predicate<Decisions> runs =
                 decisions -> decisions.choose(5) > 0 & decisions.choose(7) > 3 & decisions.choose(9) >= 0;
         var all = new Decisions(Kept.ALL);
@@ -73,7 +73,7 @@ class ReductionTest {
     }
 
     @Test
-    void aSeedIsReadAsItIsWritten() {
+    void aSeedSurvivesFormattingAndParsing() {
         for (var text : new String[] {"42", "-7", "42:-/-", "42:0,2/17-20", "42:0,2/-/2"}) {
             assertThat(Seed.parse(text)).hasToString(text);
         }

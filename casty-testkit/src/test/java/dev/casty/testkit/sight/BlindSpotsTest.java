@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class BlindSpotsTest {
-    /** Calls what a simulation can't see: here, in a lambda, and in a nested class. */
+    /** Makes nondeterministic calls directly, in a lambda and in a nested class. */
     static class Blind {
         static final long LONG = 1L << 40;
 
@@ -38,22 +38,19 @@ class BlindSpotsTest {
     }
 
     @Test
-    void callsThatLeadToTheMachineAreNamedWithWhatToCallInstead() {
+    void nondeterministicCallsAreReportedWithTheirReplacements() {
         assertThat(BlindSpots.of(Blind.class))
                 .containsExactlyInAnyOrder(
-                        "Blind calls Thread.sleep(...). That waits in real time: ctx.schedule(...) waits in the"
-                                + " test's.",
-                        "Blind calls Instant.now(...). That is the machine's time: ctx.clock() has the test's.",
-                        "Blind calls CompletableFuture.runAsync(...). That leads to other threads, of which a"
-                                + " simulation doesn't know when they are done: let another actor do it.",
-                        "Blind calls UUID.randomUUID(...). That is chance that no seed decides, so that a failure may"
-                                + " not come again.",
-                        "Blind calls System.nanoTime(...). That is the machine's time: ctx.clock() has the test's.");
+                        "Blind calls Thread.sleep(...). That waits in real time: use ctx.schedule(...) for virtual time.",
+                        "Blind calls Instant.now(...). That reads the system clock: use ctx.clock() for virtual time.",
+                        "Blind calls CompletableFuture.runAsync(...). That uses other threads, which a simulation can't wait for: move the work to another actor.",
+                        "Blind calls UUID.randomUUID(...). That is not controlled by the seed, so a failure may not be reproducible.",
+                        "Blind calls System.nanoTime(...). That reads the system clock: use ctx.clock() for virtual time.");
         assertThat(BlindSpots.of(Heir.class)).hasSize(5);
     }
 
     @Test
-    void aClockThatIsGivenIsFine() {
+    void anInjectedClockIsNotReported() {
         assertThat(BlindSpots.of(Seeing.class)).isEmpty();
     }
 }
