@@ -11,7 +11,7 @@ final class Asks {
     @On
     void begin(Begin msg) {}
 
-    /** Asks the next one of its class: a chain, and no circle. */
+    /** Asks another instance of its class, which forms a chain rather than a cycle. */
     @Actor
     static final class Chain {
         record Depth() {}
@@ -61,7 +61,7 @@ final class Asks {
             return 1;
         }
 
-        /** Nobody who waits for this one is asked. */
+        /** Asks no actor that waits for this handler. */
         @On
         int late(Late msg) {
             return msg.one().ask(new One.Answer());

@@ -112,7 +112,8 @@ public final class Dashboard implements AutoCloseable {
          */
         public Builder token(String token) {
             if (token.length() < Settings.SHORTEST_TOKEN) {
-                throw new IllegalArgumentException("token must have at least " + Settings.SHORTEST_TOKEN + " characters, but has " + token.length());
+                throw new IllegalArgumentException("token must have at least " + Settings.SHORTEST_TOKEN
+                        + " characters, but has " + token.length());
             }
             this.token = token;
             return this;

@@ -28,7 +28,7 @@ final class ActorClasses {
                 && (Names.isAnnotated(element, ACTOR) || Names.is(element.asType(), BEHAVIOR));
     }
 
-    /** Returns the trees in an actor or behavior, except for nested actors and behaviors, which are checked separately. */
+    /** Returns the trees in an actor or behavior, without nested ones, which are checked separately. */
     static List<TreePath> ownCode(Trees trees, TreePath actor) {
         return Syntax.descendants(actor, each -> !isActor(trees, each));
     }

@@ -115,7 +115,7 @@ final class AskCycle implements Check {
         return Optional.empty();
     }
 
-    /** Returns whether the handlers that an ask triggers end up asking {@code target}. If so, the chain holds the asks. */
+    /** Returns whether an ask leads to an ask of {@code target}. If so, the chain holds the asks in between. */
     private boolean leadsTo(String target, Ask ask, List<Ask> chain, Set<Ask> seen) {
         chain.add(ask);
         if (ask.ref().equals(target)) {

@@ -8,7 +8,7 @@ import java.util.List;
 final class BlockingAsks {
     private BlockingAsks() {}
 
-    /** Returns the asks that block a method or lambda, including those in the methods of the same class that it calls. */
+    /** Returns the asks that block a method or lambda, directly or through methods of the same class. */
     static List<Reached> in(ClassIndex index, TreePath code) {
         return index.reachable(code, each -> !Callbacks.isDeferred(index, each)).stream()
                 .filter(each -> isBlocking(index, each.tree()))

@@ -29,7 +29,7 @@ final class Callbacks {
     private static final List<String> SYNCHRONOUS =
             List.of("java.lang.Iterable", "java.util.Map", "java.util.Optional", STREAM);
 
-    /** What can run concurrently with a callback on another thread. */
+    /** The code that can run concurrently with a callback on another thread. */
     enum Concurrency {
         /** The actor continues, and may handle further messages. */
         WITH_ACTOR,
@@ -52,7 +52,7 @@ final class Callbacks {
         return isCallback(path) && SYNCHRONOUS.stream().noneMatch(each -> index.isMemberOf(Syntax.parent(path), each));
     }
 
-    /** Returns how the callbacks passed to a method or constructor call run. Empty if they stay on the actor's thread. */
+    /** Returns how the callbacks passed to a call run, or empty if they stay on the actor's thread. */
     static Optional<Concurrency> of(ClassIndex index, TreePath call) {
         if (isParallelStream(index, call)) {
             return Optional.of(
@@ -81,7 +81,7 @@ final class Callbacks {
         return false;
     }
 
-    /** Returns whether the code blocks on a future or thread, directly, through later stages or through a local variable. */
+    /** Returns whether the code blocks on a future or thread, possibly through later stages or a local variable. */
     static boolean isAwaited(ClassIndex index, TreePath future) {
         return isAwaited(index, future, new HashSet<>());
     }
@@ -109,7 +109,7 @@ final class Callbacks {
         return Syntax.ancestors(path).filter(Callbacks::isCallback).count();
     }
 
-    /** Returns whether the executor is closed by a {@code try} statement, or the method blocks on something afterwards. */
+    /** Returns whether a {@code try} statement closes the executor, or the method blocks afterwards. */
     private static boolean mayBeAwaited(ClassIndex index, TreePath call) {
         return Syntax.receiver(call)
                         .flatMap(index::element)

@@ -71,7 +71,7 @@ final class ClassIndex {
         return trees;
     }
 
-    /** Returns what a tree declares or refers to. Empty if it has no element, or if a compile error left it without one. */
+    /** Returns the element that a tree declares or refers to. A compile error may leave it without one. */
     Optional<Element> element(TreePath path) {
         return Optional.ofNullable(trees.getElement(path));
     }

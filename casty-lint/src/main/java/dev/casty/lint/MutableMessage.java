@@ -116,7 +116,7 @@ final class MutableMessage implements Check {
                             : Optional.empty());
         }
 
-        /** A getter may copy a hidden {@code Date} or {@code StringBuilder}, but rarely an object of the application. */
+        /** A getter may copy a hidden {@code Date} or {@code StringBuilder}, but rarely an application object. */
         private Optional<Finding> inHidden(TypeMirror type) {
             return MUTABLE_VALUES.stream().anyMatch(each -> Names.is(type, each)) ? Optional.empty() : inType(type);
         }

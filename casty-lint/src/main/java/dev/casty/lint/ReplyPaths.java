@@ -169,7 +169,7 @@ final class ReplyPaths {
         return isOpen;
     }
 
-    /** Returns whether a statement calls a method of this class that ends with {@code throw} and has no {@code return}. */
+    /** Returns whether a statement calls a method of this class that ends with a throw and never returns. */
     private boolean alwaysThrows(TreePath path) {
         return path.getLeaf() instanceof ExpressionStatementTree statement
                 && index.callee(Syntax.child(path, statement.getExpression()))

@@ -5,10 +5,7 @@ import com.sun.source.util.Trees;
 import java.util.List;
 import javax.tools.Diagnostic.Kind;
 
-/**
- * Prints lint warnings in the format of the annotation processor's errors, unless {@code @SuppressWarnings} disables
- * them.
- */
+/** Prints warnings in the format of the annotation processor's errors, unless they are suppressed. */
 final class Warnings {
     private final Trees trees;
 

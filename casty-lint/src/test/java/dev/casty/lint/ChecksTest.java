@@ -15,7 +15,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** In the files of {@code src/test/resources}, each line that must get a warning ends with a comment that has its code. */
+/**
+ * In the files of {@code src/test/resources}, each line that must get a warning ends with a comment that has its code.
+ */
 class ChecksTest {
     private static final String CODE = "// CASTY-";
 

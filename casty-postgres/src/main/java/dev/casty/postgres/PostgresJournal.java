@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A journal in PostgreSQL 13 or newer, for one process or for the nodes of one cluster. It creates its tables when it is
- * first opened. Instances are immutable, so each setting returns a new journal.
+ * A journal in PostgreSQL 13 or newer, for one process or for the nodes of one cluster. It creates its tables when it
+ * is first opened. Instances are immutable, so each setting returns a new journal.
  *
  * <p>The pending entries of all actors are committed together, and acknowledged after the commit. An open journal keeps
  * two connections, or three in a cluster, and opens {@linkplain #readers more} while many actors are being activated.
@@ -120,8 +120,9 @@ public final class PostgresJournal implements SharedJournal {
     }
 
     /**
-     * Sets the maximum number of read connections, from 1 to 64; 4 by default. One is permanent, and the others are open
-     * only while reads would have to wait. More readers activate actors faster if the tables exceed the server's memory.
+     * Sets the maximum number of read connections, from 1 to 64; 4 by default. One is permanent, and the others are
+     * open only while reads would have to wait. More readers activate actors faster if the tables exceed the server's
+     * memory.
      */
     public PostgresJournal readers(int max) {
         if (max < 1 || max > MAX_READERS) {

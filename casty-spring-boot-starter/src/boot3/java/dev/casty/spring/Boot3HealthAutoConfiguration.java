@@ -14,8 +14,8 @@ import org.springframework.core.env.ConfigurableEnvironment;
 /**
  * The counterpart of {@link HealthAutoConfiguration} for Spring Boot 3.5, whose health API is in other packages.
  *
- * <p>Maven can't put two versions of the actuator on one class path, so this class is compiled against the signatures in
- * this source folder, which are not packaged. The application in {@code src/it} checks it against Boot 3.5 itself.
+ * <p>Maven can't put two versions of the actuator on one class path, so this class is compiled against the signatures
+ * in this source folder, which are not packaged. The application in {@code src/it} checks it against Boot 3.5 itself.
  */
 @AutoConfiguration(after = CastyAutoConfiguration.class)
 @ConditionalOnClass(HealthIndicator.class)

@@ -23,8 +23,8 @@ import org.springframework.context.annotation.DependsOn;
  * are registered before the system starts.
  *
  * <p>The system starts when its bean is created, but holds back reminders, pending deliveries and shard ownership until
- * the context has been refreshed. On shutdown, it is closed after web requests and scheduled and asynchronous tasks have
- * finished, and before any bean is destroyed.
+ * the context has been refreshed. On shutdown, it is closed after web requests and scheduled and asynchronous tasks
+ * have finished, and before any bean is destroyed.
  *
  * @see SystemCustomizer
  * @see ClusterCustomizer

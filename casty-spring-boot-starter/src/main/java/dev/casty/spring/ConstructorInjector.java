@@ -98,7 +98,7 @@ final class ConstructorInjector implements Provider {
         return ActorParameter.of(constructor, names, requirement.parameter(), requirement.name());
     }
 
-    /** In {@code @Provided("name")}, a bean's name takes precedence over qualifiers, as it does in {@code @Resource}. */
+    /** In {@code @Provided("name")}, a bean name takes precedence over qualifiers, as in {@code @Resource}. */
     private boolean namesBean(Requirement<?> requirement) {
         return !requirement.name().isEmpty()
                 && springAnnotations(requirement).isEmpty()

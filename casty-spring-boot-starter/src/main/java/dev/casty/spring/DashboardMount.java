@@ -8,7 +8,8 @@ import org.springframework.http.server.RequestPath;
 record DashboardMount(DashboardPages pages, String path) {
     /**
      * Returns the redirect to the path with a trailing slash, which the page needs because it loads resources by
-     * relative URLs. It is relative too, because only the browser knows the prefix that proxies and the context path add.
+     * relative URLs. It is relative too, because only the browser knows the prefix that proxies and the context path
+     * add.
      */
     URI redirect() {
         return URI.create(path.substring(path.lastIndexOf('/') + 1) + "/");

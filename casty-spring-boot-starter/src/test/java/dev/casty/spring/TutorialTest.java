@@ -29,7 +29,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
 
-/** Compiles the tutorial's project, runs it against PostgreSQL, and replays the requests and the query that its page shows. */
+/**
+ * Compiles the tutorial's project, runs it against PostgreSQL, and replays the requests and the query that its page
+ * shows.
+ */
 @Slow
 class TutorialTest {
     private static final Path PAGE = Path.of("../docs/guide/tutorial.md");

@@ -69,7 +69,6 @@ final class Agenda {
         return due == null ? Long.MAX_VALUE : due.time();
     }
 
-    /** Returns the number of ready steps. */
     int size() {
         return ready.size();
     }

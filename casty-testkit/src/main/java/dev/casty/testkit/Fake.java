@@ -137,7 +137,9 @@ public final class Fake<R extends ActorRef> extends Inbox<Object> {
         if (!hasReply(message)) {
             return null;
         }
-        throw new IllegalStateException("the fake of " + name() + " has no answer to " + message.getClass().getSimpleName() + ": stub one with answer(" + message.getClass().getSimpleName() + ".class, ...)");
+        throw new IllegalStateException("the fake of " + name() + " has no answer to "
+                + message.getClass().getSimpleName() + ": stub one with answer("
+                + message.getClass().getSimpleName() + ".class, ...)");
     }
 
     private <M> @Nullable Object answerBy(Rule<M> rule, Object message) throws Throwable {
@@ -148,7 +150,9 @@ public final class Fake<R extends ActorRef> extends Inbox<Object> {
         var reply = answer.to(rule.type().cast(message));
         var expected = messages().replyOf(numberOf(message));
         if (reply != null && expected != void.class && !expected.isInstance(reply)) {
-            throw new AssertionError("the fake of " + name() + " answers " + message.getClass().getSimpleName() + " with a " + reply.getClass().getSimpleName() + ", but the reply type is " + expected.getSimpleName());
+            throw new AssertionError(
+                    "the fake of " + name() + " answers " + message.getClass().getSimpleName() + " with a "
+                            + reply.getClass().getSimpleName() + ", but the reply type is " + expected.getSimpleName());
         }
         return reply;
     }

@@ -10,7 +10,10 @@ final class ForeignThread {
     private ForeignThread() {}
 
     static String describe(Thread thread) {
-        return "The thread '" + thread.getName() + "' is not part of the simulation: only the thread that created it and its actors may use it, because" + " virtual time can't wait for other threads. Replace the code that runs there with a fake. The" + " thread's stack:"
+        return "The thread '" + thread.getName()
+                + "' is not part of the simulation: only the thread that created it and its actors may use it, because"
+                + " virtual time can't wait for other threads. Replace the code that runs there with a fake. The"
+                + " thread's stack:"
                 + Arrays.stream(thread.getStackTrace())
                         .filter(each -> !each.getClassName().startsWith("dev.casty.testkit.")
                                 && !each.getClassName().startsWith("java.lang.Thread"))

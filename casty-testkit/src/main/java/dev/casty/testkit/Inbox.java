@@ -114,7 +114,8 @@ public abstract sealed class Inbox<M> permits Probe, Fake, Happenings {
 
     private M take(String expected, Duration within) {
         if (!driver.await(within, () -> next < received.size())) {
-            throw new AssertionError(name() + " expected " + expected + ", but got nothing within " + within.toMillis() + " ms of virtual time" + before());
+            throw new AssertionError(name() + " expected " + expected + ", but got nothing within " + within.toMillis()
+                    + " ms of virtual time" + before());
         }
         return received.get(next++);
     }

@@ -8,10 +8,7 @@ import dev.casty.spi.Handlers;
 import dev.casty.spi.MessageSet;
 import dev.casty.spi.Target;
 
-/**
- * The actor type of a probe for messages that no actor class accepts. Such messages have no codec, so the probe works
- * only within one system.
- */
+/** The actor type of a probe for messages that no actor accepts. Without a codec, it works only in one system. */
 final class ProbeType extends ActorType<StandIn<?>, ProbeType.Ref> {
     private final MessageSet messages;
 

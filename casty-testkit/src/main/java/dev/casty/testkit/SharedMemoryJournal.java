@@ -136,7 +136,8 @@ public final class SharedMemoryJournal implements SharedJournal {
     private synchronized @Nullable JournalException append(
             @Nullable Claim claim, String key, long sequence, Entry entry) {
         if (claim != null && claim.token() != tokens.getOrDefault(claim.range(), Long.MIN_VALUE)) {
-            return new SupersededException("entry " + sequence + " of " + key + " has the token " + claim.token() + ", but its range " + claim.range() + " is fenced with " + tokens.get(claim.range()));
+            return new SupersededException("entry " + sequence + " of " + key + " has the token " + claim.token()
+                    + ", but its range " + claim.range() + " is fenced with " + tokens.get(claim.range()));
         }
         if (claim != null && claim.token() < generation) {
             return new SupersededException("entry " + sequence + " of " + key + " has the token " + claim.token()
@@ -144,7 +145,8 @@ public final class SharedMemoryJournal implements SharedJournal {
         }
         var row = rows.computeIfAbsent(key, Row::new);
         if (!row.isNext(sequence)) {
-            return new JournalException("entry " + sequence + " of " + key + " does not follow the last one, " + row.sequence + ": an earlier entry was rejected, or another writer has used this key");
+            return new JournalException("entry " + sequence + " of " + key + " does not follow the last one, "
+                    + row.sequence + ": an earlier entry was rejected, or another writer has used this key");
         }
         row.add(claim == null ? NO_RANGE : claim.range(), sequence, entry);
         return null;

@@ -114,6 +114,17 @@ final class SimulatedDatabase {
         return away || cuts.contains(node);
     }
 
+    /** Completes one future with the outcome of another. */
+    static <T> void pass(CompletableFuture<T> from, CompletableFuture<T> to) {
+        var unused = from.whenComplete((value, failure) -> {
+            if (failure == null) {
+                to.complete(value);
+            } else {
+                to.completeExceptionally(failure);
+            }
+        });
+    }
+
     private void travel(int node, long work, Runnable arrived) {
         long delay = MIN_DELAY_NANOS + random.nextLong(MAX_DELAY_NANOS - MIN_DELAY_NANOS);
         if (random.nextDouble() < heldUp) {
@@ -164,16 +175,6 @@ final class SimulatedDatabase {
                     () -> answer.completeExceptionally(
                             new JournalUnavailableException("the database did not answer in time", null)));
             return answer;
-        }
-
-        private static <T> void pass(CompletableFuture<T> from, CompletableFuture<T> to) {
-            var unused = from.whenComplete((value, failure) -> {
-                if (failure == null) {
-                    to.complete(value);
-                } else {
-                    to.completeExceptionally(failure);
-                }
-            });
         }
 
         private void write(Consumer<Receipt> request, Receipt receipt) {

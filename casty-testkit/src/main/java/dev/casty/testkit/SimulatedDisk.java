@@ -137,15 +137,7 @@ final class SimulatedDisk implements Journal {
                 return query.get();
             }
             var result = new CompletableFuture<T>();
-            whenIdle(0, () -> {
-                var unused = query.get().whenComplete((value, failure) -> {
-                    if (failure == null) {
-                        result.complete(value);
-                    } else {
-                        result.completeExceptionally(failure);
-                    }
-                });
-            });
+            whenIdle(0, () -> SimulatedDatabase.pass(query.get(), result));
             return result;
         }
 

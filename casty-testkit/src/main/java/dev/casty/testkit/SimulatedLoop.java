@@ -5,10 +5,7 @@ import dev.casty.cluster.transport.Loop;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/**
- * The event loop of a simulated node. It runs its tasks in order as steps of the {@link SimulationScheduler}, and runs
- * none while the node is paused.
- */
+/** The event loop of a simulated node, which runs its tasks in order as scheduler steps unless it is paused. */
 final class SimulatedLoop implements Loop {
     private final SimulationScheduler scheduler;
     private final Deque<Runnable> tasks = new ArrayDeque<>();

@@ -20,9 +20,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An in-memory network that delays, drops, duplicates and reorders frames as the seed dictates, and can be partitioned.
- */
+/** An in-memory network that delays, drops, duplicates and reorders frames by seed, and can be partitioned. */
 final class SimulatedNetwork {
     private static final int FIRST_PORT = 7001;
 

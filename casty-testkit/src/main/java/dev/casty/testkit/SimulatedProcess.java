@@ -4,10 +4,7 @@ import dev.casty.Cancellable;
 import dev.casty.runtime.dispatch.Task;
 import dev.casty.runtime.time.Scheduler;
 
-/**
- * A simulated process that owns a set of tasks and timers. Once it is killed, its blocked handlers never resume and its
- * timers never fire.
- */
+/** A simulated process. Once it is killed, its blocked handlers never resume and its timers never fire. */
 final class SimulatedProcess implements Scheduler {
     private final SimulationScheduler scheduler;
     private boolean killed;
@@ -25,12 +22,10 @@ final class SimulatedProcess implements Scheduler {
         return killed;
     }
 
-    /** Queues a turn of an actor. */
     void perform(Task task) {
         scheduler.perform(this, task);
     }
 
-    /** Queues a callback. */
     void call(Runnable callback) {
         scheduler.perform(this, callback);
     }

@@ -5,10 +5,7 @@ import dev.casty.runtime.dispatch.Task;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A thread under the control of the {@link SimulationScheduler}. It runs only while it holds the baton, and otherwise
- * touches nothing but its semaphore.
- */
+/** A thread controlled by the {@link SimulationScheduler}, which runs only while it holds the baton. */
 final class SimulatedThread extends Runner {
     private final SimulationScheduler scheduler;
     private final Semaphore baton = new Semaphore(0);

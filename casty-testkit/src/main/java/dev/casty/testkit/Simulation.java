@@ -54,7 +54,8 @@ public final class Simulation implements AutoCloseable {
     Simulation(Run run, @Nullable Journal journal) {
         if (journal instanceof FileJournal) {
             throw new IllegalArgumentException(
-                    journal + " writes in real time, which a simulation can't wait for: use a MemoryJournal. To" + " test a restart, open it again in a second simulation");
+                    journal + " writes in real time, which a simulation can't wait for: use a MemoryJournal. To"
+                            + " test a restart, open it again in a second simulation");
         }
         this.run = run;
         random = new SplittableRandom(run.seed());

@@ -30,7 +30,6 @@ record SimulationDriver(SimulationScheduler scheduler) {
         scheduler.schedule(scheduler.between(least.toNanos(), most.toNanos()), what);
     }
 
-    /** Fails the test. */
     void fail(AssertionError failure) {
         scheduler.fail(failure);
     }

@@ -216,7 +216,8 @@ final class SimulationScheduler implements Scheduler {
     private SimulatedThread current() {
         var simulated = simulatedThreads.get(Thread.currentThread());
         if (simulated == null) {
-            throw new IllegalStateException("thread '" + Thread.currentThread().getName() + "' is not part of the simulation: only the thread that created it and its actors may wait in it");
+            throw new IllegalStateException("thread '" + Thread.currentThread().getName()
+                    + "' is not part of the simulation: only the thread that created it and its actors may wait in it");
         }
         return simulated;
     }

@@ -102,9 +102,7 @@ final class Standstill {
         var work = scheduler == null ? "" : scheduler.holder().describeWork();
         var who = work.isEmpty() ? "The test itself" : "The handler of " + work;
         var failure = new StandstillError(who
-                + (last.waits()
-                        ? " has been blocked in real time"
-                        : " has been computing")
+                + (last.waits() ? " has been blocked in real time" : " has been computing")
                 + " for " + still.toSeconds() + " s, which stalls the simulation. "
                 + (work.isEmpty()
                         ? "Advance virtual time with advance(...), await(...) or an ask."

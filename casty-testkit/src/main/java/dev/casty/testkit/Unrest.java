@@ -49,7 +49,8 @@ final class Unrest {
                 .map(each -> "\n    " + each.getKey() + " had " + each.getValue())
                 .collect(Collectors.joining());
         return (stepsAtOnce > MAX_STEPS_AT_ONCE
-                        ? "The simulation never becomes idle: no virtual time has passed in " + stepsAtOnce + " steps. Are actors sending messages to each other forever?"
+                        ? "The simulation never becomes idle: no virtual time has passed in " + stepsAtOnce
+                                + " steps. Are actors sending messages to each other forever?"
                         : "The simulation has run " + steps + " steps without returning to the test.")
                 + " Of the last " + WATCHED + " turns:" + busiest;
     }

@@ -24,6 +24,7 @@ final class MessageFlow implements AutoCloseable {
     private static final long WINDOW_MILLIS = 2_000;
     /** A window ends early after this many messages. */
     private static final long MANY = 20_000;
+
     private static final long STEP_MILLIS = 20;
 
     private static final long PAUSE_MILLIS = 2_000;

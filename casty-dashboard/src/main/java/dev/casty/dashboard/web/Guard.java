@@ -37,8 +37,7 @@ final class Guard {
         }
         return isOfThisMachine(String.valueOf(headers.getFirst("Host")))
                 ? Optional.empty()
-                : Optional.of(
-                        Answer.text(FORBIDDEN, "open the dashboard as localhost, or start it with a token"));
+                : Optional.of(Answer.text(FORBIDDEN, "open the dashboard as localhost, or start it with a token"));
     }
 
     private static boolean hasToken(Headers headers, byte[] token) {

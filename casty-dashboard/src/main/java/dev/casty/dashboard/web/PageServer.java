@@ -46,7 +46,8 @@ public final class PageServer implements AutoCloseable {
         var host = resolve(settings.host());
         var tls = tlsOf(settings);
         if (!host.isLoopbackAddress() && (tls == null || settings.token() == null)) {
-            throw new IllegalStateException("the dashboard would be reachable from other machines at " + settings.host() + ": configure tls(certificate, key) and token(text), or bind it to localhost");
+            throw new IllegalStateException("the dashboard would be reachable from other machines at " + settings.host()
+                    + ": configure tls(certificate, key) and token(text), or bind it to localhost");
         }
         var server = new PageServer(open(host, settings.port(), tls), settings, site);
         server.begin();

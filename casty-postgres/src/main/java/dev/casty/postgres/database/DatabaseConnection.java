@@ -22,8 +22,8 @@ import org.postgresql.PGStatement;
  * safe. Not thread-safe.
  *
  * <p>A statement outside of {@link #inTransaction} is sent as {@code BEGIN; settings; guard; statement; COMMIT} in one
- * round trip. Every round trip has a deadline, and every commit is checked for the warning that no standby confirmed it.
- * In SQL text, {@code {actor}} stands for the qualified name of that table.
+ * round trip. Every round trip has a deadline, and every commit is checked for the warning that no standby confirmed
+ * it. In SQL text, {@code {actor}} stands for the qualified name of that table.
  */
 public final class DatabaseConnection implements ConnectionHolder {
     private static final int DRIVER_PREPARE_THRESHOLD = 5;
@@ -78,8 +78,8 @@ public final class DatabaseConnection implements ConnectionHolder {
     }
 
     /**
-     * A pooler gives its client a process id of its own invention. Most poolers mix up the named statements of different
-     * clients, so these are used only if the application has configured a {@code prepareThreshold}.
+     * A pooler gives its client a process id of its own invention. Most poolers mix up the named statements of
+     * different clients, so these are used only if the application has configured a {@code prepareThreshold}.
      */
     private Backend identify() throws SQLException {
         connection.setAutoCommit(true);

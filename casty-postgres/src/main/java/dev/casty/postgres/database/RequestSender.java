@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * Puts a deadline on socket writes, which JDBC's network timeout doesn't cover.
  *
  * <p>A small request always fits in the socket buffer, so it runs on the caller's thread. A large one runs on a helper
- * thread, which the caller can leave behind. Aborting the connection from a timer would not be enough, because closing a
- * TLS socket waits for the blocked write.
+ * thread, which the caller can leave behind. Aborting the connection from a timer would not be enough, because closing
+ * a TLS socket waits for the blocked write.
  */
 final class RequestSender implements AutoCloseable {
     /** Together with the SQL text, this stays below the initial send buffer of common systems, which is 16 KiB. */

@@ -9,8 +9,8 @@ import org.slf4j.LoggerFactory;
  * Finds the schema of a journal that has none configured: the first schema of the search path.
  *
  * <p>Earlier versions used the tables of any schema on the path, and some installations rely on that, while for others
- * those tables belong to another application. To tell the two apart, the first application that opens the tables records
- * its own first schema in them. Tables further down the path are used only if that record is absent or matches.
+ * those tables belong to another application. To tell the two apart, the first application that opens the tables
+ * records its own first schema in them. Tables further down the path are used only if that record is absent or matches.
  */
 public final class SearchPath {
     private static final Logger LOG = LoggerFactory.getLogger(SearchPath.class);

@@ -9,8 +9,9 @@ import java.util.UUID;
  * The row that counts the committed batches of one lease. After a reconnect, it shows whether the last batch was
  * committed, and whether the database has lost any.
  *
- * <p>While a backup holds a snapshot, PostgreSQL keeps every version of an updated row, and each lookup has to step over
- * all of them. The row therefore moves to a new id every few batches, so that its index entry has only a few versions.
+ * <p>While a backup holds a snapshot, PostgreSQL keeps every version of an updated row, and each lookup has to step
+ * over all of them. The row therefore moves to a new id every few batches, so that its index entry has only a few
+ * versions.
  */
 final class BatchCounter {
     /** The value of {@link #read} if there is no row. */

@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>If the connection breaks before the database responds, the batch is in doubt. The next session's
  * {@link BatchCounter} resolves that, and the batch is acknowledged or written again. If there is no session within the
- * timeout, the batch fails with an unknown outcome, and its keys can't be read until the doubt is resolved. Should such a
- * batch turn out to be committed, its keys skip a sequence number, so that the entries queued behind it are refused.
+ * timeout, the batch fails with an unknown outcome, and its keys can't be read until the doubt is resolved. Should such
+ * a batch turn out to be committed, its keys skip a sequence number, so that the entries queued behind it are refused.
  */
 final class Committer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Committer.class);

@@ -11,8 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The processes whose leases conflict with the one that this process wants. No clocks are compared: a process is alive if
- * its row changes while it is being watched.
+ * The processes whose leases conflict with the one that this process wants. No clocks are compared: a process is alive
+ * if its row changes while it is being watched.
  */
 final class CompetingWriters {
     private static final long POLL_MILLIS = 50;

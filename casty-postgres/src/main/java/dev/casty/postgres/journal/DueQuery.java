@@ -5,7 +5,7 @@ import dev.casty.journal.WakeTime;
 import dev.casty.postgres.database.DatabaseConnection;
 import java.sql.SQLException;
 
-/** Finds the actors that are due and postpones their wake time. It updates rows, so it runs on the writer's connection. */
+/** Finds the due actors and postpones their wake time. It updates rows, so it runs on the writer's connection. */
 final class DueQuery extends Query<Due> {
     private static final String TIME = "timestamptz 'epoch' + ? * interval '1 millisecond'";
     private static final String POSTPONE = "UPDATE {actor} SET wake_at = " + TIME + " WHERE key = ANY (?)";

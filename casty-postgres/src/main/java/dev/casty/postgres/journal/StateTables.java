@@ -58,7 +58,9 @@ public final class StateTables {
         var query = uri.getRawQuery() == null ? "" : uri.getRawQuery();
         var user = uri.getRawUserInfo();
         if (query.contains("password=") || user != null && user.contains(":")) {
-            throw new IllegalArgumentException("the URL must not contain a password, because other users can see it in the" + " process list. Set PGPASSWORD, or add the password to ~/.pgpass");
+            throw new IllegalArgumentException(
+                    "the URL must not contain a password, because other users can see it in the"
+                            + " process list. Set PGPASSWORD, or add the password to ~/.pgpass");
         }
         for (var each : query.isEmpty() ? new String[0] : query.split("&", -1)) {
             var parts = each.split("=", 2);

@@ -41,7 +41,9 @@ public final class TableReading implements AutoCloseable {
             connection = database.connect();
             boolean isThere = new Migrator(connection).version() > 0;
             if (!isThere) {
-                throw new JournalException("there are no tables " + place + ". A journal creates them when it is first opened. If they have other names, add schema= or" + " prefix= to the URL");
+                throw new JournalException("there are no tables " + place
+                        + ". A journal creates them when it is first opened. If they have other names, add schema= or"
+                        + " prefix= to the URL");
             }
             connection.beginUnlimited("ISOLATION LEVEL REPEATABLE READ, READ ONLY");
             return new TableReading(connection, true);

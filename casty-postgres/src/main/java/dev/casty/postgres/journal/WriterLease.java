@@ -16,8 +16,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A process's right to write, which is a row of the writer table. Row 0 is for a process that has the tables to itself,
- * and each node of a cluster has a row of its own. Heartbeats update the row, and a batch commits only while the row has
- * the session number of its connection. The holder must match too, because a restore lets session numbers repeat.
+ * and each node of a cluster has a row of its own. Heartbeats update the row, and a batch commits only while the row
+ * has the session number of its connection. The holder must match too, because a restore lets session numbers repeat.
  *
  * <p>The lease also remembers what the database has confirmed, and compares that with the tables after each reconnect.
  * It is used by the writer thread and, while that has no connection, by the thread that reconnects.
@@ -246,8 +246,8 @@ final class WriterLease {
     }
 
     /**
-     * Locks the row until the current transaction ends, or returns false if the lease was lost. Unlike a heartbeat, this
-     * makes a process that starts meanwhile wait instead of fail.
+     * Locks the row until the current transaction ends, or returns false if the lease was lost. Unlike a heartbeat,
+     * this makes a process that starts meanwhile wait instead of fail.
      */
     boolean hold(DatabaseConnection connection) throws SQLException {
         var row = lock(connection);

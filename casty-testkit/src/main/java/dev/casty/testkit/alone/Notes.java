@@ -52,7 +52,7 @@ final class Notes {
             }
         }
         var name = message.getClass().getSimpleName();
-        throw new IllegalStateException(
-                "the ask of " + path + " with " + name + " has no stubbed reply: add one with answer(" + name + ".class, ...)");
+        throw new IllegalStateException("the ask of " + path + " with " + name
+                + " has no stubbed reply: add one with answer(" + name + ".class, ...)");
     }
 }

@@ -21,7 +21,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** The cell behind the context of {@link Alone}, which records context calls as effects instead of executing them. */
+/** The cell behind the context of {@link Alone}, which records calls as effects instead of executing them. */
 final class NotingCell implements ActorCell {
     private static final String SELF = "/self";
 

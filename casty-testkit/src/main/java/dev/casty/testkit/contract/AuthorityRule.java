@@ -24,7 +24,8 @@ public enum AuthorityRule {
     AN_OLD_VERSION_CHANGES_NOTHING(authority -> {
         change(authority, 0, "a");
         Check.same("the result of a write with an old version", new Register(1, bytes("a")), change(authority, 0, "b"));
-        Check.same("the result of a write with a future version", new Register(1, bytes("a")), change(authority, 2, "c"));
+        Check.same(
+                "the result of a write with a future version", new Register(1, bytes("a")), change(authority, 2, "c"));
         Check.same("the register after the rejected writes", new Register(1, bytes("a")), read(authority));
     }),
 
@@ -38,7 +39,10 @@ public enum AuthorityRule {
                     .toList();
             var results = changes.stream().map(Check::get).distinct().toList();
             Check.same("the number of distinct results of eight concurrent writes", 1, results.size());
-            Check.same("the version after the concurrent writes", version + 1, results.getFirst().version());
+            Check.same(
+                    "the version after the concurrent writes",
+                    version + 1,
+                    results.getFirst().version());
         }
     }),
 

@@ -214,7 +214,10 @@ public enum JournalRule {
             if (open.journal().wakesActors()) {
                 Check.same("the keys due again", new Due(List.of("/late"), 10_500), open.due(9_500, 10_500, 10));
                 open.append("/late", 2, Kind.DELETION, "");
-                Check.same("the due keys after the deletion", new Due(List.of(), WakeTime.NEVER), open.due(20_000, 30_000, 10));
+                Check.same(
+                        "the due keys after the deletion",
+                        new Due(List.of(), WakeTime.NEVER),
+                        open.due(20_000, 30_000, 10));
             }
         });
     });

@@ -5,7 +5,6 @@ import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.Journal;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
-import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
 import dev.casty.journal.WakeTime;
 import java.nio.charset.StandardCharsets;
@@ -57,19 +56,9 @@ record JournalUse(OpenJournal journal) {
     }
 
     private CompletableFuture<Optional<JournalException>> append(String key, long sequence, Kind kind, byte[] payload) {
-        var told = new CompletableFuture<Optional<JournalException>>();
-        journal.append(key, sequence, kind, payload, new Receipt() {
-            @Override
-            public void safe() {
-                told.complete(Optional.empty());
-            }
-
-            @Override
-            public void failed(JournalException cause) {
-                told.complete(Optional.of(cause));
-            }
-        });
-        return told;
+        var receipt = new FutureReceipt();
+        journal.append(key, sequence, kind, payload, receipt);
+        return receipt.result;
     }
 
     private static byte[] bytes(String text) {
@@ -78,7 +67,10 @@ record JournalUse(OpenJournal journal) {
 
     /** Asserts a key's last sequence number, and the kind and text of each of its entries. */
     void has(String key, long sequence, String... entries) {
-        Check.same("the last sequence number of " + key, sequence, has(key, entries).sequence());
+        Check.same(
+                "the last sequence number of " + key,
+                sequence,
+                has(key, entries).sequence());
     }
 
     /** Asserts a key's entries, regardless of their sequence numbers. */

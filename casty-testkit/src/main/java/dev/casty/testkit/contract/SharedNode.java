@@ -4,7 +4,6 @@ import dev.casty.journal.Claim;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenSharedJournal;
-import dev.casty.journal.Receipt;
 import dev.casty.journal.SupersededException;
 import dev.casty.journal.WakeTime;
 import java.nio.charset.StandardCharsets;
@@ -41,41 +40,27 @@ record SharedNode(OpenSharedJournal journal) {
 
     /** Appends the first entry of a key, with a wake-up time. */
     void appendWaking(int range, long token, String key, long wakeMillis) {
-        var outcome = new Outcome();
+        var outcome = new FutureReceipt();
         journal.append(new Claim(range, token), key, 1, Kind.SNAPSHOT, WakeTime.put(wakeMillis, bytes("a")), outcome);
-        Check.that(Check.get(outcome.told).isEmpty(), "an entry with a wake-up time must be accepted");
+        Check.that(Check.get(outcome.result).isEmpty(), "an entry with a wake-up time must be accepted");
     }
 
     /** Appends an entry. The future holds the reason for a rejection, or is empty on success. */
     CompletableFuture<Optional<JournalException>> appendAsync(
             Claim claim, String key, long sequence, Kind kind, String text) {
-        var outcome = new Outcome();
+        var outcome = new FutureReceipt();
         journal.append(claim, key, sequence, kind, bytes(text), outcome);
-        return outcome.told;
+        return outcome.result;
     }
 
     /** Appends a snapshot without a claim. */
     CompletableFuture<Optional<JournalException>> appendAsync(String key, long sequence, String text) {
-        var outcome = new Outcome();
+        var outcome = new FutureReceipt();
         journal.append(key, sequence, Kind.SNAPSHOT, bytes(text), outcome);
-        return outcome.told;
+        return outcome.result;
     }
 
     private static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
-    }
-
-    private static final class Outcome implements Receipt {
-        private final CompletableFuture<Optional<JournalException>> told = new CompletableFuture<>();
-
-        @Override
-        public void safe() {
-            told.complete(Optional.empty());
-        }
-
-        @Override
-        public void failed(JournalException cause) {
-            told.complete(Optional.of(cause));
-        }
     }
 }

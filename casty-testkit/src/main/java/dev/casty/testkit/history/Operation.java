@@ -21,8 +21,8 @@ public record Operation<I, O>(String key, I input, Outcome<O> outcome, long bega
      */
     public Operation {
         if (ended < began) {
-            throw new IllegalArgumentException(
-                    input + " of " + key + " must not end before it begins, but ended at " + ended + " and began at " + began);
+            throw new IllegalArgumentException(input + " of " + key + " must not end before it begins, but ended at "
+                    + ended + " and began at " + began);
         }
     }
 

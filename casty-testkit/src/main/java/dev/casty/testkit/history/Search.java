@@ -203,7 +203,8 @@ final class Search<S, I, O> {
     String explanation() {
         placed.clear();
         best.forEach(placed::set);
-        var text = new StringBuilder("No order of the " + operations.size() + " operations of " + key + " explains their replies. The longest valid order has ");
+        var text = new StringBuilder("No order of the " + operations.size() + " operations of " + key
+                + " explains their replies. The longest valid order has ");
         text.append(best.size()).append(" of them");
         best.stream()
                 .skip(Math.max(0, best.size() - LAST))
@@ -225,8 +226,6 @@ final class Search<S, I, O> {
         placed.set(chosen);
         var here = here(step.state());
         placed.clear(chosen);
-        return isHopeful(here)
-                ? ""
-                : ", but no later state could explain " + operations.get(here.first());
+        return isHopeful(here) ? "" : ", but no later state could explain " + operations.get(here.first());
     }
 }

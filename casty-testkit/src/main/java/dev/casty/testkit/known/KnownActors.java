@@ -36,7 +36,9 @@ public final class KnownActors {
                 return (ActorType<?, R>) type;
             }
         }
-        throw new IllegalArgumentException("no actor class has the ref class " + ref.getName() + ": pass the ref class that is generated for an @Actor, such as CartRef.class, and compile the actor" + " with casty-processor");
+        throw new IllegalArgumentException("no actor class has the ref class " + ref.getName()
+                + ": pass the ref class that is generated for an @Actor, such as CartRef.class, and compile the actor"
+                + " with casty-processor");
     }
 
     /**
@@ -51,7 +53,9 @@ public final class KnownActors {
                 return context.cast(made);
             }
         }
-        throw new IllegalArgumentException("no actor class has the context class " + context.getName() + ": pass the context class that is generated for an @Actor, such as CartContext.class, and compile the" + " actor with casty-processor");
+        throw new IllegalArgumentException("no actor class has the context class " + context.getName()
+                + ": pass the context class that is generated for an @Actor, such as CartContext.class, and compile the"
+                + " actor with casty-processor");
     }
 
     /** Returns the actor type that accepts all these messages and the fewest others, or null if there is none. */

@@ -16,9 +16,7 @@ final class PostgresPrograms {
 
     private PostgresPrograms() {}
 
-    /**
-     * Returns the directory of {@code initdb} and {@code postgres}, from the {@code PATH} or Debian's newest version.
-     */
+    /** Returns the directory of the binaries, from the {@code PATH} or Debian's newest version. */
     static Optional<Path> directory() {
         var path = Optional.ofNullable(System.getenv("PATH")).orElse("");
         return Stream.concat(Stream.of(path.split(File.pathSeparator)).map(Path::of), debian().stream())

@@ -25,7 +25,8 @@ public record Seed(long number, Kept kept) {
                     : new Seed(Long.parseLong(text.substring(0, colon)), Kept.parse(text.substring(colon + 1)));
         } catch (IndexOutOfBoundsException | IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "casty.seed must be a number or a seed from a failed test, such as 42:0,2/17-20, but was " + text, e);
+                    "casty.seed must be a number or a seed from a failed test, such as 42:0,2/17-20, but was " + text,
+                    e);
         }
     }
 

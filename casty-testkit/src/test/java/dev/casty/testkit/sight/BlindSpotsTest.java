@@ -41,11 +41,15 @@ class BlindSpotsTest {
     void nondeterministicCallsAreReportedWithTheirReplacements() {
         assertThat(BlindSpots.of(Blind.class))
                 .containsExactlyInAnyOrder(
-                        "Blind calls Thread.sleep(...). That waits in real time: use ctx.schedule(...) for virtual time.",
+                        "Blind calls Thread.sleep(...). That waits in real time: use ctx.schedule(...) for virtual"
+                                + " time.",
                         "Blind calls Instant.now(...). That reads the system clock: use ctx.clock() for virtual time.",
-                        "Blind calls CompletableFuture.runAsync(...). That uses other threads, which a simulation can't wait for: move the work to another actor.",
-                        "Blind calls UUID.randomUUID(...). That is not controlled by the seed, so a failure may not be reproducible.",
-                        "Blind calls System.nanoTime(...). That reads the system clock: use ctx.clock() for virtual time.");
+                        "Blind calls CompletableFuture.runAsync(...). That uses other threads, which a simulation"
+                                + " can't wait for: move the work to another actor.",
+                        "Blind calls UUID.randomUUID(...). That is not controlled by the seed, so a failure may not be"
+                                + " reproducible.",
+                        "Blind calls System.nanoTime(...). That reads the system clock: use ctx.clock() for virtual"
+                                + " time.");
         assertThat(BlindSpots.of(Heir.class)).hasSize(5);
     }
 
