@@ -40,7 +40,7 @@ class EndlessTest {
     void aHandlerThatWaitsInRealTimeIsNamed() {
         assertThatThrownBy(() -> play(puppet -> puppet.send(new Puppet.Act(ctx -> new CountDownLatch(1).await()))))
                 .hasMessageContaining("The handler of Puppet(/puppet) for Act")
-                .hasMessageContaining("waits in real time")
+                .hasMessageContaining("blocked in real time")
                 .hasMessageContaining("CountDownLatch.await")
                 .hasMessageContaining("EndlessTest");
     }
@@ -48,7 +48,7 @@ class EndlessTest {
     @Test
     void aTestThatWaitsInRealTimeIsToldHowToLetTimePass() {
         assertThatThrownBy(() -> play(puppet -> new CompletableFuture<>().join()))
-                .hasMessageContaining("The test itself waits in real time")
+                .hasMessageContaining("The test itself has been blocked in real time")
                 .hasMessageContaining("advance(...)");
     }
 
@@ -56,7 +56,7 @@ class EndlessTest {
     @Slow
     void actorsThatSendForEverAreNamed() {
         assertThatThrownBy(() -> play(puppet -> puppet.send(new Puppet.Act(EndlessTest::again))))
-                .hasMessageContaining("does not come to rest")
+                .hasMessageContaining("never becomes idle")
                 .hasMessageContaining("Puppet(/puppet) had 1000");
     }
 
@@ -77,7 +77,7 @@ class EndlessTest {
                         sending.join();
                     }));
                 }))
-                .hasMessageContaining("The thread 'sender' is no part of the simulation")
+                .hasMessageContaining("The thread 'sender' is not part of the simulation")
                 .hasMessageContaining("EndlessTest");
     }
 }

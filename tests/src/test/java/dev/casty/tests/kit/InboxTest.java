@@ -44,10 +44,10 @@ class InboxTest {
             probe.expect(new Parcel(1));
             assertThatThrownBy(() -> probe.expect(new Parcel(2)))
                     .isInstanceOf(AssertionError.class)
-                    .hasMessageContaining("/probe expected Parcel[number=2], and got Parcel[number=7]");
+                    .hasMessageContaining("/probe expected Parcel[number=2], but got Parcel[number=7]");
             assertThatThrownBy(() -> probe.expect(Parcel.class, Duration.ofSeconds(1)))
-                    .hasMessageContaining("expected a Parcel, and got nothing within 1000 ms")
-                    .hasMessageContaining("Until then it had got\n    Parcel[number=1]\n    Parcel[number=7]");
+                    .hasMessageContaining("expected a Parcel, but got nothing within 1000 ms")
+                    .hasMessageContaining("Messages so far:\n    Parcel[number=1]\n    Parcel[number=7]");
         });
     }
 
@@ -84,7 +84,7 @@ class InboxTest {
                     sim.runUntilIdle();
                 }))
                 .isInstanceOf(AssertionError.class)
-                .hasMessageContaining("the fake of /puppet answers Ask with a Integer; its reply is a String");
+                .hasMessageContaining("the fake of /puppet answers Ask with a Integer, but the reply type is String");
     }
 
     @Test
