@@ -20,5 +20,5 @@ module dev.casty.cluster {
     uses dev.casty.cluster.FailureDescriber;
 
     provides dev.casty.runtime.journal.StateForm with
-            dev.casty.cluster.replicas.JournaledStates;
+            dev.casty.cluster.offline.ClusterStateForm;
 }

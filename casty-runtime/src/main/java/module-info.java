@@ -21,7 +21,7 @@ module dev.casty {
     exports dev.casty.runtime.host to
             dev.casty.cluster,
             dev.casty.testkit;
-    exports dev.casty.runtime.insight to
+    exports dev.casty.runtime.inspection to
             dev.casty.cluster,
             dev.casty.journal.tool,
             dev.casty.testkit;
@@ -29,11 +29,14 @@ module dev.casty {
             dev.casty.cluster,
             dev.casty.journal.tool,
             dev.casty.testkit;
-    exports dev.casty.runtime.recording to
+    exports dev.casty.runtime.journal.offline to
             dev.casty.journal.tool;
     exports dev.casty.runtime.signature to
             dev.casty.cluster,
             dev.casty.journal.tool;
+    exports dev.casty.runtime.spec to
+            dev.casty.cluster,
+            dev.casty.testkit;
     exports dev.casty.runtime.system to
             dev.casty.testkit;
     exports dev.casty.runtime.telemetry to
@@ -41,6 +44,8 @@ module dev.casty {
     exports dev.casty.runtime.time to
             dev.casty.cluster,
             dev.casty.testkit;
+    exports dev.casty.runtime.tracked to
+            dev.casty.journal.tool;
 
     uses dev.casty.runtime.journal.StateForm;
     uses dev.casty.spi.ActorTypes;

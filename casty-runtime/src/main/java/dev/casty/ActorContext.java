@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * thread, every method except {@link #self}, {@link #system} and {@link #clock} throws {@link IllegalStateException}.
  *
  * @param <R> the actor's generated ref class
+ * @since 0.1.0
  */
 public interface ActorContext<R extends ActorRef> {
     /** Returns this actor's own ref. Safe to call from any thread. */

@@ -11,6 +11,8 @@ package dev.casty;
  * </ul>
  *
  * <p>The handler may have done some or all of its work, so retry only if the operation is idempotent.
+ *
+ * @since 0.1.0
  */
 public final class ActorFailedException extends AskException {
     private static final long serialVersionUID = 1;

@@ -17,6 +17,8 @@ package dev.casty;
  *   <li>A ref to an actor with a cluster scope refers to whichever actor currently has its name, however the ref was
  *       obtained. This includes {@code ctx.self()}.
  * </ul>
+ *
+ * @since 0.1.0
  */
 public interface ActorRef {
     /** Returns the actor's path in its system's hierarchy, such as {@code /cart/validator}. */

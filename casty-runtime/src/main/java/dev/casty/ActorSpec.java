@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A spec is immutable, so each method that changes a setting returns a copy.
  *
  * @param <R> the actor's generated ref class
+ * @since 0.1.0
  */
 public final class ActorSpec<R extends ActorRef> {
     /** The default maximum number of stashed messages. */
@@ -140,28 +141,48 @@ public final class ActorSpec<R extends ActorRef> {
         return Optional.ofNullable(idle);
     }
 
-    /** Returns the scope, or null if the actor runs where it is spawned. For use by the runtime. */
+    /**
+     * Returns the scope, or null if the actor runs where it is spawned. For use by the runtime.
+     *
+     * @hidden
+     */
     public @Nullable Scope scope() {
         return scope;
     }
 
-    /** Returns the serializer of the constructor arguments. For use by the runtime. */
+    /**
+     * Returns the serializer of the constructor arguments. For use by the runtime.
+     *
+     * @hidden
+     */
     public Arguments arguments() {
         return arguments;
     }
 
-    /** Returns the actor's type, supervision, mailbox, stash and persistence settings. For use by the runtime. */
+    /**
+     * Returns the actor's type, supervision, mailbox, stash and persistence settings. For use by the runtime.
+     *
+     * @hidden
+     */
     public ActorPlan plan() {
         return plan;
     }
 
-    /** Returns the generated descriptor of the actor's class. For use by the runtime. */
+    /**
+     * Returns the generated descriptor of the actor's class. For use by the runtime.
+     *
+     * @hidden
+     */
     @SuppressWarnings("unchecked") // the plan holds the type that was passed to of()
     public ActorType<?, R> type() {
         return (ActorType<?, R>) plan.type();
     }
 
-    /** Returns the factory that creates instances with this spec's arguments. For use by the runtime. */
+    /**
+     * Returns the factory that creates instances with this spec's arguments. For use by the runtime.
+     *
+     * @hidden
+     */
     public ActorFactory<?> factory() {
         return factory;
     }

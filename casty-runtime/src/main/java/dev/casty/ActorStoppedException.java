@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A retry succeeds only after the name has been spawned again. Use the new actor's ref for it, unless the old ref
  * {@linkplain ActorRef refers to the name}, as a clustered ref does.
+ *
+ * @since 0.1.0
  */
 public final class ActorStoppedException extends AskException {
     private static final long serialVersionUID = 1;

@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A container that runs actors, looks them up by name, and stops them when it is closed. An application usually has one
  * system. All methods are thread-safe.
+ *
+ * @since 0.1.0
  */
 public interface ActorSystem extends AutoCloseable {
     /** Starts a system with the default settings and no journal. */

@@ -7,6 +7,8 @@ package dev.casty;
  * <p>Don't retry, because the ask would fail in the same way. Break the cycle by having one of the actors use
  * {@code send}, or {@code askAsync} with {@link ActorContext#pipeToSelf}. If the cycle is within one system, the
  * message was not delivered. If it spans several nodes, the receiver may still handle it.
+ *
+ * @since 0.1.0
  */
 public final class AskCycleException extends AskException {
     private static final long serialVersionUID = 1;

@@ -5,6 +5,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The base class of the exceptions with which an ask can fail. Casty never retries a failed ask itself;
  * {@link #mayHaveBeenProcessed} tells whether it is safe for the caller to do so.
+ *
+ * @since 0.1.0
  */
 public abstract class AskException extends RuntimeException {
     private static final long serialVersionUID = 1;

@@ -7,5 +7,7 @@ package dev.casty;
  * <p>An actor has a stack of behaviors, and the top one handles its messages. {@code ctx.become(new CheckedOut())}
  * pushes a behavior, {@code ctx.unbecome()} pops it, and {@code ctx.replace(…)} replaces it. If the actor declares a
  * {@linkplain dev.casty.annotation.Actor#value closed protocol}, every behavior must handle all of its messages.
+ *
+ * @since 0.1.0
  */
 public interface Behavior {}

@@ -1,6 +1,10 @@
 package dev.casty;
 
-/** A handle that cancels a timer, a subscription or a listener registration. Thread-safe. */
+/**
+ * A handle that cancels a timer, a subscription or a listener registration. Thread-safe.
+ *
+ * @since 0.1.0
+ */
 @FunctionalInterface
 public interface Cancellable {
     /**

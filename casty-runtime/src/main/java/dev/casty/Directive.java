@@ -1,6 +1,10 @@
 package dev.casty;
 
-/** A parent's decision on how to handle a child's failure, returned by its {@code @OnChildFailure} hook. */
+/**
+ * A parent's decision on how to handle a child's failure, returned by its {@code @OnChildFailure} hook.
+ *
+ * @since 0.1.0
+ */
 public enum Directive {
     /** Restarts the child, subject to its own restart limit and backoff. */
     RESTART,

@@ -2,7 +2,11 @@ package dev.casty;
 
 import java.util.function.Consumer;
 
-/** The stream of {@link SystemEvent}s that an actor system publishes. Thread-safe. */
+/**
+ * The stream of {@link SystemEvent}s that an actor system publishes. Thread-safe.
+ *
+ * @since 0.1.0
+ */
 public interface Events {
     /**
      * Subscribes to events of one type. The subscriber is called for one event at a time, in order, and never from

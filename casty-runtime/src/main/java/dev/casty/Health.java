@@ -10,6 +10,7 @@ import java.util.Objects;
  * ready yet, and a system that is not ready is usually still live.
  *
  * @param reasons the current problems and warnings, each with what to do about it; empty if there are none
+ * @since 0.1.0
  */
 public record Health(List<Reason> reasons) {
     /** The health of a system that has no problems or warnings. */

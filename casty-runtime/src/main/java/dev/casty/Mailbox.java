@@ -7,6 +7,8 @@ import java.util.Objects;
  * {@link ActorSpec#mailbox(Mailbox)}. The runtime's own messages, such as timer messages and {@code watch}
  * notifications, are never rejected or dropped. A full mailbox never loses a message that was sent with
  * {@link ActorContext#deliverTo} either, because the sender retries it.
+ *
+ * @since 0.1.0
  */
 public sealed interface Mailbox {
     /**

@@ -7,6 +7,8 @@ package dev.casty;
  * the actor itself.
  *
  * <p>The message was not handled, so it is safe to retry later.
+ *
+ * @since 0.1.0
  */
 public final class MailboxFullException extends AskException {
     private static final long serialVersionUID = 1;

@@ -5,6 +5,8 @@ package dev.casty;
  * {@code remind} and {@code remindEvery} overloads for such a message declare it and always throw it, so catching it or
  * retrying does not help. Make the message a record of serializable types, or register a codec with
  * {@link dev.casty.annotation.EncodedBy}.
+ *
+ * @since 0.1.0
  */
 public final class MessageHasNoCodecException extends Exception {
     private static final long serialVersionUID = 1;

@@ -6,6 +6,8 @@ package dev.casty;
  * indicates a bug in that handler, which the exception's message names.
  *
  * <p>Don't retry: the message has been handled, so a retry would repeat the work and fail again.
+ *
+ * @since 0.1.0
  */
 public final class NoReplyException extends AskException {
     private static final long serialVersionUID = 1;

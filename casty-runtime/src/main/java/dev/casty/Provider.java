@@ -7,6 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Looks up the dependencies of {@code @Provided} constructor parameters, for example in a dependency injection
  * container. Register it with {@link ActorSystem.Builder#provide(Provider)}. Implementations must be thread-safe.
+ *
+ * @since 0.1.0
  */
 @FunctionalInterface
 public interface Provider {

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * The dependency injection bindings of a system: the values and providers for {@code @Provided} constructor parameters.
  * Immutable. Applications don't usually create one themselves, but call
  * {@link ActorSystem.Builder#provide(Class, Object)}.
+ *
+ * @since 0.1.0
  */
 public final class Provisions {
     private static final Provisions NONE = new Provisions(Map.of(), List.of(), false);
@@ -77,16 +79,16 @@ public final class Provisions {
             throw new IllegalArgumentException("value must be an instance of " + type.getName() + ", but was a "
                     + value.getClass().getName());
         }
-        var more = new LinkedHashMap<>(values);
-        more.put(new Key(boxed, name), value);
-        return new Provisions(more, providers, complete);
+        var copy = new LinkedHashMap<>(values);
+        copy.put(new Key(boxed, name), value);
+        return new Provisions(copy, providers, complete);
     }
 
     /** Returns a copy with another provider, which is consulted after the bound values and all earlier providers. */
     public Provisions with(Provider provider) {
-        var more = new ArrayList<>(providers);
-        more.add(Objects.requireNonNull(provider, "provider"));
-        return new Provisions(values, List.copyOf(more), complete);
+        var copy = new ArrayList<>(providers);
+        copy.add(Objects.requireNonNull(provider, "provider"));
+        return new Provisions(values, List.copyOf(copy), complete);
     }
 
     /**
@@ -100,6 +102,8 @@ public final class Provisions {
     /**
      * Returns the bindings for the parameters of one constructor. See {@link Provider#forConstructor}. For use by the
      * runtime.
+     *
+     * @hidden
      */
     public Provisions forConstructor(ActorConstructor constructor) {
         Objects.requireNonNull(constructor, "constructor");
@@ -115,17 +119,29 @@ public final class Provisions {
         return byConstructor.computeIfAbsent(constructor, any -> new Provisions(values, narrowed, complete, generic));
     }
 
-    /** Returns the unnamed value that is bound to this type, without consulting providers. For use by the runtime. */
+    /**
+     * Returns the unnamed value that is bound to this type, without consulting providers. For use by the runtime.
+     *
+     * @hidden
+     */
     public <T> Optional<T> bound(Class<T> type) {
         return Optional.ofNullable(values.get(new Key(type, ""))).map(type::cast);
     }
 
-    /** Returns whether a missing dependency makes startup fail. For use by the runtime. */
+    /**
+     * Returns whether a missing dependency makes startup fail. For use by the runtime.
+     *
+     * @hidden
+     */
     public boolean isRequired() {
         return complete;
     }
 
-    /** Returns whether there are no values and no providers. For use by the runtime. */
+    /**
+     * Returns whether there are no values and no providers. For use by the runtime.
+     *
+     * @hidden
+     */
     public boolean isEmpty() {
         return values.isEmpty() && providers.isEmpty();
     }
@@ -154,8 +170,8 @@ public final class Provisions {
         var type = Objects.requireNonNull(requirement, "requirement").rawType();
         var value = values.get(Key.of(requirement));
         if (value != null) {
-            ambiguity(requirement).ifPresent(flaw -> {
-                throw new IllegalStateException(flaw);
+            ambiguity(requirement).ifPresent(problem -> {
+                throw new IllegalStateException(problem);
             });
             return Optional.of(type.cast(value));
         }
@@ -175,6 +191,8 @@ public final class Provisions {
     /**
      * Explains why a requirement can't be satisfied and how to fix that. Returns an empty optional if no problem can be
      * detected without instantiating the actor. For use by the runtime.
+     *
+     * @hidden
      */
     public Optional<String> flaw(Requirement<?> requirement) {
         if (values.containsKey(Key.of(Objects.requireNonNull(requirement, "requirement")))) {
@@ -201,7 +219,7 @@ public final class Provisions {
 
     private String missing(Requirement<?> requirement) {
         var type = requirement.rawType();
-        var near = values.keySet().stream()
+        var candidates = values.keySet().stream()
                 .filter(each -> type.isAssignableFrom(each.type()))
                 .map(Key::toString)
                 .toList();
@@ -214,7 +232,7 @@ public final class Provisions {
                         + "...)");
         return requirement
                 + advice
-                + (near.isEmpty() ? "" : "; matching values are provided as " + String.join(", ", near));
+                + (candidates.isEmpty() ? "" : "; matching values are provided as " + String.join(", ", candidates));
     }
 
     @Override

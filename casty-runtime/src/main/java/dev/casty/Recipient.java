@@ -5,6 +5,7 @@ package dev.casty;
  * caller of an ask ({@link ReplyTo}). Include a recipient in a message to specify where the response should go.
  *
  * @param <M> the type of the messages that the recipient accepts
+ * @since 0.1.0
  */
 public interface Recipient<M> {
     /**

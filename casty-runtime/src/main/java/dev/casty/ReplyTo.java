@@ -9,6 +9,7 @@ package dev.casty;
  * letter.
  *
  * @param <R> the reply type
+ * @since 0.1.0
  */
 public interface ReplyTo<R> extends Recipient<R> {
     /** Fails the ask with an {@link ActorFailedException} that has this cause. The actor itself does not fail. */

@@ -6,5 +6,6 @@ package dev.casty;
  * type is inferred from its handler.
  *
  * @param <R> the reply type; {@code Void} for a plain acknowledgement
+ * @since 0.1.0
  */
 public interface Request<R> {}

@@ -16,6 +16,7 @@ import java.util.Objects;
  * @param type the generic type of the dependency, such as {@code Repository<Cart>}
  * @param name the qualifier in {@code @Provided}; empty if there is none
  * @param optional whether the actor can be created without the dependency
+ * @since 0.1.0
  */
 public record Requirement<T>(String actor, String parameter, Type type, String name, boolean optional) {
     public Requirement {

@@ -8,11 +8,17 @@ import org.jspecify.annotations.Nullable;
  * is left unchanged. A retry is harmless, but fails again until the code or the stored state has been fixed.
  *
  * <p>This exception also wraps a checked exception from a {@code @SaveState} or {@code @LoadState} method.
+ *
+ * @since 0.1.0
  */
 public final class StateException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    /** Creates an exception with a message and an optional cause. For use by the runtime. */
+    /**
+     * Creates an exception with a message and an optional cause. For use by the runtime.
+     *
+     * @hidden
+     */
     public StateException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }

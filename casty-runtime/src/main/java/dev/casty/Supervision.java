@@ -23,6 +23,7 @@ import java.util.Objects;
  * @param multiplier the factor by which the delay grows after each failure; must be at least 1
  * @param jitter the fraction by which each delay varies randomly, from 0 to 1
  * @param children which of the actor's children are restarted when one of them restarts after a failure
+ * @since 0.1.0
  */
 public record Supervision(
         SupervisionStrategy strategy,

@@ -6,6 +6,8 @@ import org.jspecify.annotations.Nullable;
  * A notable event in an {@link ActorSystem}, such as a dead letter, a failure or a restart. Subscribe to events through
  * {@link ActorSystem#events}. They are also logged to the SLF4J logger {@code dev.casty.events}, limited to ten per
  * second for each event type.
+ *
+ * @since 0.1.0
  */
 public sealed interface SystemEvent {
     /** Returns the path of the actor that the event concerns. */

@@ -4,6 +4,8 @@ package dev.casty;
  * Thrown when an ask fails because the actor's current behavior has no handler for the message. A retry succeeds only
  * after the actor has changed its behavior. A handler of an earlier behavior may have run and stashed the message; see
  * {@link #mayHaveBeenProcessed}.
+ *
+ * @since 0.1.0
  */
 public final class UnhandledMessageException extends AskException {
     private static final long serialVersionUID = 1;

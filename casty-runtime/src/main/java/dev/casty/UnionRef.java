@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * An untyped union of actors, created at run time with {@link ActorRef#or}. Each message is routed to the first member
  * that accepts its class. Messages are checked only at run time; {@link dev.casty.annotation.Union} is the type-safe
  * alternative. Immutable and thread-safe.
+ *
+ * @since 0.1.0
  */
 public final class UnionRef {
     private final List<GeneratedRef> members;
@@ -56,7 +58,7 @@ public final class UnionRef {
      * @throws IllegalArgumentException if no member accepts the message
      */
     public void send(Object message) {
-        takerOf(message).tellUntyped(message);
+        memberFor(message).tellUntyped(message);
     }
 
     /**
@@ -68,12 +70,12 @@ public final class UnionRef {
      * @throws AskException if the ask fails or times out
      */
     public @Nullable Object ask(Object message) {
-        return takerOf(message).askUntyped(message, null);
+        return memberFor(message).askUntyped(message, null);
     }
 
     /** Like {@link #ask(Object)}, with an explicit timeout. */
     public @Nullable Object ask(Object message, Duration timeout) {
-        return takerOf(message).askUntyped(message, Objects.requireNonNull(timeout, "timeout"));
+        return memberFor(message).askUntyped(message, Objects.requireNonNull(timeout, "timeout"));
     }
 
     /**
@@ -81,15 +83,15 @@ public final class UnionRef {
      * {@link AskException}.
      */
     public CompletableFuture<@Nullable Object> askAsync(Object message) {
-        return takerOf(message).askUntypedAsync(message, null);
+        return memberFor(message).askUntypedAsync(message, null);
     }
 
     /** Like {@link #askAsync(Object)}, with an explicit timeout. */
     public CompletableFuture<@Nullable Object> askAsync(Object message, Duration timeout) {
-        return takerOf(message).askUntypedAsync(message, Objects.requireNonNull(timeout, "timeout"));
+        return memberFor(message).askUntypedAsync(message, Objects.requireNonNull(timeout, "timeout"));
     }
 
-    private GeneratedRef takerOf(Object message) {
+    private GeneratedRef memberFor(Object message) {
         Objects.requireNonNull(message, "message");
         for (var member : members) {
             if (member.takes(message.getClass())) {

@@ -38,21 +38,21 @@ class ArchitectureTest {
     /** What other modules use: casty-cluster and the test kit the first, casty-journal, casty-cluster and a fuzz test the others. */
     private static final Set<String> FOR_OTHER_MODULES = Set.of(
             "dev.casty.runtime.host",
-            "dev.casty.runtime.insight.Parts",
-            "dev.casty.runtime.insight.StoredDeliveries",
-            "dev.casty.runtime.insight.StoredReminders",
-            "dev.casty.runtime.insight.StoredState",
-            "dev.casty.runtime.journal.FolderInMaking",
-            "dev.casty.runtime.journal.FolderStates",
-            "dev.casty.runtime.journal.Home",
-            "dev.casty.runtime.journal.Inspection",
-            "dev.casty.runtime.journal.JournalReport",
-            "dev.casty.runtime.journal.MovedState",
+            "dev.casty.runtime.inspection.ReservedFields",
+            "dev.casty.runtime.inspection.StoredDeliveries",
+            "dev.casty.runtime.inspection.StoredReminders",
+            "dev.casty.runtime.inspection.StoredState",
+            "dev.casty.runtime.journal.offline.StagedJournal",
+            "dev.casty.runtime.journal.offline.FileJournalStates",
+            "dev.casty.runtime.journal.TargetJournalKind",
+            "dev.casty.runtime.journal.offline.JournalInspection",
+            "dev.casty.runtime.journal.offline.JournalReport",
+            "dev.casty.runtime.journal.ConvertedState",
             "dev.casty.runtime.journal.StateForm",
-            "dev.casty.runtime.journal.StateMoves",
+            "dev.casty.runtime.journal.StateConverter",
             "dev.casty.runtime.journal.StoredStates",
-            "dev.casty.runtime.durable.StateMemory",
-            "dev.casty.runtime.durable.ChangeEntry");
+            "dev.casty.runtime.durable.fields.StateTracker",
+            "dev.casty.runtime.durable.format.ChangeEntry");
 
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)

@@ -17,6 +17,8 @@ import java.lang.annotation.Target;
  * <p>The class must be concrete, must not have type parameters, and must be static if it is nested. For each
  * non-private constructor there is a {@code CartRef.spec(…)} method with the same parameters, except those annotated
  * with {@link Provided}.
+ *
+ * @since 0.1.0
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

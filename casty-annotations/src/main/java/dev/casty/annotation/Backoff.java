@@ -11,6 +11,8 @@ import java.lang.annotation.Target;
  * without failing. Messages that arrive during the delay wait in the mailbox.
  *
  * <p>Durations use the same format as {@link Supervised#within}.
+ *
+ * @since 0.1.0
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

@@ -15,6 +15,8 @@ import java.lang.annotation.Target;
  * @Dropped("note")
  * record Line(long quantity) {}
  * }</pre>
+ *
+ * @since 0.1.0
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

@@ -25,6 +25,8 @@ import java.lang.annotation.Target;
  * <p>The state is stored in the system's journal under the actor's path, so a durable actor needs a name and a system
  * with a journal. The changes of one handler are committed atomically, and are rolled back if the handler fails.
  * Replies and outgoing messages are held until the changes that precede them are durable.
+ *
+ * @since 0.1.0
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

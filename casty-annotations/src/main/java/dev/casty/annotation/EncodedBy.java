@@ -20,6 +20,8 @@ import java.lang.annotation.Target;
  *
  * <p>A codec for an exception lets callers on other nodes receive that exception. Register it on the exception class,
  * the actor or the actor's package.
+ *
+ * @since 0.1.0
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

@@ -10,6 +10,8 @@ import java.lang.annotation.Target;
  * Marks a method, {@code void load(R)}, that restores a {@link Durable} actor from the value last returned by its
  * {@link SaveState} method. It is called on the actor during recovery and after a restart, between the constructor and
  * {@link OnStart}. It is not called for a new actor, which has no stored state.
+ *
+ * @since 0.1.0
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

@@ -25,6 +25,8 @@ import java.lang.annotation.Target;
  * <p>Migrations run in order during recovery, before {@link OnStart}. The result replaces the stored state atomically
  * before any reply or message is released. A migration may run again after a failure, so it must not have side effects.
  * If it throws, the actor doesn't start and the stored state is left unchanged.
+ *
+ * @since 0.1.0
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

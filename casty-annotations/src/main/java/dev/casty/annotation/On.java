@@ -26,6 +26,8 @@ import java.lang.annotation.Target;
  * <p>A handler may block, which delays only its own actor, and may throw any exception. An exception fails the ask and
  * is passed to {@linkplain Supervised supervision}. A delivery or a reminder whose handler fails is retried; see
  * {@link Retry}.
+ *
+ * @since 0.1.0
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

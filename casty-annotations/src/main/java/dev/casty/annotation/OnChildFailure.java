@@ -12,6 +12,8 @@ import java.lang.annotation.Target;
  * If it returns null, the child's own strategy applies.
  *
  * <p>The child's restart limit and backoff still apply to a restart. If the hook throws, the parent fails.
+ *
+ * @since 0.1.0
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

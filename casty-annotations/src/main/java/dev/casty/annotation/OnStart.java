@@ -13,6 +13,8 @@ import java.lang.annotation.Target;
  *
  * <p>The hook also runs after a restart, unless the actor has a {@link PostRestart} hook. If it throws, the actor fails
  * and is {@linkplain Supervised supervised}.
+ *
+ * @since 0.1.0
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

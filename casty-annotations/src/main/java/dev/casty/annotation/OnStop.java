@@ -13,6 +13,8 @@ import java.lang.annotation.Target;
  * <p>The hook also runs before a restart, unless the actor has a {@link PreRestart} hook. It does not run if the
  * process is killed. If it throws, the exception is reported as a {@code SystemEvent.HookFailed} and the actor still
  * stops.
+ *
+ * @since 0.1.0
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

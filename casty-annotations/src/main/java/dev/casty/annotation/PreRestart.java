@@ -14,6 +14,8 @@ import java.lang.annotation.Target;
  * the generated context, in any order. The message is null if the restart was not caused by a message, for example if a
  * hook or a sibling failed. If the hook throws, the exception is reported as a {@code SystemEvent.HookFailed} and the
  * restart continues.
+ *
+ * @since 0.1.0
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

@@ -21,6 +21,8 @@ import java.lang.annotation.Target;
  * <p>The dependency is injected whenever an instance is created: on the first spawn, after a restart, on reactivation
  * and on another node. If none is registered, a {@code @Nullable} parameter receives null and an {@code Optional}
  * parameter is empty. For any other parameter, spawning the actor throws an {@code IllegalArgumentException}.
+ *
+ * @since 0.1.0
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -26,6 +26,8 @@ import java.lang.annotation.Target;
  *
  * <p>{@link Sensitive} values are omitted, as are fields that are not persisted, such as those that hold constructor
  * arguments.
+ *
+ * @since 0.1.0
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

@@ -42,6 +42,8 @@ import java.lang.annotation.Target;
  *
  * <p>Durations are written as in {@link Supervised#within}, for example {@code "500ms"} or {@code "1m30s"}. The
  * compiler checks all values.
+ *
+ * @since 0.1.0
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

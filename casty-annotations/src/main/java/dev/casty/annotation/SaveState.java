@@ -12,6 +12,8 @@ import java.lang.annotation.Target;
  *
  * <p>The method is called on the actor after every message, and the whole value is written whenever it differs from the
  * previous one. The method must therefore be fast, have no side effects, and depend only on the actor's state.
+ *
+ * @since 0.1.0
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

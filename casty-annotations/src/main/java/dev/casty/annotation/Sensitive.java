@@ -20,6 +20,8 @@ import java.lang.annotation.Target;
  * has no control over what the application's own {@code toString()} methods and exceptions reveal.
  *
  * <p>The annotation does not affect serialization: the value is still written to the journal and sent to other nodes.
+ *
+ * @since 0.1.0
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

@@ -21,6 +21,8 @@ import java.lang.annotation.Target;
  * <p>When an actor is renamed and given its old name, stored reminders and deliveries of the messages nested in it
  * remain readable. Cluster nodes identify a message only by its own stable name, so for a rolling upgrade, give each
  * nested message its old binary name as well.
+ *
+ * @since 0.1.0
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

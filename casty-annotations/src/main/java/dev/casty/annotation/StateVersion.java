@@ -10,6 +10,8 @@ import java.lang.annotation.Target;
  * The version of a {@link Durable} actor's stored state, which is 1 without this annotation. Increase it when you add a
  * {@link Migrate} method; compatible changes don't need a new version. An actor refuses to start from a state with a
  * higher version than its own.
+ *
+ * @since 0.1.0
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

@@ -10,6 +10,8 @@ import java.lang.annotation.Target;
  * Configures how an actor is supervised. An actor fails when its constructor, a handler, or a hook other than
  * {@link OnStop} or {@link PreRestart} throws. Without this annotation, it is restarted immediately, up to 3 times
  * within 60 s. A {@code Supervision} in the actor's spec replaces the whole annotation.
+ *
+ * @since 0.1.0
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

@@ -1,6 +1,10 @@
 package dev.casty.annotation;
 
-/** The action that supervision takes when an actor fails. */
+/**
+ * The action that supervision takes when an actor fails.
+ *
+ * @since 0.1.0
+ */
 public enum SupervisionStrategy {
     /**
      * Replaces the actor with a new instance, which continues with the queued messages. The {@code send} or {@code ask}

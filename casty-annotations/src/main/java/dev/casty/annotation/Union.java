@@ -14,6 +14,8 @@ import java.lang.annotation.Target;
  * <p>This generates {@code ObserverRef}, which has the {@code send} and {@code ask} methods of all members and is
  * created with {@code ObserverRef.of(LoggerRef, MetricsRef)}. A member can itself be a union. It is a compile error for
  * two members to accept the same message.
+ *
+ * @since 0.1.0
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

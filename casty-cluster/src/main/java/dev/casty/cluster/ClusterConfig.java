@@ -79,6 +79,7 @@ import org.jspecify.annotations.Nullable;
  *     otherwise. The node does not close it
  * @param provisions the bindings for the {@code @Provided} parameters of actor constructors; empty by default. An actor
  *     uses the bindings of the node that hosts it, so all nodes must provide the same types
+ * @since 0.1.0
  */
 public record ClusterConfig(
         String clusterId,

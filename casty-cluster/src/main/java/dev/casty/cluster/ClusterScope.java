@@ -32,6 +32,8 @@ import java.util.Optional;
  *
  * <p>A durable actor's state is stored under its scope, including the replica count and the consistency level. If the
  * actor is later spawned with a different scope, asks fail with {@link UnknownTypeException}.
+ *
+ * @since 0.1.0
  */
 public final class ClusterScope implements Scope {
     private static final ClusterScope ONE = new ClusterScope(false, 1, Consistency.ONE, Duration.ZERO, false);

@@ -4,7 +4,7 @@ import dev.casty.ActorSystem;
 import dev.casty.Cancellable;
 import dev.casty.Health;
 import dev.casty.cluster.admission.ClusterRenaming;
-import dev.casty.cluster.node.StartedNode;
+import dev.casty.cluster.node.DefaultClusterSystem;
 import dev.casty.journal.SharedJournal;
 import dev.casty.telemetry.SystemListener;
 import java.util.List;
@@ -14,6 +14,8 @@ import java.util.function.Consumer;
  * An actor system that is one node of a cluster. Actors without a scope are local to this node, as in any system.
  * Actors with a {@link ClusterScope} belong to the cluster, and every node can address them by name. Refs to both kinds
  * can be sent to other nodes and used there. All methods are thread-safe.
+ *
+ * @since 0.1.0
  */
 public interface ClusterSystem extends ActorSystem {
     /**
@@ -30,7 +32,7 @@ public interface ClusterSystem extends ActorSystem {
      *     journal belongs to a cluster with a different id (see {@link #renameCluster})
      */
     static ClusterSystem start(ClusterConfig config) {
-        return StartedNode.start(config, List.of(), false);
+        return DefaultClusterSystem.start(config, List.of(), false);
     }
 
     /**
@@ -38,7 +40,7 @@ public interface ClusterSystem extends ActorSystem {
      * every event. See {@link ActorSystem#listen}.
      */
     static ClusterSystem start(ClusterConfig config, SystemListener... listeners) {
-        return StartedNode.start(config, List.of(listeners), false);
+        return DefaultClusterSystem.start(config, List.of(listeners), false);
     }
 
     /**
@@ -51,7 +53,7 @@ public interface ClusterSystem extends ActorSystem {
      * a requested actor, or the cluster already counts on this node, as after a crash and a restart with its own journal.
      */
     static ClusterSystem startHoldingBackgroundWork(ClusterConfig config, SystemListener... listeners) {
-        return StartedNode.start(config, List.of(listeners), true);
+        return DefaultClusterSystem.start(config, List.of(listeners), true);
     }
 
     /**

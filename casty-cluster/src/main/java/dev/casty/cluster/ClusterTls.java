@@ -14,6 +14,7 @@ import java.util.Objects;
  *     {@code BEGIN RSA PRIVATE KEY} or {@code BEGIN EC PRIVATE KEY}
  * @param authority the certificate of the certificate authority (CA) that signed the certificates of all nodes. Any
  *     holder of a certificate from this CA can join the cluster, so use a CA that signs nothing else
+ * @since 0.1.0
  */
 public record ClusterTls(Path certificate, Path key, Path authority) {
     public ClusterTls {

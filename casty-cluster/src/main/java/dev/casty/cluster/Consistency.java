@@ -4,6 +4,7 @@ package dev.casty.cluster;
  * The consistency level of a replicated actor: how many replicas must have a change before the reply is sent.
  *
  * @see ClusterScope#consistency(Consistency)
+ * @since 0.1.0
  */
 public enum Consistency {
     /**

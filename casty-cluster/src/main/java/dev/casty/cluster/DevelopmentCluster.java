@@ -2,14 +2,14 @@ package dev.casty.cluster;
 
 import dev.casty.ActorRef;
 import dev.casty.ActorSpec;
-import dev.casty.cluster.node.StartedNode;
+import dev.casty.cluster.node.DefaultClusterSystem;
 import dev.casty.cluster.node.WireTypes;
-import dev.casty.cluster.transport.NettyTransport;
-import dev.casty.cluster.transport.TransportSettings;
+import dev.casty.cluster.transport.netty.NettyTransport;
+import dev.casty.cluster.transport.netty.TransportSettings;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.journal.SharedJournal;
-import dev.casty.runtime.host.Seams;
-import dev.casty.runtime.host.TypeIndex;
+import dev.casty.runtime.host.Platform;
+import dev.casty.runtime.spec.TypeIndex;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>This class is thread-safe.
+ *
+ * @since 0.1.0
  */
 public final class DevelopmentCluster implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -47,7 +49,7 @@ public final class DevelopmentCluster implements AutoCloseable {
     /** The number of concurrent joins. More would compete for the cores and delay the first node's responses. */
     private static final int JOINING = 8;
 
-    private final List<StartedNode> nodes = new ArrayList<>();
+    private final List<DefaultClusterSystem> nodes = new ArrayList<>();
     private final List<NettyTransport> transports = new ArrayList<>();
     private final TypeIndex types = WireTypes.load();
     private final AtomicInteger next = new AtomicInteger();
@@ -160,7 +162,7 @@ public final class DevelopmentCluster implements AutoCloseable {
             config.seeds(transports.getFirst().address());
         }
         var built = config.build();
-        nodes.add(new StartedNode(built, transports.get(number), Seams.ofThisMachine(address.toString(), built.workers()), types));
+        nodes.add(new DefaultClusterSystem(built, transports.get(number), Platform.production(address.toString(), built.workers()), types));
     }
 
     private NodeAddress[] founders() {
@@ -186,7 +188,7 @@ public final class DevelopmentCluster implements AutoCloseable {
 
     private void awaitMembers() {
         await(() -> nodes.stream().allMatch(each -> each.members().size() == nodes.size()));
-        await(() -> nodes.stream().allMatch(each -> each.node().agreedStores() == nodes.size()));
+        await(() -> nodes.stream().allMatch(each -> each.node().rosterSize() == nodes.size()));
     }
 
     private static void await(BooleanSupplier condition) {
@@ -253,7 +255,7 @@ public final class DevelopmentCluster implements AutoCloseable {
     /** Closes all nodes, and blocks until they have shut down. */
     @Override
     public void close() {
-        nodes.parallelStream().forEach(StartedNode::closeWithOthers);
+        nodes.parallelStream().forEach(DefaultClusterSystem::closeWithOthers);
         transports.stream().skip(nodes.size()).forEach(NettyTransport::close);
     }
 }

@@ -20,6 +20,8 @@ import java.util.stream.IntStream;
  * same number of virtual nodes map keys identically, regardless of the order in which the nodes were added.
  *
  * <p>This class is thread-safe. Lookups never block, and see the ring either before or after a concurrent change.
+ *
+ * @since 0.1.0
  */
 public final class HashRing {
     /** The default number of virtual nodes per node. With it, the nodes' shares of the keys vary by about 10%. */

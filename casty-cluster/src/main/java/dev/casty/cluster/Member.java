@@ -6,6 +6,7 @@ package dev.casty.cluster;
  * @param nodeId the node's identifier, which is its address as a string and therefore doesn't change when the node
  *     restarts at the same address
  * @param address the address at which other nodes reach the node
+ * @since 0.1.0
  */
 public record Member(String nodeId, NodeAddress address) {
     @Override

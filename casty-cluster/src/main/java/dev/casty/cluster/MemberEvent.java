@@ -6,6 +6,7 @@ package dev.casty.cluster;
  *
  * @param kind the kind of change
  * @param member the affected member
+ * @since 0.1.0
  */
 public record MemberEvent(Kind kind, Member member) {
     /** The kinds of membership change. */

@@ -6,6 +6,7 @@ package dev.casty.cluster;
  * interface, the last writer wins and the changes of the other version are lost.
  *
  * @param <A> the actor's own class
+ * @since 0.1.0
  */
 public interface Mergeable<A> {
     /**

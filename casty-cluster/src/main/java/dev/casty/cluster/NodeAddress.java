@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param host a host name or an IP address. A name is resolved again for each new connection
  * @param port the port, from 1 to 65535, or 0 if the operating system has yet to assign one
+ * @since 0.1.0
  */
 public record NodeAddress(String host, int port) {
     /** The maximum length of a host in characters, which is the limit for DNS names. */

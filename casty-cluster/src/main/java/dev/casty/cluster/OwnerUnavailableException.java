@@ -9,6 +9,8 @@ import dev.casty.AskException;
  * <p>A durable actor without replicas stores its state in the journal of one node. Asks fail with this exception while
  * that node is down, and succeed again when it returns. An ask can also fail with this exception while its actor is
  * moving to another node, in which case a retry finds the new owner.
+ *
+ * @since 0.1.0
  */
 public final class OwnerUnavailableException extends AskException {
     private static final long serialVersionUID = 1;

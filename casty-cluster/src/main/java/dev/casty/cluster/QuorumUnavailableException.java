@@ -8,6 +8,8 @@ import dev.casty.AskException;
  *
  * <p>The outcome is unknown: the write may have reached a replica and may still take effect. Retry only if the
  * operation is idempotent.
+ *
+ * @since 0.1.0
  */
 public final class QuorumUnavailableException extends AskException {
     private static final long serialVersionUID = 1;

@@ -14,6 +14,8 @@ import java.util.Map;
  * constructor takes all its fields. {@code @EncodedBy} names a codec for any other exception.
  *
  * <p>Whether a retry is safe depends on the ask failure that has this cause, and on the original exception.
+ *
+ * @since 0.1.0
  */
 public final class RemoteFailure extends RuntimeException {
     private static final long serialVersionUID = 1;

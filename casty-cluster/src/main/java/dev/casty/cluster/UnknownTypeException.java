@@ -9,6 +9,8 @@ import dev.casty.AskException;
  * stored under a different {@link ClusterScope}.
  *
  * <p>No actor has handled the message, so a retry is safe, but it fails in the same way until the cause is fixed.
+ *
+ * @since 0.1.0
  */
 public final class UnknownTypeException extends AskException {
     private static final long serialVersionUID = 1;

@@ -2,9 +2,9 @@ package dev.casty.dashboard;
 
 import dev.casty.ActorSystem;
 import dev.casty.dashboard.view.Views;
-import dev.casty.dashboard.web.PageServer;
-import dev.casty.dashboard.web.Settings;
-import dev.casty.dashboard.web.Site;
+import dev.casty.dashboard.web.DashboardServer;
+import dev.casty.dashboard.web.ServerSettings;
+import dev.casty.dashboard.web.Router;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -25,14 +25,16 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The dashboard runs until it is {@linkplain #close closed}, and doesn't prevent the JVM from exiting. This class is
  * thread-safe.
+ *
+ * @since 0.1.0
  */
 public final class Dashboard implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Dashboard.class);
 
-    private final PageServer server;
+    private final DashboardServer server;
     private final Views views;
 
-    private Dashboard(PageServer server, Views views) {
+    private Dashboard(DashboardServer server, Views views) {
         this.server = server;
         this.views = views;
     }
@@ -67,7 +69,7 @@ public final class Dashboard implements AutoCloseable {
     /** Configures the bind address, TLS and authentication of a dashboard. Not thread-safe. */
     public static final class Builder {
         private String host = "localhost";
-        private int port = Settings.ANY_FROM_FIRST;
+        private int port = ServerSettings.FIRST_FREE_PORT;
         private @Nullable Path certificate;
         private @Nullable Path key;
         private @Nullable String token;
@@ -111,8 +113,8 @@ public final class Dashboard implements AutoCloseable {
          * @throws IllegalArgumentException if the token is too short
          */
         public Builder token(String token) {
-            if (token.length() < Settings.SHORTEST_TOKEN) {
-                throw new IllegalArgumentException("token must have at least " + Settings.SHORTEST_TOKEN
+            if (token.length() < ServerSettings.MIN_TOKEN_LENGTH) {
+                throw new IllegalArgumentException("token must have at least " + ServerSettings.MIN_TOKEN_LENGTH
                         + " characters, but has " + token.length());
             }
             this.token = token;
@@ -127,10 +129,10 @@ public final class Dashboard implements AutoCloseable {
          * @throws IllegalArgumentException if the host can't be resolved, or the certificate or its key can't be read
          */
         public Dashboard start(ActorSystem system) {
-            var settings = new Settings(host, port, certificate, key, token);
+            var settings = new ServerSettings(host, port, certificate, key, token);
             var views = new Views(system);
             try {
-                var dashboard = new Dashboard(PageServer.start(settings, new Site(views::answer)), views);
+                var dashboard = new Dashboard(DashboardServer.start(settings, new Router(views::respond)), views);
                 LOG.info("The dashboard of {} is at {}", system.name(), dashboard.address());
                 return dashboard;
             } catch (RuntimeException | Error e) {

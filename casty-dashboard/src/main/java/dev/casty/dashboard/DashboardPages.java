@@ -2,8 +2,8 @@ package dev.casty.dashboard;
 
 import dev.casty.ActorSystem;
 import dev.casty.dashboard.view.Views;
-import dev.casty.dashboard.web.Answer;
-import dev.casty.dashboard.web.Site;
+import dev.casty.dashboard.web.Response;
+import dev.casty.dashboard.web.Router;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
@@ -13,14 +13,16 @@ import java.util.Map;
  *
  * <p>The pages are read-only, but <b>they expose actor state and perform no authentication</b>, so the application must
  * restrict access to them. This class is thread-safe.
+ *
+ * @since 0.1.0
  */
 public final class DashboardPages implements AutoCloseable {
     private final Views views;
-    private final Site site;
+    private final Router router;
 
     private DashboardPages(Views views) {
         this.views = views;
-        site = new Site(views::answer);
+        router = new Router(views::respond);
     }
 
     /** Creates the pages for a system, and starts recording its failures and dead letters. */
@@ -37,10 +39,10 @@ public final class DashboardPages implements AutoCloseable {
      *     resources by relative URLs
      */
     public Page get(URI address) {
-        Answer answer = site.answer(address);
-        var headers = new HashMap<>(Site.HEADERS);
-        headers.put("Content-Type", answer.type());
-        return new Page(answer.status(), Map.copyOf(headers), answer.body());
+        Response response = router.respond(address);
+        var headers = new HashMap<>(Router.HEADERS);
+        headers.put("Content-Type", response.contentType());
+        return new Page(response.status(), Map.copyOf(headers), response.body());
     }
 
     /** Stops observing the actor system, which keeps running. */

@@ -34,7 +34,7 @@ final class Browser implements AutoCloseable {
     private final Process process;
     private final Path profile;
     private final WebSocket socket;
-    private final Map<Integer, CompletableFuture<Map<String, @Nullable Object>>> answers = new ConcurrentHashMap<>();
+    private final Map<Integer, CompletableFuture<Map<String, @Nullable Object>>> responses = new ConcurrentHashMap<>();
     private int lastNumber;
 
     private Browser(Process process, Path profile, String page) {
@@ -122,10 +122,10 @@ final class Browser implements AutoCloseable {
         public @Nullable CompletionStage<?> onText(WebSocket from, CharSequence data, boolean last) {
             text.append(data);
             if (last) {
-                var answer = object(read(text.toString()));
+                var response = object(read(text.toString()));
                 text.setLength(0);
-                if (answer.get("id") instanceof Long number) {
-                    answers.remove(number.intValue()).complete(answer);
+                if (response.get("id") instanceof Long number) {
+                    responses.remove(number.intValue()).complete(response);
                 }
             }
             from.request(1);
@@ -136,11 +136,11 @@ final class Browser implements AutoCloseable {
     /** Sends a command and waits for its result. */
     synchronized Map<String, @Nullable Object> send(String method, Map<String, ?> parameters) {
         int number = ++lastNumber;
-        var answer = new CompletableFuture<Map<String, @Nullable Object>>();
-        answers.put(number, answer);
+        var response = new CompletableFuture<Map<String, @Nullable Object>>();
+        responses.put(number, response);
         socket.sendText(Json.write(Map.of("id", number, "method", method, "params", parameters)), true)
                 .join();
-        var found = answer.orTimeout(30, TimeUnit.SECONDS).join();
+        var found = response.orTimeout(30, TimeUnit.SECONDS).join();
         if (found.get("error") != null) {
             throw new IllegalStateException(method + ": " + found.get("error"));
         }
@@ -152,7 +152,7 @@ final class Browser implements AutoCloseable {
     }
 
     /** Sets the viewport size and the color scheme. */
-    void look(int width, int height, boolean dark) {
+    void setViewport(int width, int height, boolean dark) {
         send(
                 "Emulation.setDeviceMetricsOverride",
                 Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", width < 600));
@@ -164,11 +164,11 @@ final class Browser implements AutoCloseable {
     /** Evaluates a JavaScript expression that yields a string, number or boolean. */
     @Nullable
     Object evaluate(String expression) {
-        var answer = send("Runtime.evaluate", Map.of("expression", expression, "awaitPromise", true));
-        if (answer.get("exceptionDetails") != null) {
-            throw new IllegalStateException(expression + ": " + answer.get("exceptionDetails"));
+        var response = send("Runtime.evaluate", Map.of("expression", expression, "awaitPromise", true));
+        if (response.get("exceptionDetails") != null) {
+            throw new IllegalStateException(expression + ": " + response.get("exceptionDetails"));
         }
-        return object(answer.get("result")).get("value");
+        return object(response.get("result")).get("value");
     }
 
     /** Returns the visible text of the page. */
@@ -196,7 +196,7 @@ final class Browser implements AutoCloseable {
     }
 
     /** Saves a screenshot as PNG or WebP, depending on the file's extension. */
-    void picture(Path file) throws IOException {
+    void screenshot(Path file) throws IOException {
         var picture = send(
                 "Page.captureScreenshot",
                 file.toString().endsWith(".webp") ? Map.of("format", "webp", "quality", 80) : Map.of("format", "png"));

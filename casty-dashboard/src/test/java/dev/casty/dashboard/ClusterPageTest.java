@@ -30,7 +30,7 @@ class ClusterPageTest {
     private static final int CARTS = 20;
 
     @RegisterExtension
-    static final Visitor VISITOR = new Visitor();
+    static final PageDriver PAGE = new PageDriver();
 
     private static final CountDownLatch END = new CountDownLatch(1);
     private static final List<Dashboard> DASHBOARDS = new ArrayList<>();
@@ -38,7 +38,7 @@ class ClusterPageTest {
 
     @BeforeAll
     static void start() throws InterruptedException {
-        cluster = DevelopmentCluster.start(NODES, ClusterTest.PATIENT);
+        cluster = DevelopmentCluster.start(NODES, ClusterTest.GENEROUS_TIMEOUTS);
         cluster.nodes()
                 .forEach(each ->
                         DASHBOARDS.add(Dashboard.builder().bind("localhost", 0).start(each)));
@@ -69,48 +69,48 @@ class ClusterPageTest {
     }
 
     private static void visit(String view) {
-        VISITOR.visit(DASHBOARDS.getFirst(), view);
+        PAGE.visit(DASHBOARDS.getFirst(), view);
     }
 
     @Test
     void aHandlerThatHangsOnAnotherNodeIsOneClickFromTheOverview() throws IOException {
         visit("overview");
-        VISITOR.reads("on 3 nodes", "/printer has been busy with Worker.Hang");
-        VISITOR.takesPicture("overview");
-        VISITOR.clicks("/printer has been busy");
-        VISITOR.reads("Where its handler is", "Worker.hang", cluster.node(1).nodeId());
-        assertThat(VISITOR.browser().evaluate("document.querySelector('pre').offsetHeight < innerHeight"))
+        PAGE.awaitText("on 3 nodes", "/printer has been busy with Worker.Hang");
+        PAGE.screenshot("overview");
+        PAGE.click("/printer has been busy");
+        PAGE.awaitText("Where its handler is", "Worker.hang", cluster.node(1).nodeId());
+        assertThat(PAGE.browser().evaluate("document.querySelector('pre').offsetHeight < innerHeight"))
                 .as("all of a short stack is in sight")
                 .isEqualTo(true);
-        VISITOR.takesPicture("stuck");
+        PAGE.screenshot("stuck");
     }
 
     @Test
     void theHandlersOfAllNodesAreShown() throws IOException {
         visit("running");
-        VISITOR.reads("/printer", "Worker.Hang", cluster.node(1).nodeId());
-        assertThat(VISITOR.linkToJson())
+        PAGE.awaitText("/printer", "Worker.Hang", cluster.node(1).nodeId());
+        assertThat(PAGE.linkToJson())
                 .startsWith(
                         DASHBOARDS.getFirst().address().resolve("/api/handlers").toString());
-        VISITOR.takesPicture("running");
+        PAGE.screenshot("running");
     }
 
     @Test
     void theFailuresOfAllNodesAreShown() throws IOException {
         visit("failures");
-        VISITOR.reads(
+        PAGE.awaitText(
                 "/cart-linus", "can't add 0 pieces of nothing", cluster.node(1).nodeId());
-        VISITOR.takesPicture("failures");
+        PAGE.screenshot("failures");
     }
 
     @Test
     void aReplicatedActorIsFoundWithItsStateWhereverItRuns() throws IOException {
         visit("actors?text=cart-");
-        VISITOR.reads("1 to 21 of 21");
-        VISITOR.takesPicture("actors");
-        VISITOR.clicks("cart-17");
-        VISITOR.reads("State", "pen", "To be woken for", "Cart.Expire", "History");
-        VISITOR.takesPicture("actor");
+        PAGE.awaitText("1 to 21 of 21");
+        PAGE.screenshot("actors");
+        PAGE.click("cart-17");
+        PAGE.awaitText("State", "pen", "To be woken for", "Cart.Expire", "History");
+        PAGE.screenshot("actor");
     }
 
     @Test
@@ -120,19 +120,19 @@ class ClusterPageTest {
             for (int i = 0; i < CARTS; i++) {
                 cart(i).ask(new Cart.Remove("nothing"));
             }
-            return VISITOR.browser().text().contains("Cart.Remove");
+            return PAGE.browser().text().contains("Cart.Remove");
         });
-        assertThat(VISITOR.counts("svg .node")).isEqualTo(2);
-        VISITOR.takesPicture("flow");
+        assertThat(PAGE.count("svg .node")).isEqualTo(2);
+        PAGE.screenshot("flow");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"overview", "actors", "running", "failures", "cluster"})
     void aPhoneShowsEachViewWithoutScrollingSideways(String view) throws IOException {
-        VISITOR.browser().look(360, 740, true);
+        PAGE.browser().setViewport(360, 740, true);
         visit(view);
-        assertThat(VISITOR.hasToScrollSideways()).isFalse();
-        VISITOR.takesPicture("phone-" + view);
+        assertThat(PAGE.hasToScrollSideways()).isFalse();
+        PAGE.screenshot("phone-" + view);
     }
 
     @Test
@@ -140,15 +140,15 @@ class ClusterPageTest {
     void anOpenPageReportsAKilledNodeAndTheMissingReplicas() throws IOException {
         var killed = cluster.node(2).nodeId();
         visit("cluster");
-        VISITOR.reads("3 nodes", "founder", "Replicated actors", killed);
-        assertThat(VISITOR.counts(".ring .part")).isEqualTo(NODES);
+        PAGE.awaitText("3 nodes", "founder", "Replicated actors", killed);
+        assertThat(PAGE.count(".ring .part")).isEqualTo(NODES);
 
         cluster.kill(2);
 
-        VISITOR.reads("2 nodes", killed + " has failed", "missing");
-        assertThat(VISITOR.counts(".ring .part")).isEqualTo(NODES - 1);
-        VISITOR.takesPicture("cluster");
-        VISITOR.clicks("Overview");
-        VISITOR.reads("on 2 nodes", "lack a copy");
+        PAGE.awaitText("2 nodes", killed + " has failed", "missing");
+        assertThat(PAGE.count(".ring .part")).isEqualTo(NODES - 1);
+        PAGE.screenshot("cluster");
+        PAGE.click("Overview");
+        PAGE.awaitText("on 2 nodes", "lack a copy");
     }
 }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 @Slow
 class ClusterTest {
     /** Generous timeouts for a busy machine. */
-    static final UnaryOperator<ClusterConfig.Builder> PATIENT = each -> each.askTimeout(Duration.ofSeconds(30))
+    static final UnaryOperator<ClusterConfig.Builder> GENEROUS_TIMEOUTS = each -> each.askTimeout(Duration.ofSeconds(30))
             .lease(Duration.ofSeconds(10))
             .suspicionMultiplier(20);
 
@@ -35,7 +35,7 @@ class ClusterTest {
 
     @Test
     void anyNodeShowsAllNodesAndMembershipChanges() throws IOException, InterruptedException {
-        try (var cluster = DevelopmentCluster.start(3, PATIENT);
+        try (var cluster = DevelopmentCluster.start(3, GENEROUS_TIMEOUTS);
                 var one = Dashboard.builder().bind("localhost", 0).start(cluster.node(0));
                 var other = Dashboard.builder().bind("localhost", 0).start(cluster.node(1))) {
             var cart = cluster.node(1).actor("cart", CartRef.spec().scope(ClusterScope.replicas(3)));

@@ -17,7 +17,7 @@ class CrowdedPageTest {
     private static final int OTHERS = 4;
 
     @RegisterExtension
-    static final Visitor VISITOR = new Visitor();
+    static final PageDriver PAGE = new PageDriver();
 
     @Test
     void aLongActorListCanBePagedSortedAndSearched() throws InterruptedException, IOException {
@@ -26,19 +26,19 @@ class CrowdedPageTest {
             shop.hang("zebra").send(new Worker.Ping());
             var all = String.format(Locale.US, "%,d", WORKERS + OTHERS);
 
-            VISITOR.visit(dashboard, "actors");
-            VISITOR.reads("1 to 50 of " + all);
-            VISITOR.clicks("Next");
-            VISITOR.reads("51 to 100 of " + all);
-            assertThat(VISITOR.counts("tbody tr")).isEqualTo(50);
+            PAGE.visit(dashboard, "actors");
+            PAGE.awaitText("1 to 50 of " + all);
+            PAGE.click("Next");
+            PAGE.awaitText("51 to 100 of " + all);
+            assertThat(PAGE.count("tbody tr")).isEqualTo(50);
 
-            VISITOR.clicks("most waiting first");
-            VISITOR.reads("1 to 50 of " + all, "/zebra");
-            VISITOR.takesPicture("crowded");
+            PAGE.click("most waiting first");
+            PAGE.awaitText("1 to 50 of " + all, "/zebra");
+            PAGE.screenshot("crowded");
 
-            VISITOR.browser().press("/");
-            VISITOR.browser().type("worker-" + (WORKERS - 1));
-            VISITOR.reads("1 to 1 of 1", "/worker-" + (WORKERS - 1));
+            PAGE.browser().press("/");
+            PAGE.browser().type("worker-" + (WORKERS - 1));
+            PAGE.awaitText("1 to 1 of 1", "/worker-" + (WORKERS - 1));
         }
     }
 }

@@ -139,7 +139,7 @@ class DashboardTest {
 
     @Test
     void aDeadlockIsOneFinding() {
-        shop.makeCircle(Duration.ofSeconds(30));
+        shop.deadlock(Duration.ofSeconds(30));
         await().atMost(Duration.ofSeconds(25))
                 .untilAsserted(() -> assertThat((List<?>) view("overview").get("findings"))
                         .extracting(String::valueOf)

@@ -25,12 +25,12 @@ class PageTest {
     private static final String MARKUP = "<img src=x onerror=\"document.title='owned'\">";
 
     @RegisterExtension
-    static final Visitor VISITOR = new Visitor();
+    static final PageDriver PAGE = new PageDriver();
 
     private static @Nullable Shop shop;
     private static @Nullable Dashboard dashboard;
 
-    private final Browser browser = VISITOR.browser();
+    private final Browser browser = PAGE.browser();
 
     @BeforeAll
     static void open() throws InterruptedException {
@@ -51,13 +51,13 @@ class PageTest {
     }
 
     private static void visit(String view) {
-        VISITOR.visit(dashboard, view);
+        PAGE.visit(dashboard, view);
     }
 
     @Test
     void theOverviewShowsTotalsAndFindings() {
         visit("overview");
-        VISITOR.reads("20,00", "Messages waiting", "Needs a look", "/printer has been busy with Worker.Hang");
+        PAGE.awaitText("20,00", "Messages waiting", "Needs a look", "/printer has been busy with Worker.Hang");
     }
 
     @Test
@@ -75,8 +75,8 @@ class PageTest {
             });
             server.start();
             browser.open(URI.create("http://localhost:" + server.getAddress().getPort() + "/store/casty/"));
-            VISITOR.reads("20,00", "Messages waiting");
-            assertThat(VISITOR.linkToJson()).contains("/store/casty/api/overview");
+            PAGE.awaitText("20,00", "Messages waiting");
+            assertThat(PAGE.linkToJson()).contains("/store/casty/api/overview");
         } finally {
             server.stop(0);
         }
@@ -85,9 +85,9 @@ class PageTest {
     @Test
     void markupInActorDataIsRenderedAsText() {
         visit("actors?text=onerror");
-        VISITOR.reads("/" + MARKUP);
+        PAGE.awaitText("/" + MARKUP);
         visit("actor?path=%2Fcart-mallory");
-        VISITOR.reads("</script>" + MARKUP);
+        PAGE.awaitText("</script>" + MARKUP);
         assertThat(browser.evaluate("document.querySelectorAll('main img').length + ' ' + document.title"))
                 .isEqualTo("0 /cart-mallory · Casty");
     }
@@ -96,29 +96,29 @@ class PageTest {
     void thePageCanBeUsedWithTheKeyboardAlone() {
         visit("overview");
         browser.press("2");
-        VISITOR.reads("Actors", "of 20,00");
+        PAGE.awaitText("Actors", "of 20,00");
         browser.press("/");
         browser.type("cart-ada");
-        VISITOR.reads("1 to 1 of 1");
+        PAGE.awaitText("1 to 1 of 1");
         browser.press("Escape");
         browser.press("j");
         browser.press("Enter");
-        VISITOR.reads("/cart-ada", "State", "History");
+        PAGE.awaitText("/cart-ada", "State", "History");
         browser.press("Backspace");
-        VISITOR.reads("1 to 1 of 1");
+        PAGE.awaitText("1 to 1 of 1");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"overview", "actors", "running", "failures", "flow", "actor?path=%2Fcart-mallory"})
     void aPhoneShowsEachViewWithoutScrollingSideways(String view) {
-        browser.look(360, 740, true);
+        browser.setViewport(360, 740, true);
         visit(view);
-        assertThat(VISITOR.hasToScrollSideways()).isFalse();
+        assertThat(PAGE.hasToScrollSideways()).isFalse();
     }
 
     @Test
     void theSmallestPhoneHasTheWholeMenu() {
-        browser.look(320, 640, false);
+        browser.setViewport(320, 640, false);
         visit("overview");
         assertThat(browser.evaluate("[...document.querySelectorAll('nav a')].every(each =>"
                         + " each.getBoundingClientRect().right <= innerWidth)"))
@@ -130,15 +130,15 @@ class PageTest {
     void theGuideHasAPicture() throws IOException {
         var picture = Path.of("../docs/dashboard.webp");
         if (Boolean.getBoolean("casty.rewrite")) {
-            shop.makeCircle(Duration.ofSeconds(40));
+            shop.deadlock(Duration.ofSeconds(40));
             shop.poison("linus");
-            browser.look(1200, 760, false);
+            browser.setViewport(1200, 760, false);
             visit("overview");
-            VISITOR.reads("wait for each other");
+            PAGE.awaitText("wait for each other");
             await().atMost(Duration.ofMinutes(1))
                     .until(() -> browser.evaluate("document.querySelector('.chart .failure') != null")
                             .equals(true));
-            browser.picture(picture);
+            browser.screenshot(picture);
         }
         assertThat(picture).isNotEmptyFile();
     }
@@ -152,6 +152,6 @@ class PageTest {
             }
             return browser.text().contains("Cart.Remove");
         });
-        assertThat(VISITOR.counts("svg .node")).isEqualTo(2);
+        assertThat(PAGE.count("svg .node")).isEqualTo(2);
     }
 }

@@ -18,14 +18,14 @@ final class Pictures {
             for (int i = 2; i < args.length; i++) {
                 var parts = args[i].split("=", 3);
                 var size = parts[1].replace("d", "").split("x");
-                browser.look(Integer.parseInt(size[0]), Integer.parseInt(size[1]), parts[1].endsWith("d"));
+                browser.setViewport(Integer.parseInt(size[0]), Integer.parseInt(size[1]), parts[1].endsWith("d"));
                 browser.open(URI.create("about:blank"));
                 browser.open(URI.create(args[0] + "#/" + parts[2]));
                 for (int looks = 0; looks < 100 && browser.text().length() < 40; looks++) {
                     Thread.sleep(100);
                 }
                 Thread.sleep(300);
-                browser.picture(folder.resolve(parts[0] + ".png"));
+                browser.screenshot(folder.resolve(parts[0] + ".png"));
             }
         }
     }

@@ -35,19 +35,19 @@ final class Shop implements AutoCloseable {
 
     /** Returns a worker whose handler blocks until the shop is closed. */
     WorkerRef hang(String name) throws InterruptedException {
-        var begun = new CountDownLatch(1);
+        var started = new CountDownLatch(1);
         var worker = worker(name);
-        worker.send(new Worker.Hang(begun, end));
-        begun.await();
+        worker.send(new Worker.Hang(started, end));
+        started.await();
         return worker;
     }
 
     /** Deadlocks three workers until their asks time out. */
-    void makeCircle(Duration patience) {
+    void deadlock(Duration timeout) {
         var names = new String[] {"billing", "stock", "shipping"};
-        var begun = new CountDownLatch(names.length);
+        var started = new CountDownLatch(names.length);
         for (int i = 0; i < names.length; i++) {
-            worker(names[i]).send(new Worker.AskOther(worker(names[(i + 1) % names.length]), begun, patience));
+            worker(names[i]).send(new Worker.AskOther(worker(names[(i + 1) % names.length]), started, timeout));
         }
     }
 

@@ -27,17 +27,17 @@ final class ActorRefs {
                 .map(each -> String.valueOf(each.getValue()))
                 .findFirst()
                 .orElseGet(() -> nested(actor));
-        Element around = actor;
-        while (around.getEnclosingElement() instanceof TypeElement outer) {
-            around = outer;
+        Element enclosing = actor;
+        while (enclosing.getEnclosingElement() instanceof TypeElement outer) {
+            enclosing = outer;
         }
-        return around.getEnclosingElement() instanceof PackageElement parent && !parent.isUnnamed()
+        return enclosing.getEnclosingElement() instanceof PackageElement parent && !parent.isUnnamed()
                 ? parent.getQualifiedName() + "." + prefix
                 : prefix;
     }
 
     private static String nested(TypeElement type) {
-        return (type.getEnclosingElement() instanceof TypeElement around ? nested(around) + "_" : "")
+        return (type.getEnclosingElement() instanceof TypeElement enclosing ? nested(enclosing) + "_" : "")
                 + type.getSimpleName();
     }
 }

@@ -21,17 +21,17 @@ public final class CastyLint implements Plugin {
 
     @Override
     public void init(JavacTask task, String... options) {
-        // Created for each compilation, because AskCycle collects asks across classes.
+        // Created for each compilation, because AskCycleCheck collects asks across classes.
         var checks = List.of(
-                new AskCycle(),
-                new MutableMessage(task.getElements()),
-                new OffThread(),
-                new MissingReply(),
-                new RealTime(),
-                new DeliveryAsk(),
-                new NonDurableDelivery(),
-                new EscapingState(task.getElements()),
-                new LostOrdering());
+                new AskCycleCheck(),
+                new MutableMessageCheck(task.getElements()),
+                new OffThreadCheck(),
+                new MissingReplyCheck(),
+                new RealTimeCheck(),
+                new DeliveryAskCheck(),
+                new NonDurableDeliveryCheck(),
+                new EscapingStateCheck(task.getElements()),
+                new LostOrderingCheck());
         task.addTaskListener(new CheckRunner(Trees.instance(task), checks));
     }
 }

@@ -17,19 +17,19 @@ final class Warnings {
      * Prints a warning at a position in the source.
      *
      * @param code such as {@code CASTY-0603}
-     * @param fact a self-contained, one-line description of the problem
+     * @param problem a self-contained, one-line description of the problem
      * @param help the lines of the suggested fix
      */
-    void print(String code, TreePath place, String fact, List<String> help) {
-        if (!isSuppressed(code, place)) {
-            var text = "[" + code + "] " + fact + "\n  help: " + String.join("\n        ", help)
+    void print(String code, TreePath position, String problem, List<String> help) {
+        if (!isSuppressed(code, position)) {
+            var text = "[" + code + "] " + problem + "\n  help: " + String.join("\n        ", help)
                     + "\n  docs: docs/errors/" + code + ".md, or java -jar casty-processor.jar --explain " + code;
-            trees.printMessage(Kind.WARNING, text, place.getLeaf(), place.getCompilationUnit());
+            trees.printMessage(Kind.WARNING, text, position.getLeaf(), position.getCompilationUnit());
         }
     }
 
-    private boolean isSuppressed(String code, TreePath place) {
-        for (var each = place; each != null; each = each.getParentPath()) {
+    private boolean isSuppressed(String code, TreePath position) {
+        for (var each = position; each != null; each = each.getParentPath()) {
             var element = switch (each.getLeaf().getKind()) {
                 case CLASS, RECORD, ENUM, INTERFACE, METHOD, VARIABLE -> trees.getElement(each);
                 default -> null;

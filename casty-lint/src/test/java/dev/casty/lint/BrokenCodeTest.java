@@ -3,7 +3,7 @@ package dev.casty.lint;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.source.util.Trees;
-import dev.casty.lint.Code.Complaint;
+import dev.casty.lint.Code.CompilerMessage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -59,7 +59,7 @@ class BrokenCodeTest {
             """;
 
         assertThat(new Code(List.of(source)).compile(folder))
-                .extracting(Complaint::text)
+                .extracting(CompilerMessage::text)
                 .anyMatch(each -> each.contains("is already defined"))
                 .anyMatch(each -> each.contains("undefined label"))
                 .noneMatch(each -> each.contains("casty-lint") || each.contains("[CASTY-06"));
@@ -73,11 +73,11 @@ class BrokenCodeTest {
         Check working = (index, actor, warnings) -> warnings.print("CASTY-0600", actor, "checked", List.of());
         var code = new Code(List.of("abstract class Idle implements dev.casty.Behavior {}"));
 
-        var complaints = code.compile(
+        var messages = code.compile(
                 folder, task -> task.addTaskListener(new CheckRunner(Trees.instance(task), List.of(failing, working))));
 
-        assertThat(complaints)
-                .extracting(Complaint::text)
+        assertThat(messages)
+                .extracting(CompilerMessage::text)
                 .satisfiesExactly(
                         first -> assertThat(first).contains("casty-lint skipped a check", "a bug"),
                         second -> assertThat(second).startsWith("[CASTY-0600] checked"));

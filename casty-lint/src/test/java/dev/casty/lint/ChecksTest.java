@@ -2,7 +2,7 @@ package dev.casty.lint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.casty.lint.Code.Complaint;
+import dev.casty.lint.Code.CompilerMessage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ChecksTest {
     private static final String CODE = "// CASTY-";
 
-    private static List<Complaint> complaints = List.of();
+    private static List<CompilerMessage> messages = List.of();
 
     static List<Path> files() throws IOException {
         try (Stream<Path> files = Files.list(Path.of("src/test/resources"))) {
@@ -35,8 +35,8 @@ class ChecksTest {
         for (var file : files()) {
             sources.add(Files.readString(file));
         }
-        complaints = new Code(sources).compile(folder);
-        assertThat(complaints).allMatch(each -> each.text().startsWith("[CASTY-06"));
+        messages = new Code(sources).compile(folder);
+        assertThat(messages).allMatch(each -> each.text().startsWith("[CASTY-06"));
     }
 
     @ParameterizedTest
@@ -47,7 +47,7 @@ class ChecksTest {
                 .filter(each -> lines.get(each).contains(CODE))
                 .mapToObj(each -> each + 1 + " " + lines.get(each).replaceAll(".*// (CASTY-\\d+).*", "$1"))
                 .toList();
-        assertThat(complaints.stream().filter(each -> file.endsWith(each.file())))
+        assertThat(messages.stream().filter(each -> file.endsWith(each.file())))
                 .extracting(each -> each.line() + " " + each.text().replaceAll("(?s)^\\[(CASTY-\\d+)].*", "$1"))
                 .containsExactlyInAnyOrderElementsOf(expected);
     }

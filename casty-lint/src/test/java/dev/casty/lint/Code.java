@@ -27,13 +27,13 @@ record Code(List<String> files) {
             "^(?:(?:public|final|abstract|sealed) )*(?:class|interface|record|enum) (\\w+)", Pattern.MULTILINE);
 
     /** A warning, an error or a note from the plugin. Lines are counted from 1. */
-    record Complaint(String file, long line, String text) {}
+    record CompilerMessage(String file, long line, String text) {}
 
-    List<Complaint> compile(Path folder) throws IOException {
+    List<CompilerMessage> compile(Path folder) throws IOException {
         return compile(folder, task -> {});
     }
 
-    List<Complaint> compile(Path folder, Consumer<JavacTask> setup) throws IOException {
+    List<CompilerMessage> compile(Path folder, Consumer<JavacTask> setup) throws IOException {
         var paths = new ArrayList<Path>();
         for (var each : files) {
             var name = TYPE.matcher(each);
@@ -53,7 +53,7 @@ record Code(List<String> files) {
         return found.getDiagnostics().stream()
                 .filter(each ->
                         each.getKind() != Diagnostic.Kind.NOTE || text(each).contains("casty-lint"))
-                .map(each -> new Complaint(file(each), each.getLineNumber(), text(each)))
+                .map(each -> new CompilerMessage(file(each), each.getLineNumber(), text(each)))
                 .toList();
     }
 

@@ -27,9 +27,9 @@ class PagesTest {
         int fixed = text.indexOf("## Fixed");
         assertThat(code(text.substring(fixed)).compile(folder)).isEmpty();
 
-        var complaints = code(text.substring(0, fixed)).compile(folder);
-        assertThat(complaints).hasSize(1);
-        var printed = complaints.get(0).text() + "\n";
+        var messages = code(text.substring(0, fixed)).compile(folder);
+        assertThat(messages).hasSize(1);
+        var printed = messages.get(0).text() + "\n";
         if (Boolean.getBoolean("casty.rewrite")) {
             Files.writeString(page, MESSAGE.matcher(text).replaceFirst(any -> Matcher.quoteReplacement(printed)));
         } else {

@@ -24,12 +24,14 @@ import java.util.Objects;
  * exact.
  *
  * <p>This class is thread-safe.
+ *
+ * @since 0.1.0
  */
 public final class CastyMetrics implements MeterBinder, AutoCloseable {
     private final ActorSystem system;
     private final List<Binding> bindings = new ArrayList<>();
 
-    private record Binding(Cancellable listening, FigureMeters figures) {}
+    private record Binding(Cancellable registration, PolledMeters figures) {}
 
     /** Creates a binder for the given system. Nothing is measured until {@link #bindTo} is called. */
     public CastyMetrics(ActorSystem system) {
@@ -39,10 +41,10 @@ public final class CastyMetrics implements MeterBinder, AutoCloseable {
     @Override
     public synchronized void bindTo(MeterRegistry registry) {
         var tags = Tags.of("system", system.name());
-        var figures = new FigureMeters(system, registry, tags);
-        var listening = system.listen(new EventMeters(registry, tags));
-        figures.begin();
-        bindings.add(new Binding(listening, figures));
+        var figures = new PolledMeters(system, registry, tags);
+        var registration = system.listen(new EventMeters(registry, tags));
+        figures.start();
+        bindings.add(new Binding(registration, figures));
     }
 
     /**
@@ -52,7 +54,7 @@ public final class CastyMetrics implements MeterBinder, AutoCloseable {
     @Override
     public synchronized void close() {
         for (var each : bindings) {
-            each.listening().cancel();
+            each.registration().cancel();
             each.figures().close();
         }
         bindings.clear();

@@ -31,7 +31,7 @@ final class EventMeters implements MessageListener {
     private final MeterRegistry registry;
     private final Tags tags;
     /** Avoids a registry lookup for every message. */
-    private final Map<Flow, Times> times = new ConcurrentHashMap<>();
+    private final Map<TimerKey, MessageTimers> timers = new ConcurrentHashMap<>();
 
     private final Timer journal;
 
@@ -41,9 +41,9 @@ final class EventMeters implements MessageListener {
         journal = timer("casty.journal.write", "Time to make a batch of journal entries durable.", tags);
     }
 
-    private record Flow(Class<?> actor, String message) {}
+    private record TimerKey(Class<?> actor, String message) {}
 
-    private record Times(Timer waiting, Timer handling) {}
+    private record MessageTimers(Timer waiting, Timer handling) {}
 
     @Override
     public boolean sampled() {
@@ -67,14 +67,14 @@ final class EventMeters implements MessageListener {
                 .increment();
     }
 
-    private Times make(Flow flow) {
-        var both = tags.and("actor", nameOf(flow.actor()), "message", flow.message());
-        return new Times(
+    private MessageTimers createTimers(TimerKey key) {
+        var allTags = tags.and("actor", nameOf(key.actor()), "message", key.message());
+        return new MessageTimers(
                 timer(
                         "casty.message.waiting",
                         "Time that a message waits in the mailbox before its handler starts.",
-                        both),
-                timer("casty.message.handling", "Time spent in handlers.", both));
+                        allTags),
+                timer("casty.message.handling", "Time spent in handlers.", allTags));
     }
 
     private static String nameOf(@Nullable Class<?> type) {
@@ -91,37 +91,37 @@ final class EventMeters implements MessageListener {
 
     @Override
     public void ended(MessageInfo message, @Nullable Object running, @Nullable Throwable failure) {
-        var flow = times.computeIfAbsent(new Flow(message.receiver().actorClass(), message.name()), this::make);
-        flow.waiting().record(message.waitingNanos(), TimeUnit.NANOSECONDS);
-        flow.handling().record(message.handlingNanos(), TimeUnit.NANOSECONDS);
+        var messageTimers = timers.computeIfAbsent(new TimerKey(message.receiver().actorClass(), message.name()), this::createTimers);
+        messageTimers.waiting().record(message.waitingNanos(), TimeUnit.NANOSECONDS);
+        messageTimers.handling().record(message.handlingNanos(), TimeUnit.NANOSECONDS);
     }
 
     @Override
     public void event(SystemEvent event, @Nullable Class<?> actor) {
-        var of = tags.and("actor", nameOf(actor));
+        var actorTags = tags.and("actor", nameOf(actor));
         switch (event) {
             case SystemEvent.ActorFailed failed ->
                 count(
                         "casty.actor.failures",
                         "failures",
                         "Failures of handlers, hooks and constructors.",
-                        of.and("message", nameOfType(failed.message()), "exception", nameOfType(failed.cause())));
+                        actorTags.and("message", nameOfType(failed.message()), "exception", nameOfType(failed.cause())));
             case SystemEvent.ActorRestarted restarted ->
-                count("casty.actor.restarts", "restarts", "Restarts of actors after a failure.", of);
+                count("casty.actor.restarts", "restarts", "Restarts of actors after a failure.", actorTags);
             case SystemEvent.ActorGaveUp gaveUp ->
-                count("casty.actor.giveups", "actors", "Actors that supervision has stopped permanently.", of);
+                count("casty.actor.giveups", "actors", "Actors that supervision has stopped permanently.", actorTags);
             case SystemEvent.DeadLetter letter ->
                 count(
                         "casty.dead.letters",
                         "messages",
                         "Messages that could not be handled.",
-                        of.and("message", nameOfType(letter.message())));
+                        actorTags.and("message", nameOfType(letter.message())));
             case SystemEvent.Unhandled unhandled ->
                 count(
                         "casty.unhandled",
                         "messages",
                         "Messages for which the actor's behavior had no handler.",
-                        of.and("message", nameOfType(unhandled.message())));
+                        actorTags.and("message", nameOfType(unhandled.message())));
             default -> {}
         }
     }

@@ -21,11 +21,13 @@ import org.jspecify.annotations.Nullable;
  * Register this listener before any other listener that sets thread-local values, such as {@code CastyTracing}.
  *
  * <p>This class is thread-safe.
+ *
+ * @since 0.1.0
  */
 public final class ThreadContext implements MessageListener {
     private final ContextSnapshotFactory snapshots;
     /** For messages without a local sender, which must not see values that are already bound to the thread. */
-    private final ContextSnapshot nothing;
+    private final ContextSnapshot emptySnapshot;
 
     /**
      * Creates a listener that propagates all values with a registered accessor. A value that the sender doesn't have is
@@ -38,7 +40,7 @@ public final class ThreadContext implements MessageListener {
     /** Creates a listener that propagates the values that the given factory captures. */
     public ThreadContext(ContextSnapshotFactory snapshots) {
         this.snapshots = Objects.requireNonNull(snapshots, "snapshots");
-        nothing = snapshots.captureFrom();
+        emptySnapshot = snapshots.captureFrom();
     }
 
     @Override
@@ -49,7 +51,7 @@ public final class ThreadContext implements MessageListener {
     @Override
     @SuppressWarnings("MustBeClosedChecker") // ended() closes it.
     public Object begun(MessageInfo message, @Nullable Object context) {
-        return (context instanceof ContextSnapshot snapshot ? snapshot : nothing).setThreadLocals();
+        return (context instanceof ContextSnapshot snapshot ? snapshot : emptySnapshot).setThreadLocals();
     }
 
     @Override

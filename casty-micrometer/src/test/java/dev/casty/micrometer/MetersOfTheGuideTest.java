@@ -36,7 +36,7 @@ class MetersOfTheGuideTest {
     Path directory;
 
     /** A stub of the message information that the runtime passes to listeners. */
-    private record Seen() implements MessageInfo, ActorInfo {
+    private record StubMessage() implements MessageInfo, ActorInfo {
         @Override
         public Kind kind() {
             return Kind.MESSAGE;
@@ -81,16 +81,16 @@ class MetersOfTheGuideTest {
     @Test
     void theGuideListsEachMeterAndNoOther() throws IOException {
         var registry = new SimpleMeterRegistry();
-        measureAllThatHappens(registry);
+        recordEveryEvent(registry);
         try (var system =
                         ActorSystem.builder().journal(FileJournal.at(directory)).build();
-                var cluster = DevelopmentCluster.start(2, MetersOfTheGuideTest::patient);
+                var cluster = DevelopmentCluster.start(2, MetersOfTheGuideTest::withGenerousTimeouts);
                 var ofSystem = new CastyMetrics(system);
-                var ofNode = new CastyMetrics(ownerOfACopy(cluster))) {
+                var ofNode = new CastyMetrics(ownerOfReplicatedActor(cluster))) {
             system.actor("till", TillRef.spec()).ask(new Till.Pay(1));
             ofSystem.bindTo(registry);
             system.actor("till", TillRef.spec()).ask(new Till.Pay(1));
-            new FigureMeters(system, registry, Tags.of("system", "again")).begin();
+            new PolledMeters(system, registry, Tags.of("system", "again")).start();
             ofNode.bindTo(registry);
 
             var lines = registry.getMeters().stream()
@@ -105,7 +105,7 @@ class MetersOfTheGuideTest {
     }
 
     /** Returns a node that owns an actor with a replica on another node. */
-    private static ActorSystem ownerOfACopy(DevelopmentCluster cluster) {
+    private static ActorSystem ownerOfReplicatedActor(DevelopmentCluster cluster) {
         var scope = ClusterScope.replicas(2);
         cluster.node(0).actor("till", TillRef.spec().scope(scope)).ask(new Till.Pay(1));
         return await().atMost(Duration.ofMinutes(1))
@@ -118,18 +118,18 @@ class MetersOfTheGuideTest {
                 .orElseThrow();
     }
 
-    private static void measureAllThatHappens(MeterRegistry registry) {
+    private static void recordEveryEvent(MeterRegistry registry) {
         var meters = new EventMeters(registry, Tags.of("system", "test"));
-        var seen = new Seen();
+        var stub = new StubMessage();
         var failure = new IllegalStateException("on purpose");
-        meters.ended(seen, null, null);
+        meters.ended(stub, null, null);
         meters.event(new SystemEvent.ActorFailed("/seen", failure, "message"), Till.class);
         meters.event(new SystemEvent.ActorRestarted("/seen", failure, 1), Till.class);
         meters.event(new SystemEvent.ActorGaveUp("/seen", failure, "enough"), Till.class);
         meters.event(new SystemEvent.DeadLetter("/seen", "message", "nobody"), null);
         meters.event(new SystemEvent.Unhandled("/seen", "message"), Till.class);
-        meters.handlerRunsLong(seen, "message", Duration.ofSeconds(1));
-        meters.askTimedOut(seen, "message");
+        meters.handlerRunsLong(stub, "message", Duration.ofSeconds(1));
+        meters.askTimedOut(stub, "message");
         meters.journalWritten(new JournalWrite(1, Duration.ofMillis(1)));
         meters.linkDown("node");
     }
@@ -146,7 +146,7 @@ class MetersOfTheGuideTest {
     }
 
     /** Generous timeouts for a busy machine. */
-    private static ClusterConfig.Builder patient(ClusterConfig.Builder config) {
+    private static ClusterConfig.Builder withGenerousTimeouts(ClusterConfig.Builder config) {
         return config.lease(Duration.ofSeconds(15))
                 .quorumTimeout(Duration.ofSeconds(30))
                 .suspicionMultiplier(50)

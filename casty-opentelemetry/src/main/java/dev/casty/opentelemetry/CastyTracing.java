@@ -31,25 +31,27 @@ import org.jspecify.annotations.Nullable;
  * and has the status {@code ERROR}.
  *
  * <p>Instances are immutable and thread-safe. The configuration methods return a modified copy.
+ *
+ * @since 0.1.0
  */
 public final class CastyTracing implements MessageListener {
-    private final Spans spans;
+    private final SpanFactory spans;
     private final TextMapPropagator propagator;
-    private final boolean paths;
-    private final boolean logs;
+    private final boolean includesPaths;
+    private final boolean populatesMdc;
 
-    private CastyTracing(Spans spans, TextMapPropagator propagator, boolean paths, boolean logs) {
+    private CastyTracing(SpanFactory spans, TextMapPropagator propagator, boolean includesPaths, boolean populatesMdc) {
         this.spans = spans;
         this.propagator = propagator;
-        this.paths = paths;
-        this.logs = logs;
+        this.includesPaths = includesPaths;
+        this.populatesMdc = populatesMdc;
     }
 
     /** Returns a listener that uses the tracer provider and the propagators of {@code openTelemetry}. */
     public static CastyTracing of(OpenTelemetry openTelemetry) {
         Objects.requireNonNull(openTelemetry, "openTelemetry");
         return new CastyTracing(
-                new Spans(openTelemetry.getTracer("dev.casty.opentelemetry")),
+                new SpanFactory(openTelemetry.getTracer("dev.casty.opentelemetry")),
                 openTelemetry.getPropagators().getTextMapPropagator(),
                 true,
                 false);
@@ -60,7 +62,7 @@ public final class CastyTracing implements MessageListener {
      * sensitive data. The MDC entry {@code actor} then holds the actor's class instead of its path.
      */
     public CastyTracing withoutPaths() {
-        return new CastyTracing(spans, propagator, false, logs);
+        return new CastyTracing(spans, propagator, false, populatesMdc);
     }
 
     /**
@@ -69,7 +71,7 @@ public final class CastyTracing implements MessageListener {
      * system's name outside a cluster), {@code message_type}, {@code trace_id} and {@code span_id}.
      */
     public CastyTracing withLogContext() {
-        return new CastyTracing(spans, propagator, paths, true);
+        return new CastyTracing(spans, propagator, includesPaths, true);
     }
 
     @Override
@@ -86,31 +88,31 @@ public final class CastyTracing implements MessageListener {
 
     @Override
     public Object read(Map<String, String> texts) {
-        return propagator.extract(Context.root(), texts, Texts.INSTANCE);
+        return propagator.extract(Context.root(), texts, MapGetter.INSTANCE);
     }
 
     @Override
     public Object begun(MessageInfo message, @Nullable Object context) {
-        var path = paths ? message.receiver().path() : null;
+        var path = includesPaths ? message.receiver().path() : null;
         var span = spans.start(message, path, context instanceof Context known ? known : Context.root());
-        var logged = logs ? LogContext.open(message, path, span.context()) : null;
-        return new Running(span, logged);
+        var logContext = populatesMdc ? LogContext.open(message, path, span.context()) : null;
+        return new Running(span, logContext);
     }
 
     @Override
     public void ended(MessageInfo message, @Nullable Object running, @Nullable Throwable failure) {
         if (running instanceof Running begun) {
-            if (begun.logged() != null) {
-                begun.logged().close();
+            if (begun.logContext() != null) {
+                begun.logContext().close();
             }
             begun.span().end(failure);
         }
     }
 
-    private record Running(RunningSpan span, @Nullable LogContext logged) {}
+    private record Running(RunningSpan span, @Nullable LogContext logContext) {}
 
     /** Reads the propagation fields that another node has sent. */
-    private enum Texts implements TextMapGetter<Map<String, String>> {
+    private enum MapGetter implements TextMapGetter<Map<String, String>> {
         INSTANCE;
 
         @Override

@@ -12,11 +12,11 @@ import org.slf4j.MDC;
  * span ids match those of other OpenTelemetry instrumentation.
  */
 final class LogContext {
-    private final Map<String, @Nullable String> before = new HashMap<>();
+    private final Map<String, @Nullable String> previous = new HashMap<>();
 
     static LogContext open(MessageInfo message, @Nullable String path, SpanContext span) {
         var opened = new LogContext();
-        opened.put("actor", path == null ? Spans.nameOf(message.receiver().actorClass()) : path);
+        opened.put("actor", path == null ? SpanFactory.nameOf(message.receiver().actorClass()) : path);
         opened.put("node", message.receiver().node());
         opened.put("message_type", message.name());
         if (span.isValid()) {
@@ -26,17 +26,17 @@ final class LogContext {
         return opened;
     }
 
-    private void put(String name, String text) {
-        before.put(name, MDC.get(name));
-        MDC.put(name, text);
+    private void put(String name, String value) {
+        previous.put(name, MDC.get(name));
+        MDC.put(name, value);
     }
 
     void close() {
-        before.forEach((name, text) -> {
-            if (text == null) {
+        previous.forEach((name, value) -> {
+            if (value == null) {
                 MDC.remove(name);
             } else {
-                MDC.put(name, text);
+                MDC.put(name, value);
             }
         });
     }

@@ -17,9 +17,9 @@ final class RunningSpan {
 
     /** Makes the span current, together with the rest of the sender's context, such as baggage. */
     @SuppressWarnings("MustBeClosedChecker") // end() closes it, after the handler.
-    RunningSpan(Span span, Context from) {
+    RunningSpan(Span span, Context senderContext) {
         this.span = span;
-        scope = from.with(span).makeCurrent();
+        scope = senderContext.with(span).makeCurrent();
     }
 
     SpanContext context() {

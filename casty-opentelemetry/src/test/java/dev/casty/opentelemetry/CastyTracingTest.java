@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /** Tests the attributes of spans, and the MDC entries of log lines. */
 class CastyTracingTest {
-    private final Recorded recorded = new Recorded();
+    private final SpanRecorder recorded = new SpanRecorder();
 
     private SpanData arrive(CastyTracing tracing) {
         try (var system = ActorSystem.builder()

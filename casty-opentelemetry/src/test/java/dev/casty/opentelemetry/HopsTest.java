@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class HopsTest {
     private static final Walker.Arrive ARRIVE = new Walker.Arrive("4111");
 
-    private final Recorded recorded = new Recorded();
+    private final SpanRecorder recorded = new SpanRecorder();
 
     private ActorSystem system;
 

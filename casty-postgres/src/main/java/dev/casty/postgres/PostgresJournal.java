@@ -32,6 +32,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>If the database loses commits, as in a failover to a lagging standby, a cluster recovers all actors from what is
  * left. The journal of a single process stops instead, and the process must be restarted.
+ *
+ * @since 0.1.0
  */
 public final class PostgresJournal implements SharedJournal {
     private static final Logger LOG = LoggerFactory.getLogger(PostgresJournal.class);

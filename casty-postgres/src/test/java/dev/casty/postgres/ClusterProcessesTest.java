@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Tests a cluster of real processes that discover each other through the database. */
 @Slow
 class ClusterProcessesTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     /** Enough visits for each turnstile to get some. */
     private static final int MORE = Math.max(2 * Visitors.TURNSTILES, Depth.scaled(500));
 
@@ -30,7 +30,7 @@ class ClusterProcessesTest {
         system = ClusterSystem.start(NodeProcess.config("local", journal));
         others.add(startNode());
         others.add(startNode());
-        await().atMost(PATIENCE).until(() -> system.members().size() == 3);
+        await().atMost(TIMEOUT).until(() -> system.members().size() == 3);
     }
 
     private NodeProcess startNode() {
@@ -45,7 +45,7 @@ class ClusterProcessesTest {
 
     private static void awaitMore(Visitors visitors) {
         long before = visitors.passed();
-        await().atMost(PATIENCE).until(() -> visitors.passed() > before + MORE);
+        await().atMost(TIMEOUT).until(() -> visitors.passed() > before + MORE);
     }
 
     @Test
@@ -59,7 +59,7 @@ class ClusterProcessesTest {
 
             var paused = others.getFirst();
             paused.pause(true);
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .until(() -> system.members().stream()
                             .noneMatch(each -> each.nodeId().equals(paused.nodeId())));
             awaitMore(visitors);

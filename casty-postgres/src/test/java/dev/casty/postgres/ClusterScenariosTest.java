@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
  * regardless of its replica count, so there is nothing to merge after a partition, and no quorum to lose.
  */
 class ClusterScenariosTest {
-    private static final Duration PATIENT = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final PostgresJournal journal = TestDatabase.journal();
     private final List<ClusterSystem> nodes = new ArrayList<>();
@@ -37,12 +37,12 @@ class ClusterScenariosTest {
                     .lease(Duration.ofSeconds(5))
                     .quorumTimeout(Duration.ofSeconds(30))
                     .suspicionMultiplier(50)
-                    .askTimeout(PATIENT)
+                    .askTimeout(TIMEOUT)
                     .journal(journal)
                     .build()));
         }
         // The nodes have no seeds, and discover each other through the database.
-        await().atMost(PATIENT)
+        await().atMost(TIMEOUT)
                 .until(() -> nodes.stream().allMatch(each -> each.members().size() == 3));
     }
 
@@ -62,7 +62,7 @@ class ClusterScenariosTest {
                 ClusterScope.replicas(3),
                 ClusterScope.replicas(2).consistency(Consistency.ONE));
         for (int node = 0; node < 3; node++) {
-            assertThat(turnstile(node, "door", scopes.get(node)).ask(new Turnstile.Pass(node), PATIENT))
+            assertThat(turnstile(node, "door", scopes.get(node)).ask(new Turnstile.Pass(node), TIMEOUT))
                     .isEqualTo(node + 1);
         }
         assertThat(turnstile(0, "door", scopes.getLast()).ask(new Turnstile.All()))
@@ -72,19 +72,19 @@ class ClusterScenariosTest {
     @Test
     void actorsSpreadOverTheNodesAndStayAvailableWhenOneLeaves() {
         var hosts = new HashSet<String>();
-        await().atMost(PATIENT).until(() -> {
+        await().atMost(TIMEOUT).until(() -> {
             IntStream.range(0, 60)
                     .forEach(each -> hosts.add(turnstile(each % 3, "door-" + each, ClusterScope.cluster())
-                            .ask(new Turnstile.Where(), PATIENT)));
+                            .ask(new Turnstile.Where(), TIMEOUT)));
             return hosts.size() == 3;
         });
         IntStream.range(0, 60)
                 .forEach(each ->
-                        turnstile(0, "door-" + each, ClusterScope.cluster()).ask(new Turnstile.Pass(each), PATIENT));
+                        turnstile(0, "door-" + each, ClusterScope.cluster()).ask(new Turnstile.Pass(each), TIMEOUT));
         nodes.removeLast().close();
         IntStream.range(0, 60)
                 .forEach(each -> assertThat(turnstile(1, "door-" + each, ClusterScope.cluster())
-                                .ask(new Turnstile.All(), PATIENT))
+                                .ask(new Turnstile.All(), TIMEOUT))
                         .containsExactly((long) each));
     }
 
@@ -93,7 +93,7 @@ class ClusterScenariosTest {
         for (int i = 0; i < 8; i++) {
             BasketRef basket =
                     nodes.getFirst().actor("basket-" + i, BasketRef.spec().scope(ClusterScope.cluster()));
-            assertThatThrownBy(() -> basket.ask(new Basket.FillAndFail(3), PATIENT))
+            assertThatThrownBy(() -> basket.ask(new Basket.FillAndFail(3), TIMEOUT))
                     .isInstanceOf(ActorFailedException.class)
                     .hasMessageContaining("out of 3");
         }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** A development cluster whose nodes share a database. */
 class DevelopmentClusterTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private static TurnstileRef door(ClusterSystem node) {
         return node.actor("door", TurnstileRef.spec().scope(ClusterScope.cluster()));
@@ -26,14 +26,14 @@ class DevelopmentClusterTest {
                 config -> config.lease(Duration.ofSeconds(3))
                         .quorumTimeout(Duration.ofSeconds(30))
                         .suspicionMultiplier(15))) {
-            door(cluster.node(0)).ask(new Turnstile.Pass(7), PATIENCE);
-            var home = door(cluster.node(0)).ask(new Turnstile.Where(), PATIENCE);
+            door(cluster.node(0)).ask(new Turnstile.Pass(7), TIMEOUT);
+            var home = door(cluster.node(0)).ask(new Turnstile.Where(), TIMEOUT);
             int killed = home.equals(cluster.node(0).nodeId()) ? 0 : 1;
 
             cluster.kill(killed);
 
             var door = door(cluster.node(1 - killed));
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .ignoreExceptionsInstanceOf(AskException.class)
                     .untilAsserted(
                             () -> assertThat(door.ask(new Turnstile.All())).containsExactly(7L));

@@ -68,14 +68,14 @@ class FaultTest {
 
     @Test
     void aCommitWhoseResponseIsLostIsNotWrittenTwice() {
-        try (var wire = new Wire(server.url());
-                var open = PostgresJournal.at(wire.url()).schema(schema).open()) {
+        try (var proxy = new FaultyProxy(server.url());
+                var open = PostgresJournal.at(proxy.url()).schema(schema).open()) {
             append(open, "/a", 1, Kind.CHANGE, "one").join();
             for (int i = 2; i <= 10; i++) {
-                wire.swallowAnswer();
+                proxy.dropNextResponse();
                 append(open, "/a", i, Kind.CHANGE, "" + i).join();
             }
-            assertThat(wire.isAnswerSwallowed()).isTrue();
+            assertThat(proxy.hasDroppedResponse()).isTrue();
             assertThat(texts(open, "/a")).containsExactly("one", "2", "3", "4", "5", "6", "7", "8", "9", "10");
         }
     }
@@ -83,17 +83,17 @@ class FaultTest {
     @ParameterizedTest
     @ValueSource(strings = {"53100", "XX000"})
     void aFatalErrorAfterACommitDoesNotGetTheNextBatchAcknowledgedUnwritten(String sqlState) {
-        try (var wire = new Wire(server.url());
-                var open = PostgresJournal.at(wire.url())
+        try (var proxy = new FaultyProxy(server.url());
+                var open = PostgresJournal.at(proxy.url())
                         .schema(schema)
                         .lease(Duration.ofHours(1))
                         .open()) {
-            wire.panicAfterCommitOf("first payload", sqlState);
+            proxy.panicAfterCommitOf("first payload", sqlState);
             var first = append(open, "/a", 1, Kind.CHANGE, "first payload");
             first.exceptionally(failure -> null).join();
             append(open, "/b", 1, Kind.CHANGE, "second").join();
 
-            assertThat(wire.hasPanicked()).isTrue();
+            assertThat(proxy.hasPanicked()).isTrue();
             assertThat(texts(open, "/b")).containsExactly("second");
             assertThat(first).isCompleted();
             assertThat(texts(open, "/a")).containsExactly("first payload");
@@ -103,15 +103,15 @@ class FaultTest {
     @Test
     @Slow
     void aFatalErrorAfterTheCommitOfALargeStateIsNotARefusal() {
-        try (var wire = new Wire(server.url());
-                var open = PostgresJournal.at(wire.url())
+        try (var proxy = new FaultyProxy(server.url());
+                var open = PostgresJournal.at(proxy.url())
                         .schema(schema)
                         .lease(Duration.ofHours(1))
                         .open()) {
-            wire.panicAfterCommitOf("large payload", "53100");
+            proxy.panicAfterCommitOf("large payload", "53100");
             append(open, "/a", 1, Kind.CHANGE, "large payload".repeat(100_000)).join();
 
-            assertThat(wire.hasPanicked()).isTrue();
+            assertThat(proxy.hasPanicked()).isTrue();
             assertThat(texts(open, "/a")).hasSize(1);
         }
     }

@@ -28,7 +28,7 @@ class KillsInTurnTest {
     /** A few seconds exceed every lease here. {@code -Dcasty.test.pause.seconds=60} simulates a suspended VM. */
     private static final Duration PAUSE = Duration.ofSeconds(Integer.getInteger("casty.test.pause.seconds", 3));
 
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final int SHOWN = 20;
 
     private final Deque<NodeProcess> others = new ArrayDeque<>();
@@ -61,7 +61,7 @@ class KillsInTurnTest {
 
     private static void awaitMore(Visitors visitors) {
         long before = visitors.passed();
-        await().atMost(PATIENCE).until(() -> visitors.passed() > before + 100);
+        await().atMost(TIMEOUT).until(() -> visitors.passed() > before + 100);
     }
 
     /** Asynchronous, because a node starts more slowly than the database. Retries if the database is down. */
@@ -113,7 +113,7 @@ class KillsInTurnTest {
             var paused = others.getFirst();
             paused.pause(true);
             Thread.sleep(PAUSE);
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .until(() -> system.members().stream()
                             .noneMatch(each -> each.nodeId().equals(paused.nodeId())));
             awaitMore(visitors);

@@ -17,7 +17,7 @@ class PassagesTest {
         return new Operation<>("turnstile", visitor, outcome, 2 * visitor, 2 * visitor + 1);
     }
 
-    private static Operation<Long, Integer> told(long visitor, int place) {
+    private static Operation<Long, Integer> returned(long visitor, int place) {
         return visit(visitor, new Outcome.Returned<>(place));
     }
 
@@ -28,28 +28,28 @@ class PassagesTest {
     @Test
     void aVisitorWithoutAnAnswerMayHavePassedLateOrNever() {
         var asks =
-                List.of(visit(1, new Outcome.Unknown<>()), visit(2, new Outcome.Unknown<>()), told(3, 1), told(4, 3));
+                List.of(visit(1, new Outcome.Unknown<>()), visit(2, new Outcome.Unknown<>()), returned(3, 1), returned(4, 3));
         assertThatNoException().isThrownBy(() -> Passages.check(asks, List.of(3L, 1L, 4L)));
     }
 
     @Test
     void aLostChangeIsFound() {
-        assertFound(List.of(told(1, 1), told(2, 2)), 1L);
+        assertFound(List.of(returned(1, 1), returned(2, 2)), 1L);
     }
 
     @Test
     void twoOwnersAreFound() {
-        assertFound(List.of(told(1, 1), told(2, 1)), 1L, 2L);
+        assertFound(List.of(returned(1, 1), returned(2, 1)), 1L, 2L);
     }
 
     @Test
     void aChangeThatWasMadeTwiceIsFound() {
-        assertFound(List.of(told(1, 1)), 1L, 1L);
+        assertFound(List.of(returned(1, 1)), 1L, 1L);
     }
 
     @Test
     void aChangeBeforeOneThatWasAcknowledgedEarlierIsFound() {
-        assertFound(List.of(told(1, 2), told(2, 1)), 2L, 1L);
+        assertFound(List.of(returned(1, 2), returned(2, 1)), 2L, 1L);
     }
 
     @Test

@@ -33,7 +33,7 @@ class QueryableStatesTest {
             PostgresJournal.at(TestDatabase.url()).schema(schema);
 
     /** Returns the first column of a query's result; {@code $} stands for the table. */
-    private List<String> ask(String statement, String... parameters) {
+    private List<String> query(String statement, String... parameters) {
         try (var connection = DriverManager.getConnection(TestDatabase.url());
                 var question = connection.prepareStatement(statement.replace("$", schema + ".casty_state"))) {
             for (int i = 0; i < parameters.length; i++) {
@@ -53,7 +53,7 @@ class QueryableStatesTest {
         }
     }
 
-    private void requireRight() {
+    private void assertUpToDate() {
         assertThat(journal.refreshStates())
                 .as("states that were missing or wrong")
                 .isZero();
@@ -81,13 +81,13 @@ class QueryableStatesTest {
                 }
             }
             var ofTheGuide = questionsOfTheGuide();
-            assertThat(ask(ofTheGuide.removeFirst())).containsExactly("/cart-0", "/cart-3", "/cart-6", "/cart-9");
+            assertThat(query(ofTheGuide.removeFirst())).containsExactly("/cart-0", "/cart-3", "/cart-6", "/cart-9");
             assertThat(ofTheGuide)
                     .hasSize(2)
-                    .allSatisfy(index -> assertThat(ask(index)).isEmpty());
-            assertThat(ask("SELECT sum((state->'items'->>'tea')::int) FROM $")).containsExactly("55");
+                    .allSatisfy(index -> assertThat(query(index)).isEmpty());
+            assertThat(query("SELECT sum((state->'items'->>'tea')::int) FROM $")).containsExactly("55");
         }
-        requireRight();
+        assertUpToDate();
     }
 
     private static List<String> questionsOfTheGuide() {
@@ -107,11 +107,11 @@ class QueryableStatesTest {
         try (var system = system()) {
             parcel(system, "p").ask(new Parcel.Send("Oslo"));
         }
-        assertThat(ask("SELECT type || ' ' || behavior FROM $")).containsExactly("shop.Parcel Sent");
-        assertThat(ask("SELECT state FROM $ WHERE state = ?::jsonb", """
+        assertThat(query("SELECT type || ' ' || behavior FROM $")).containsExactly("shop.Parcel Sent");
+        assertThat(query("SELECT state FROM $ WHERE state = ?::jsonb", """
             {"notes": {}, "grams": 0.0, "price": 0, "address": {"city": "Oslo"}, "sent": "2026-12-24T18:00:00Z"}\
             """)).hasSize(1);
-        requireRight();
+        assertUpToDate();
     }
 
     @Test
@@ -120,8 +120,8 @@ class QueryableStatesTest {
             AccountRef account = system.actor("a", AccountRef.spec());
             account.ask(new Account.Pay(1));
         }
-        assertThat(ask("SELECT key FROM $")).isEmpty();
-        requireRight();
+        assertThat(query("SELECT key FROM $")).isEmpty();
+        assertUpToDate();
     }
 
     @Test
@@ -129,12 +129,12 @@ class QueryableStatesTest {
         try (var system = system()) {
             for (int i = 1; i <= 20; i++) {
                 parcel(system, "p").ask(new Parcel.Weigh(i));
-                assertThat(ask("SELECT state->>'grams' FROM $")).containsExactly(i + ".0");
+                assertThat(query("SELECT state->>'grams' FROM $")).containsExactly(i + ".0");
                 parcel(system, "p").ask(new Parcel.Burn());
-                assertThat(ask("SELECT key FROM $")).isEmpty();
+                assertThat(query("SELECT key FROM $")).isEmpty();
             }
         }
-        requireRight();
+        assertUpToDate();
     }
 
     @Test
@@ -148,27 +148,27 @@ class QueryableStatesTest {
                     var note = strangeText(random);
                     var name = "p" + round % 10;
                     parcel(system, name).ask(new Parcel.Write(note, key));
-                    assertThat(ask("SELECT state->'notes'->>? FROM $ WHERE key = ?", kept(key), "/" + name))
-                            .containsExactly(kept(note));
+                    assertThat(query("SELECT state->'notes'->>? FROM $ WHERE key = ?", sanitized(key), "/" + name))
+                            .containsExactly(sanitized(note));
                 }
                 for (double grams : new double[] {
                     Double.NaN, Double.NEGATIVE_INFINITY, -0.0, Double.MIN_VALUE, -Double.MAX_VALUE, 1e21, 0.1
                 }) {
                     parcel(system, "n").ask(new Parcel.Weigh(grams));
-                    assertThat(ask("SELECT (state->>'grams')::float8 FROM $ WHERE key = '/n'"))
+                    assertThat(query("SELECT (state->>'grams')::float8 FROM $ WHERE key = '/n'"))
                             .singleElement()
                             .satisfies(each -> assertThat(Double.valueOf(Double.parseDouble(each) + 0.0))
                                     .isEqualTo(Double.valueOf(grams + 0.0)));
                 }
                 for (var price : List.of("1E+19000", "-1E-16383", "1E-16384", "12.50", "9".repeat(19_000))) {
                     parcel(system, "n").ask(new Parcel.Price(new BigDecimal(price)));
-                    assertThat(ask("SELECT state->>'price' FROM $ WHERE key = '/n'"))
+                    assertThat(query("SELECT state->>'price' FROM $ WHERE key = '/n'"))
                             .singleElement()
                             .satisfies(each -> assertThat(new BigDecimal(each)).isEqualByComparingTo(price));
                 }
             }
-            assertThat(ask("SELECT key FROM $ WHERE state IS NULL")).isEmpty();
-            requireRight();
+            assertThat(query("SELECT key FROM $ WHERE state IS NULL")).isEmpty();
+            assertUpToDate();
         });
     }
 
@@ -189,12 +189,12 @@ class QueryableStatesTest {
     }
 
     /** Replaces the characters that PostgreSQL can't store. */
-    private static String kept(String text) {
-        var kept = new StringBuilder();
+    private static String sanitized(String text) {
+        var sanitized = new StringBuilder();
         text.codePoints()
                 .map(each -> each == 0 || Character.getType(each) == Character.SURROGATE ? 0xfffd : each)
-                .forEach(kept::appendCodePoint);
-        return kept.toString();
+                .forEach(sanitized::appendCodePoint);
+        return sanitized.toString();
     }
 
     @Test
@@ -202,27 +202,27 @@ class QueryableStatesTest {
         try (var system = system()) {
             var parcel = parcel(system, "p");
             parcel.ask(new Parcel.Write("x".repeat(1 << 20), "large"), Duration.ofMinutes(1));
-            assertThat(ask("SELECT type FROM $ WHERE state IS NULL")).containsExactly("shop.Parcel");
+            assertThat(query("SELECT type FROM $ WHERE state IS NULL")).containsExactly("shop.Parcel");
             parcel.ask(new Parcel.Write("x".repeat(1000), "large"), Duration.ofMinutes(1));
-            assertThat(ask("SELECT length(state->'notes'->>'large') FROM $")).containsExactly("1000");
+            assertThat(query("SELECT length(state->'notes'->>'large') FROM $")).containsExactly("1000");
         }
-        requireRight();
+        assertUpToDate();
     }
 
     @Test
     void anActorContinuesIfTheDatabaseRejectsItsQueryableState() {
         try (var system = system()) {
             parcel(system, "p").ask(new Parcel.Write("1", "number"));
-            ask("CREATE INDEX ON $ (((state->'notes'->>'number')::int))");
+            query("CREATE INDEX ON $ (((state->'notes'->>'number')::int))");
             parcel(system, "p").ask(new Parcel.Write("many", "number"));
-            assertThat(ask("SELECT type FROM $ WHERE state IS NULL")).containsExactly("shop.Parcel");
-            ask("ALTER TABLE $ ADD CHECK (state IS NOT NULL) NOT VALID");
+            assertThat(query("SELECT type FROM $ WHERE state IS NULL")).containsExactly("shop.Parcel");
+            query("ALTER TABLE $ ADD CHECK (state IS NOT NULL) NOT VALID");
             parcel(system, "p").ask(new Parcel.Write("more", "number"));
-            assertThat(ask("SELECT key FROM $")).isEmpty();
+            assertThat(query("SELECT key FROM $")).isEmpty();
             parcel(system, "p").ask(new Parcel.Write("2", "number"));
-            assertThat(ask("SELECT state->'notes'->>'number' FROM $")).containsExactly("2");
+            assertThat(query("SELECT state->'notes'->>'number' FROM $")).containsExactly("2");
         }
-        requireRight();
+        assertUpToDate();
     }
 
     @Test
@@ -231,14 +231,14 @@ class QueryableStatesTest {
             for (int i = 0; i < 120; i++) {
                 parcel(system, "p" + i).ask(new Parcel.Weigh(i + 1));
             }
-            ask("DELETE FROM $ WHERE key <> '/p7'");
-            ask("UPDATE $ SET state = '{}'");
+            query("DELETE FROM $ WHERE key <> '/p7'");
+            query("UPDATE $ SET state = '{}'");
             assertThat(journal.refreshStates()).isEqualTo(120);
-            assertThat(ask("SELECT sum((state->>'grams')::float8) FROM $")).containsExactly("7260");
+            assertThat(query("SELECT sum((state->>'grams')::float8) FROM $")).containsExactly("7260");
             parcel(system, "p1").ask(new Parcel.Weigh(2));
-            assertThat(ask("SELECT state->>'grams' FROM $ WHERE key = '/p1'")).containsExactly("2.0");
+            assertThat(query("SELECT state->>'grams' FROM $ WHERE key = '/p1'")).containsExactly("2.0");
         }
-        requireRight();
+        assertUpToDate();
     }
 
     @Test
@@ -248,19 +248,19 @@ class QueryableStatesTest {
             await().atMost(Duration.ofMinutes(1))
                     .ignoreExceptionsInstanceOf(AskException.class)
                     .untilAsserted(() -> cart.ask(new Cart.Pay()));
-            assertThat(ask("SELECT key FROM $ WHERE state = '{\"items\": {}, \"paid\": true}'"))
+            assertThat(query("SELECT key FROM $ WHERE state = '{\"items\": {}, \"paid\": true}'"))
                     .containsExactly("shared:/cart");
-            requireRight();
+            assertUpToDate();
         }
     }
 
     @Test
     void versionOneTablesAreMigrated() {
         var all = journal.script();
-        ask(all.substring(0, all.length() - journal.script(1).length()));
-        assertThat(ask("SELECT max(version) FROM " + schema + ".casty_version")).containsExactly("1");
+        query(all.substring(0, all.length() - journal.script(1).length()));
+        assertThat(query("SELECT max(version) FROM " + schema + ".casty_version")).containsExactly("1");
         var reader = "reader_" + schema;
-        ask("CREATE ROLE " + reader + " LOGIN PASSWORD 'x'; GRANT USAGE ON SCHEMA " + schema + " TO " + reader
+        query("CREATE ROLE " + reader + " LOGIN PASSWORD 'x'; GRANT USAGE ON SCHEMA " + schema + " TO " + reader
                 + "; GRANT ALL ON ALL TABLES IN SCHEMA " + schema + " TO " + reader);
         var url = TestDatabase.url().replaceFirst("user=[^&]*", "user=" + reader);
         try {
@@ -271,12 +271,12 @@ class QueryableStatesTest {
                     .hasMessageContaining("have version 1, and this program needs 2")
                     .hasMessageContaining("PostgresJournal.script(1)");
         } finally {
-            ask("DROP OWNED BY " + reader + "; DROP ROLE " + reader);
+            query("DROP OWNED BY " + reader + "; DROP ROLE " + reader);
         }
         try (var open = journal.open()) {
             Ledger.append(open, "/a", 1, Kind.CHANGE, "one").join();
         }
-        assertThat(ask("SELECT key FROM $")).isEmpty();
+        assertThat(query("SELECT key FROM $")).isEmpty();
         assertThatThrownBy(() -> journal.script(99)).hasMessage("version must be from 0 to 2, but was 99");
     }
 }

@@ -19,20 +19,20 @@ class RegistersTest {
      */
     @Test
     void manyAreReadWithAFewStatements() {
-        try (var wire = new Wire(TestDatabase.url());
-                var journal = PostgresJournal.at(wire.url())
+        try (var proxy = new FaultyProxy(TestDatabase.url());
+                var journal = PostgresJournal.at(proxy.url())
                         .schema(TestDatabase.schema())
                         .openShared()) {
             var registers = Authority.in(journal);
             await(IntStream.range(0, RANGES)
                     .mapToObj(each -> registers.change("range/" + each, 0, new byte[] {(byte) each}))
                     .toList());
-            int before = wire.answers();
+            int before = proxy.responses();
             var read = await(IntStream.range(0, RANGES)
                     .mapToObj(each -> registers.read("range/" + each))
                     .toList());
             assertThat(read).extracting(each -> each.value()[0]).startsWith((byte) 0, (byte) 1, (byte) 2);
-            assertThat(wire.answers() - before).isLessThan(RANGES / 4);
+            assertThat(proxy.responses() - before).isLessThan(RANGES / 4);
         }
     }
 

@@ -18,7 +18,7 @@ final class Shoppers {
 
     private Shoppers() {}
 
-    static List<Thread> come(ActorSystem system, Listener listener, BooleanSupplier isOver) {
+    static List<Thread> start(ActorSystem system, Listener listener, BooleanSupplier isOver) {
         return IntStream.range(0, 2 * CARTS)
                 .mapToObj(each -> Thread.ofVirtual().start(() -> {
                     var name = "cart-" + each % CARTS;
@@ -38,13 +38,13 @@ final class Shoppers {
     public static void main(String... args) throws InterruptedException {
         var journal = PostgresJournal.at(args[0]).schema(args[1]);
         try (var system = ActorSystem.builder().journal(journal).build()) {
-            for (var each : come(system, Shoppers::say, () -> false)) {
+            for (var each : start(system, Shoppers::print, () -> false)) {
                 each.join(Duration.ofDays(1));
             }
         }
     }
 
-    private static synchronized void say(String cart, int pieces) {
+    private static synchronized void print(String cart, int pieces) {
         System.out.println(cart + " " + pieces);
         System.out.flush();
     }

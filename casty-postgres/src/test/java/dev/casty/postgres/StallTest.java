@@ -28,8 +28,8 @@ class StallTest {
 
     private final Sql sql = new Sql();
 
-    private PostgresJournal through(Wire wire) {
-        return PostgresJournal.at(wire.url() + "&sendBufferSize=65536")
+    private PostgresJournal through(FaultyProxy proxy) {
+        return PostgresJournal.at(proxy.url() + "&sendBufferSize=65536")
                 .schema(sql.schema())
                 .timeout(TIMEOUT)
                 .lease(Duration.ofHours(1));
@@ -39,10 +39,10 @@ class StallTest {
     @ParameterizedTest
     @CsvSource({"900000, 1000", "3000000, 1500000"})
     void aConnectionThatGoesSilentDuringAWriteIsReplaced(int bytes, int sent) {
-        try (var wire = new Wire(sql.url());
-                var open = through(wire).open()) {
+        try (var proxy = new FaultyProxy(sql.url());
+                var open = through(proxy).open()) {
             var backend = sql.value("SELECT backend FROM $.casty_writer WHERE id = 0");
-            wire.silenceAfter(sent);
+            proxy.silenceAfter(sent);
 
             assertThat(append(open, "/large", 1, Kind.SNAPSHOT, "x".repeat(bytes)))
                     .failsWithin(Eventually.LIMIT)
@@ -56,13 +56,13 @@ class StallTest {
 
     @Test
     void anIdleReadConnectionThatWasDroppedIsReplacedBeforeItIsNeeded() {
-        try (var wire = new Wire(sql.url());
-                var open = through(wire).readers(1).open()) {
+        try (var proxy = new FaultyProxy(sql.url());
+                var open = through(proxy).readers(1).open()) {
             open.read("/a");
-            int connections = wire.connections();
-            wire.silenceAll();
+            int connections = proxy.connections();
+            proxy.silenceAll();
 
-            Eventually.holds(() -> assertThat(wire.connections()).isGreaterThan(connections));
+            Eventually.holds(() -> assertThat(proxy.connections()).isGreaterThan(connections));
             assertThat(open.read("/a").entries()).isEmpty();
         }
     }

@@ -61,7 +61,7 @@ class StatesAgreeTest {
                     .askTimeout(Duration.ofMinutes(1))
                     .journal(journal)
                     .build()) {
-                var shoppers = Shoppers.come(system, this::acknowledge, isOver::get);
+                var shoppers = Shoppers.start(system, this::acknowledge, isOver::get);
                 for (int round = 0; round < ROUNDS; round++) {
                     awaitProgress();
                     server.kill();

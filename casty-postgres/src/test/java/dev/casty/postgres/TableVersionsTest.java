@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
  * so some tests open the journal directly, as a program without them would.
  */
 class TableVersionsTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final String schema = TestDatabase.schema();
     private final PostgresJournal journal =
@@ -32,8 +32,8 @@ class TableVersionsTest {
     /** Opens the journal as a program without {@code @Queryable} actors does. */
     private OpenJournal openWithoutStates() {
         return PostgresLog.open(
-                new Database(DataSources.of(TestDatabase.url()), new Tables(schema, "casty_"), PATIENCE),
-                new OpenOptions(PATIENCE, Schema.ACTORS, true, 1, false));
+                new Database(DataSources.of(TestDatabase.url()), new Tables(schema, "casty_"), TIMEOUT),
+                new OpenOptions(TIMEOUT, Schema.ACTORS, true, 1, false));
     }
 
     /** Returns the first value of a statement's result; {@code $} stands for the schema. */

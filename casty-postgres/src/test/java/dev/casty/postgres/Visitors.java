@@ -17,11 +17,11 @@ import java.util.stream.Stream;
 /** Client threads that pass through turnstiles continuously, and record a history of the replies. */
 final class Visitors implements AutoCloseable {
     static final int TURNSTILES = 30;
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
     /**
      * The pause between asks. In a quick build, it leaves CPU time to other tests while the cluster detects a failure.
      */
-    private static final long REST_NANOS = Depth.stride() == 1 ? 0 : 20_000_000;
+    private static final long PAUSE_NANOS = Depth.stride() == 1 ? 0 : 20_000_000;
 
     private final ClusterSystem system;
     private final AtomicLong numbers = new AtomicLong();
@@ -36,17 +36,17 @@ final class Visitors implements AutoCloseable {
     Visitors(ClusterSystem system, int count) {
         this.system = system;
         IntStream.range(0, count)
-                .forEach(each -> threads.add(Thread.ofPlatform().start(() -> come(each))));
+                .forEach(each -> threads.add(Thread.ofPlatform().start(() -> runClient(each))));
     }
 
     TurnstileRef turnstile(int number) {
         return system.actor("turnstile-" + number, TurnstileRef.spec().scope(ClusterScope.cluster()));
     }
 
-    private void come(int first) {
+    private void runClient(int first) {
         for (int turnstile = first; !ended.get(); turnstile = (turnstile + 1) % TURNSTILES) {
             pass(turnstile, numbers.incrementAndGet());
-            LockSupport.parkNanos(REST_NANOS);
+            LockSupport.parkNanos(PAUSE_NANOS);
         }
     }
 
@@ -76,7 +76,7 @@ final class Visitors implements AutoCloseable {
     void check() {
         close();
         for (int each = 0; each < TURNSTILES; each++) {
-            Passages.check(histories.get(each).operations(), turnstile(each).ask(new Turnstile.All(), PATIENCE));
+            Passages.check(histories.get(each).operations(), turnstile(each).ask(new Turnstile.All(), TIMEOUT));
         }
     }
 

@@ -17,13 +17,13 @@ import javax.lang.model.element.TypeElement;
 public final class CastyProcessor extends AbstractProcessor {
     private static final String PACKAGE = "dev.casty.annotation.";
 
-    private Rounds rounds;
+    private RoundProcessor rounds;
     private boolean isUsed;
 
     @Override
     public synchronized void init(ProcessingEnvironment environment) {
         super.init(environment);
-        rounds = new Rounds(environment);
+        rounds = new RoundProcessor(environment);
     }
 
     /**
@@ -39,7 +39,7 @@ public final class CastyProcessor extends AbstractProcessor {
 
     @Override
     public Set<String> getSupportedOptions() {
-        return Set.of(Rounds.PRINT, SchemaGate.FILE, SchemaGate.UPDATE);
+        return Set.of(RoundProcessor.PRINT, SchemaGate.FILE, SchemaGate.UPDATE);
     }
 
     @Override
@@ -56,7 +56,7 @@ public final class CastyProcessor extends AbstractProcessor {
         isUsed |= annotations.stream()
                 .anyMatch(each -> each.getQualifiedName().toString().startsWith(PACKAGE));
         if (isUsed) {
-            rounds.next(annotations, round);
+            rounds.processRound(annotations, round);
         }
         return false;
     }

@@ -4,7 +4,7 @@ import com.google.auto.service.AutoService;
 import dev.casty.processor.generate.ModuleAccessWriter;
 import dev.casty.processor.read.ModuleReader;
 import dev.casty.processor.report.Reporter;
-import dev.casty.processor.validate.ModuleIndexes;
+import dev.casty.processor.validate.ModuleProvidesCheck;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -76,7 +76,7 @@ public final class IndexProcessor extends AbstractProcessor {
         var declared = processingEnv.getElementUtils().getModuleElement(module);
         if (declared != null) {
             var reporter = new Reporter(processingEnv.getMessager());
-            ModuleIndexes.check(ModuleReader.read(declared), written)
+            ModuleProvidesCheck.check(ModuleReader.read(declared), written)
                     .ifPresent(violation -> reporter.print(List.of(violation)));
         }
     }

@@ -3,7 +3,7 @@ package dev.casty.processor;
 import dev.casty.processor.evolution.Evolution;
 import dev.casty.processor.evolution.SchemaRules;
 import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.read.Compilation;
+import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.ModuleFolder;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
@@ -63,7 +63,7 @@ final class SchemaGate {
                 : "false";
         isUpdating = ON.contains(update);
         if (!isUpdating && !OFF.contains(update)) {
-            remark(
+            addRemark(
                     Kind.WARNING,
                     "-A" + UPDATE + " must be true or false, but was " + options.get(UPDATE) + ". " + FILE
                             + " is not updated");
@@ -87,9 +87,9 @@ final class SchemaGate {
         boolean isTest = module.filter(ModuleFolder::isTest).isPresent();
         boolean exists = file.filter(each -> new SchemaFile(each).exists()).isPresent();
         if (isUpdating && isTest && exists) {
-            remark(Kind.NOTE, "test sources are not added to " + FILE + " unless -A" + FILE + "=PATH names it");
+            addRemark(Kind.NOTE, "test sources are not added to " + FILE + " unless -A" + FILE + "=PATH names it");
         } else if (isUpdating && !isTest && !exists) {
-            remark(
+            addRemark(
                     Kind.WARNING,
                     "-A" + UPDATE + " has no effect and schema changes are not checked, because "
                             + file.map(each -> each + " doesn't exist. Create it as an empty file")
@@ -107,7 +107,7 @@ final class SchemaGate {
             } catch (SchemaException e) {
                 baselines.put(file.path(), Optional.empty());
                 return List.of(
-                        Violation.of(Code.UNUSABLE_SCHEMA, actor.declaration().origin(), e.fact())
+                        Violation.of(Code.UNUSABLE_SCHEMA, actor.declaration().origin(), e.summary())
                                 .help(e.help().toArray(String[]::new)));
             }
         }
@@ -121,12 +121,12 @@ final class SchemaGate {
         boolean isClustered = compilation.elements().getTypeElement(CLUSTER) != null;
         var now = ActorFacts.of(actor, isClustered);
         var evolution =
-                new Evolution(actor, baseline.schema(), now, isClustered, new SourcePlaces(compilation), file.name());
-        var namesakes = SchemaRules.namesakes(evolution);
-        if (!namesakes.isEmpty()) {
+                new Evolution(actor, baseline.schema(), now, isClustered, new SourceDeclarationLookup(compilation), file.name());
+        var sameName = SchemaRules.classesWithSameName(evolution);
+        if (!sameName.isEmpty()) {
             // Usually an older version that is kept for a test. The file describes the current one.
-            if (namesakes.stream().allMatch(evolution.places()::mayShareNames)) {
-                remark(
+            if (sameName.stream().allMatch(evolution.declarations()::mayShareNames)) {
+                addRemark(
                         Kind.NOTE,
                         actor.stableName() + " is not checked against " + file.name()
                                 + ", because every class with that"
@@ -135,18 +135,18 @@ final class SchemaGate {
             return List.of();
         }
         var findings = SchemaRules.check(evolution, named.isPresent());
-        if (!findings.breaches().isEmpty()) {
-            return findings.breaches();
+        if (!findings.incompatibilities().isEmpty()) {
+            return findings.incompatibilities();
         }
         if (!findings.risks().isEmpty()) {
             if (isUpdating || baseline.isStrict()) {
                 return findings.risks();
             }
             findings.risks()
-                    .forEach(each -> remark(
+                    .forEach(each -> addRemark(
                             Kind.NOTE,
                             "the next update of " + file.name() + " will fail with " + each.code() + ": "
-                                    + each.fact()));
+                                    + each.summary()));
         }
         if (!isUpdating) {
             return findings.omissions();
@@ -157,7 +157,7 @@ final class SchemaGate {
         return List.of();
     }
 
-    private void remark(Kind kind, String text) {
+    private void addRemark(Kind kind, String text) {
         remarks.add(new Remark(kind, text));
     }
 

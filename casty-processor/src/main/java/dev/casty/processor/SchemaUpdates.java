@@ -61,7 +61,7 @@ final class SchemaUpdates {
                     print(Kind.NOTE, file.name() + " has " + added + " new lines" + caveat);
                 }
             } catch (SchemaException e) {
-                print(Kind.ERROR, e.fact());
+                print(Kind.ERROR, e.summary());
             }
         });
     }

@@ -39,7 +39,7 @@ record Compiled(List<Diagnostic<? extends JavaFileObject>> diagnostics, Map<Stri
     }
 
     /** Returns all errors, and the warnings in generated code. Warnings in the test's own sources are ignored. */
-    List<String> complaints() {
+    List<String> problems() {
         return diagnostics.stream()
                 .filter(each -> each.getKind() == Kind.ERROR || isOfGenerated(each))
                 .map(Compiled::oneLine)

@@ -152,7 +152,7 @@ class GoodSourcesTest {
     private static Compiled compileCleanly(Compiler compiler, Path folder, Path out) throws IOException {
         var result = compiler.compile(sourcesUnder(folder), out, Compiler.libraries());
         assertThat(result.crash()).isEmpty();
-        assertThat(result.complaints()).as("%s of %s", compiler, folder).isEmpty();
+        assertThat(result.problems()).as("%s of %s", compiler, folder).isEmpty();
         assertThat(result.generated()).as("%s of %s", compiler, folder).isNotEmpty();
         return result;
     }

@@ -31,7 +31,7 @@ class HardCasesTest {
     private void assertCompiles(Compiler compiler, Sources sources) {
         var result = compiler.compile(sources.files(), temp.resolve("out"), Compiler.libraries());
         assertThat(result.crash()).isEmpty();
-        assertThat(result.complaints()).isEmpty();
+        assertThat(result.problems()).isEmpty();
     }
 
     @ParameterizedTest
@@ -57,7 +57,7 @@ class HardCasesTest {
                     """);
         var classes = temp.resolve("classes");
         assertThat(compiler.compile(library.files(), classes, Compiler.libraries())
-                        .complaints())
+                        .problems())
                 .isEmpty();
 
         var user = new Sources(temp).add("app/Local.java", "package app;" + IMPORTS + """
@@ -83,7 +83,7 @@ class HardCasesTest {
         path.add(classes);
         var result = compiler.compile(user.files(), temp.resolve("out"), path);
         assertThat(result.crash()).isEmpty();
-        assertThat(result.complaints()).isEmpty();
+        assertThat(result.problems()).isEmpty();
     }
 
     @ParameterizedTest
@@ -102,7 +102,7 @@ class HardCasesTest {
                 Compiler.libraries(),
                 List.of(new CastyProcessor(), new IndexProcessor(), new WritesLater()),
                 List.of());
-        assertThat(result.complaints()).isEmpty();
+        assertThat(result.problems()).isEmpty();
         assertThat(result.generated()).containsKey("p/WaitingRef.java");
     }
 
@@ -145,7 +145,7 @@ class HardCasesTest {
     }
 
     private static void assertImportsAreKept(Compiled result) {
-        assertThat(result.complaints()).isEmpty();
+        assertThat(result.problems()).isEmpty();
         assertThat(result.generated().get("c/UserRef.java")).contains("import b.CartRef;");
         assertThat(result.generated().get("d/UserRef.java")).contains("import a.CartRef;");
         assertThat(result.generated().get("a/UserRef.java")).contains("import b.CartRef;");
@@ -208,7 +208,7 @@ class HardCasesTest {
                                 + "@Actor(Big.Message.class) final class Big { sealed interface Message {" + records
                                 + "}" + handlers + "@On void rest(Message message) {} }");
         var result = compiler.compile(sources.files(), temp.resolve("out"), Compiler.libraries());
-        assertThat(result.complaints()).isEmpty();
+        assertThat(result.problems()).isEmpty();
         assertThat(result.generated().get("p/BigDispatch.java"))
                 .contains("case " + count / 128 + " -> handleFrom" + count / 128 * 128 + "(");
     }
@@ -233,7 +233,7 @@ class HardCasesTest {
                 Compiler.libraries(),
                 List.of(new CastyProcessor()),
                 List.of("--with-modules"));
-        assertThat(result.complaints()).isEmpty();
+        assertThat(result.problems()).isEmpty();
         assertThat(result.generated()).containsKey("p/OpenRef.java");
     }
 
@@ -404,7 +404,7 @@ class HardCasesTest {
             """;
         var message = new Sources(temp).add("p/Forest.java", source.formatted(""));
         assertThat(compiler.compile(message.files(), temp.resolve("message"), Compiler.libraries())
-                        .complaints())
+                        .problems())
                 .isEmpty();
 
         var state = new Sources(temp).add("p/Forest.java", source.formatted("@Durable"));
@@ -428,6 +428,6 @@ class HardCasesTest {
         var path = new ArrayList<>(Compiler.libraries());
         path.add(out);
         var again = Compiler.JAVAC.compile(sources.files(), out, path);
-        assertThat(again.complaints()).isEmpty();
+        assertThat(again.problems()).isEmpty();
     }
 }

@@ -163,7 +163,7 @@ class RetryTest {
     private Map<String, RetrySettings> settings(Compiler compiler, String source) throws Exception {
         var result = compile(compiler, source);
         assertThat(result.crash()).isEmpty();
-        assertThat(result.complaints()).isEmpty();
+        assertThat(result.problems()).isEmpty();
         var path = new URL[] {
             temp.resolve("out").toUri().toURL(), temp.resolve("library").toUri().toURL()
         };

@@ -17,6 +17,7 @@ package dev.casty.codec;
  * </ul>
  *
  * @param <T> the type of the values, which are never null
+ * @since 0.1.0
  */
 public interface Codec<T> {
     /**

@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Don't retry, because the same value or bytes would fail again. The {@link Packer} or {@link Unpacker} is left in
  * the middle of a value and must not be used again.
+ *
+ * @since 0.1.0
  */
 public class CodecException extends RuntimeException {
     private static final long serialVersionUID = 1;

@@ -66,6 +66,8 @@ import java.util.function.Supplier;
  *
  * <p>Writing a sorted collection with any other comparator throws a {@link CodecException}, and so does reading a
  * duplicate set element or map key.
+ *
+ * @since 0.1.0
  */
 @SuppressWarnings({"NonApiType", "JdkObsolete"}) // users declare fields of these types
 public final class Codecs {

@@ -3,6 +3,8 @@ package dev.casty.codec;
 /**
  * A pre-encoded map key, such as a field name, that can be written and matched eight bytes at a time. Immutable.
  * Generated code keeps its keys in static constants.
+ *
+ * @since 0.1.0
  */
 public sealed interface Key permits EncodedKey {
     /** Creates a key with this name. */

@@ -7,6 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes MessagePack values to a buffer, using the shortest encoding for each value. Not thread-safe. Like the buffer's
  * own methods, it throws {@link IndexOutOfBoundsException} when the buffer reaches its maximum capacity.
+ *
+ * @since 0.1.0
  */
 public final class Packer {
     private static final long MAX_UINT32 = 0xffff_ffffL;
@@ -55,6 +57,8 @@ public final class Packer {
      * Declares that the top-level value is a field of a durable actor, and returns this packer. Such a field may be a
      * sorted collection with a custom comparator, because recovery takes the comparator from the collection that the
      * constructor created. For use by the runtime.
+     *
+     * @hidden
      */
     public Packer ofField() {
         isOfField = true;

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * <p>An unpacker reads the buffer's backing array directly. A buffer without one is copied when the unpacker is
  * created, so use one unpacker for all values in a buffer. The buffer's indexes don't change; {@link #offset} returns
  * the number of bytes consumed. Do not release or modify the buffer while it is being read.
+ *
+ * @since 0.1.0
  */
 public final class Unpacker extends BoundedInput {
     /** The default nesting limit for arrays and maps. */

@@ -1,6 +1,10 @@
 package dev.casty.codec;
 
-/** The MessagePack value types. Every value encodes its type, so it can be read without knowing its Java class. */
+/**
+ * The MessagePack value types. Every value encodes its type, so it can be read without knowing its Java class.
+ *
+ * @since 0.1.0
+ */
 public enum ValueType {
     /** Nil, which represents null. */
     NIL,

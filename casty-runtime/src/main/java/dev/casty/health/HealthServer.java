@@ -35,6 +35,8 @@ import java.util.stream.Collectors;
  * cores. Close the server after the actor system, so that it can report the shutdown. The request threads are daemons,
  * but the thread that accepts connections inherits its daemon status from the caller of {@code start}, so an open
  * server can keep the JVM running after {@code main} returns.
+ *
+ * @since 0.1.0
  */
 public final class HealthServer implements AutoCloseable {
     private static final int MAX_THREADS = 32;

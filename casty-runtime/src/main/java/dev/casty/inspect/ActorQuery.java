@@ -17,6 +17,7 @@ import java.util.Objects;
  * @param offset the number of results to skip; must not be negative
  * @param limit the maximum number of results; must not be negative, and together with the offset must not exceed
  *     {@value #MAX_ROWS}
+ * @since 0.1.0
  */
 public record ActorQuery(
         String parent, String text, String type, boolean troubled, Order order, int offset, int limit) {

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param timers the pending timers, earliest first
  * @param state the persisted fields of a {@code @Durable} class, with large values truncated; empty for any other class
  * @param stateNote why the state is missing or incomplete; otherwise empty
+ * @since 0.1.0
  */
 public record ActorReport(
         ActorSummary summary,

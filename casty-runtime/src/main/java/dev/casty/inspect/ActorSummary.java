@@ -9,6 +9,7 @@ package dev.casty.inspect;
  * @param waiting the number of queued messages, excluding the one being handled; capped at {@value #MOST_COUNTED}
  * @param message the class name of the message being handled; empty if there is none
  * @param hasChildren whether the actor has children
+ * @since 0.1.0
  */
 public record ActorSummary(String path, String type, Phase phase, int waiting, String message, boolean hasChildren) {
     /** The count at which a mailbox scan stops, because an unbounded mailbox has to be traversed to find its size. */

@@ -16,6 +16,7 @@ import java.util.List;
  * @param missing the missing replicas of this node's actors
  * @param replicas the replication progress of this node's actors on each of the other nodes
  * @param changes recent membership and ownership changes with their reasons, newest first
+ * @since 0.1.0
  */
 public record ClusterReport(
         String node,

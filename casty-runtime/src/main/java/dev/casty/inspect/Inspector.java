@@ -12,6 +12,8 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p>Actors keep running while they are inspected. Only data that is confined to the actor's thread, such as its
  * fields, has to be read between two messages. Everything else is available even if the actor is stuck in a handler.
+ *
+ * @since 0.1.0
  */
 public interface Inspector {
     /** Returns an overview of the system, with the number of actors of each class. */

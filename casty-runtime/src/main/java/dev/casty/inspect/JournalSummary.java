@@ -9,6 +9,7 @@ package dev.casty.inspect;
  * @param bytes the total size of the segment files
  * @param neededBytes the size of the live data in those files; compaction reclaims the rest once enough has accumulated
  * @param roomBytes the free disk space; -1 if it is unknown or the journal has no files
+ * @since 0.1.0
  */
 public record JournalSummary(String place, long states, int segments, long bytes, long neededBytes, long roomBytes) {
     /** Creates a summary in which the free disk space is unknown. */

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param refused the dead letters: deliveries that their receivers could not handle. The {@code casty-journal} tool can
  *     resend or drop them
  * @param omitted the total number of items that were left out of the three lists
+ * @since 0.1.0
  */
 public record PendingWork(List<Reminder> reminders, List<Delivery> deliveries, List<Delivery> refused, long omitted) {
     /** The value for an actor with no pending work. */

@@ -1,6 +1,10 @@
 package dev.casty.inspect;
 
-/** The lifecycle phase of an actor. Messages are handled only in {@link #RUNNING}. */
+/**
+ * The lifecycle phase of an actor. Messages are handled only in {@link #RUNNING}.
+ *
+ * @since 0.1.0
+ */
 public enum Phase {
     /** The actor is recovering its state, or running its constructor or start hook. */
     STARTING,

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param message the class name of the message being handled; empty in a hook or a constructor
  * @param time a lower bound on how long it has been running; usually zero during the first second
  * @param waitsFor the ask on which it is blocked; null if there is none or the wait can't be detected
+ * @since 0.1.0
  */
 public record RunningHandler(
         String path,

@@ -10,6 +10,7 @@ import java.util.List;
  *     one entry
  * @param omitted the number of older entries that are in the journal but not in {@code steps}
  * @param pending the actor's reminders, deliveries and dead letters after the last entry
+ * @since 0.1.0
  */
 public record StateHistory(String type, List<Step> steps, long omitted, PendingWork pending) {
     public StateHistory {

@@ -12,6 +12,7 @@ import java.util.List;
  * @param health the system's readiness and liveness
  * @param classes the statistics for each actor class, starting with the class that has the most actors
  * @param durable whether the system has a journal
+ * @since 0.1.0
  */
 public record SystemReport(String name, Instant time, Health health, List<ClassReport> classes, boolean durable) {
     public SystemReport {

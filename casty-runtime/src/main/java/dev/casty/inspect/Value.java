@@ -2,7 +2,11 @@ package dev.casty.inspect;
 
 import java.util.List;
 
-/** A value in a form that is suitable for display. A large value is truncated, with a count of what was omitted. */
+/**
+ * A value in a form that is suitable for display. A large value is truncated, with a count of what was omitted.
+ *
+ * @since 0.1.0
+ */
 public sealed interface Value {
     /**
      * A string.

@@ -6,5 +6,6 @@ package dev.casty.journal;
  *
  * @param range the number of the range, which is never negative. Each clustered actor belongs to one range
  * @param token the fencing token, which increases whenever the range gets a new owner
+ * @since 0.1.0
  */
 public record Claim(int range, long token) {}

@@ -4,6 +4,8 @@ package dev.casty.journal;
  * A coalescing write: a pending change into which later changes of the same key are merged until the journal writes it.
  * The merged changes form one entry with one sequence number, so they are committed or lost together. The slower the
  * disk, the more changes each entry absorbs.
+ *
+ * @since 0.1.0
  */
 public interface Draft extends Receipt {
     /**

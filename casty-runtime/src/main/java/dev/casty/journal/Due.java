@@ -8,6 +8,7 @@ import java.util.List;
  * @param keys the due keys, earliest first
  * @param nextMillis the earliest remaining wake time in epoch milliseconds, or {@link WakeTime#NEVER} if there is none.
  *     It may already have passed
+ * @since 0.1.0
  */
 public record Due(List<String> keys, long nextMillis) {
     /** The result for a journal in which no key has a wake time. */

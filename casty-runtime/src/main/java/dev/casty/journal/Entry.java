@@ -6,6 +6,7 @@ package dev.casty.journal;
  * @param kind whether the entry is a change, a snapshot or a deletion
  * @param payload the entry's contents, which are opaque to the journal apart from an optional {@link WakeTime}. The
  *     array is not copied
+ * @since 0.1.0
  */
 @SuppressWarnings("ArrayRecordComponent") // an entry owns its payload, which is never compared or copied
 public record Entry(Kind kind, byte[] payload) {

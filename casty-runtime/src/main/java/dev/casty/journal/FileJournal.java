@@ -20,6 +20,8 @@ import java.util.Objects;
  * <p><b>If the disk is full</b>, writes are rejected with a {@link JournalFullException} until there is space for
  * another segment. <b>If a write fails</b> for any other reason, the journal acknowledges no further entries until it
  * is reopened.
+ *
+ * @since 0.1.0
  */
 public final class FileJournal implements Journal {
     /** The default and maximum segment size in bytes (16 MiB). */

@@ -3,6 +3,8 @@ package dev.casty.journal;
 /**
  * The storage for the state of durable actors. A {@code Journal} only describes the storage, and performs no I/O until
  * {@link #open} is called.
+ *
+ * @since 0.1.0
  */
 public interface Journal {
     /**

@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
  * After any other write failure, the outcome of that write is unknown and an immediate retry does not help, because a
  * file journal acknowledges no further entries. Fix the cause and reopen the journal, which still contains every entry
  * that it has acknowledged. Then retry only idempotent operations.
+ *
+ * @since 0.1.0
  */
 public class JournalException extends RuntimeException {
     private static final long serialVersionUID = 1;

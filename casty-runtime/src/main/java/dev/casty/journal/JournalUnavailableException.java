@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A read is safe to retry. The outcome of a write is unknown, so the writer must read the key again before it
  * appends another entry, and an application should retry only idempotent operations.
+ *
+ * @since 0.1.0
  */
 public final class JournalUnavailableException extends JournalException {
     private static final long serialVersionUID = 1;

@@ -1,6 +1,6 @@
 package dev.casty.journal;
 
-import dev.casty.runtime.journal.DueTimes;
+import dev.casty.runtime.journal.index.DueTimeHeap;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -15,6 +15,8 @@ import java.util.stream.Collectors;
  * An in-memory journal, for tests and for cluster nodes that run in one JVM. Its entries last as long as this object,
  * so a system that opens it recovers what an earlier system wrote. Only one system at a time can have it open. Receipts
  * are called synchronously, on the appending thread.
+ *
+ * @since 0.1.0
  */
 public final class MemoryJournal implements Journal {
     private final Map<String, Kept> kept = new HashMap<>();
@@ -27,10 +29,10 @@ public final class MemoryJournal implements Journal {
      */
     private long forgotten;
 
-    private final DueTimes<Kept> dueTimes = DueTimes.empty();
+    private final DueTimeHeap<Kept> dueTimes = DueTimeHeap.empty();
     private boolean open;
 
-    private static final class Kept extends DueTimes.Timed {
+    private static final class Kept extends DueTimeHeap.Timed {
         private final String key;
         private long sequence;
         private final List<Entry> entries = new ArrayList<>(1);

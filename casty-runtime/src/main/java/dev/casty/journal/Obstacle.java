@@ -10,6 +10,7 @@ import java.util.Objects;
  * @param text a human-readable description of the problem and what to do about it
  * @param since the wall-clock time at which the problem began
  * @param lasting whether the problem persists until the journal is reopened
+ * @since 0.1.0
  */
 public record Obstacle(String text, Instant since, boolean lasting) {
     public Obstacle {

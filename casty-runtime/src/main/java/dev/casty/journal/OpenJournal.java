@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * An open journal, which stores entries by key. The key is an actor's path. Any thread may call its methods, but calls
  * for the same key must not be concurrent.
+ *
+ * @since 0.1.0
  */
 public interface OpenJournal extends AutoCloseable {
     /**

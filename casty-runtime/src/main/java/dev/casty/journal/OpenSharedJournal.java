@@ -12,6 +12,8 @@ import java.util.concurrent.CompletableFuture;
  * a claim belong to no range. They are small and infrequent, but a node loses ownership of its actors if they are slow,
  * so write them ahead of other entries. Two nodes may append to the same key concurrently without a claim. The sequence
  * number then acts as a compare-and-set, and exactly one of them succeeds.
+ *
+ * @since 0.1.0
  */
 public interface OpenSharedJournal extends OpenJournal {
     /**

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param behavior the stable name of the actor's current behavior, or null in the base behavior
  * @param json the state as a JSON object, which contains neither U+0000 nor unpaired surrogates; null if it would
  *     exceed {@value #MAX_CHARS} characters or the state can't be converted to JSON
+ * @since 0.1.0
  */
 public record QueryableState(
         String type, @Nullable String behavior, @Nullable String json) {

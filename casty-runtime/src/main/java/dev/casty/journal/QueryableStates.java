@@ -1,9 +1,9 @@
 package dev.casty.journal;
 
 import dev.casty.codec.CodecException;
-import dev.casty.runtime.host.TypeIndex;
-import dev.casty.runtime.insight.Parts;
-import dev.casty.runtime.insight.StoredState;
+import dev.casty.runtime.spec.TypeIndex;
+import dev.casty.runtime.inspection.ReservedFields;
+import dev.casty.runtime.inspection.StoredState;
 import dev.casty.runtime.journal.StateForm;
 import dev.casty.runtime.json.JsonState;
 import dev.casty.spi.ActorType;
@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * Computes a {@link QueryableState} from stored entries, for journals that
  * {@linkplain OpenJournal#keepsQueryableStates store queryable state}. Use it to backfill actors that have not changed
  * since their class was annotated with {@code @Queryable}. Not thread-safe.
+ *
+ * @since 0.1.0
  */
 public final class QueryableStates {
     private static final byte[] NOTHING = {};
@@ -43,7 +45,7 @@ public final class QueryableStates {
     public @Nullable QueryableState of(String key, Stored stored) {
         var state = new StoredState();
         var entries = entries(key, stored.entries());
-        if (Parts.isTombstone(entries)) {
+        if (ReservedFields.isTombstone(entries)) {
             return null;
         }
         for (var entry : entries) {

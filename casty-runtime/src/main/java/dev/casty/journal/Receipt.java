@@ -6,6 +6,8 @@ import org.jspecify.annotations.Nullable;
  * The write callback for one journal entry. The journal calls either {@link #safe} or {@link #failed} exactly once, in
  * the order of the appends. The call is made on the journal's own thread, on the appending thread, or on a thread that
  * {@linkplain OpenJournal#help helps} with the write, so it must be fast and must not throw.
+ *
+ * @since 0.1.0
  */
 public interface Receipt {
     /** Called when the entry is durable. All earlier entries that were not rejected are durable too. */

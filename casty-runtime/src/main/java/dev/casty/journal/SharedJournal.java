@@ -6,6 +6,8 @@ package dev.casty.journal;
  *
  * <p>The nodes agree on an owner for each actor, but a paused node may not have noticed that another node has taken
  * over. The journal rejects such a node's writes with fencing tokens; see {@link OpenSharedJournal#fence}.
+ *
+ * @since 0.1.0
  */
 public interface SharedJournal extends Journal {
     /**

@@ -14,6 +14,8 @@ import java.util.List;
  * stays inactive until it receives a message.
  *
  * <p>All times are wall-clock times in epoch milliseconds.
+ *
+ * @since 0.1.0
  */
 public final class WakeTime {
     /** The wake time of an actor that doesn't need to be reactivated. */

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * The runtime state of one actor, to which its generated context delegates. Only the runtime and the test kit implement
  * this interface. Its methods are the untyped counterparts of those in {@link dev.casty.ActorContext} and the generated
  * context, and follow the same threading rules.
+ *
+ * @since 0.1.0
  */
 public interface ActorCell {
     ActorSystem system();

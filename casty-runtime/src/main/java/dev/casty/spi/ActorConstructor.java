@@ -6,6 +6,8 @@ import java.util.Objects;
 /**
  * The signature of an actor's constructor that has {@code @Provided} parameters. With it, a {@link dev.casty.Provider}
  * can locate a parameter and honor a container's own annotations. Generated code creates one instance per constructor.
+ *
+ * @since 0.1.0
  */
 public final class ActorConstructor {
     private final Class<?> actorClass;

@@ -8,6 +8,7 @@ import java.util.List;
  * Creates instances of an actor class from a constructor and its arguments. It is called on the actor's own thread.
  *
  * @param <A> the actor's class
+ * @since 0.1.0
  */
 @FunctionalInterface
 public interface ActorFactory<A> {

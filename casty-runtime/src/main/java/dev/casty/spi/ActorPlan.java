@@ -13,6 +13,7 @@ import dev.casty.Supervision;
  * @param mailbox the mailbox configuration
  * @param stashCapacity the maximum number of stashed messages
  * @param durable whether the state is persisted in a journal
+ * @since 0.1.0
  */
 public record ActorPlan(
         ActorType<?, ?> type, Supervision supervision, Mailbox mailbox, int stashCapacity, boolean durable) {

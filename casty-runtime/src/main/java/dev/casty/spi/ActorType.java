@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <A> the actor's class
  * @param <R> the actor's generated ref class
+ * @since 0.1.0
  */
 public abstract class ActorType<A, R extends ActorRef> {
     /** Initialized lazily. The race is benign, because concurrently created plans are equal. */

@@ -6,6 +6,8 @@ import java.util.List;
  * A generated {@link java.util.ServiceLoader} provider through which the runtime finds the actor types of a package, so
  * that it can spawn an actor from its stable name. The annotation processor generates a {@link ModuleAccess} for this
  * purpose in named modules; older versions generated a provider that lists the types.
+ *
+ * @since 0.1.0
  */
 public interface ActorTypes {
     /** Returns the actor types that this provider lists directly. */

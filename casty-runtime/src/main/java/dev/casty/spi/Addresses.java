@@ -12,6 +12,8 @@ import dev.casty.codec.Unpacker;
  * Converts refs to serialized addresses and back. In a journal an address is a path, and in a cluster it can also
  * identify a node. The runtime implements this interface, and the codecs in {@link RefCodecs} call it. Each method
  * writes or reads one MessagePack value. Implementations are thread-safe.
+ *
+ * @since 0.1.0
  */
 public interface Addresses extends Surroundings {
     /** Writes the address of an actor. */

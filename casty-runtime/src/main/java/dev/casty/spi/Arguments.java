@@ -8,6 +8,8 @@ import dev.casty.codec.Unpacker;
  * Serializes the constructor arguments of a spec, for the journal or for the node that will run the actor.
  * {@link ActorType#factory} reads them. The encoding is an array that starts with the constructor's key, which consists
  * of its parameter types and names, followed by one value for each parameter.
+ *
+ * @since 0.1.0
  */
 @FunctionalInterface
 public interface Arguments {

@@ -3,6 +3,8 @@ package dev.casty.spi;
 /**
  * The dirty-checking strategy for a persisted field. The annotation processor picks the cheapest strategy that can't
  * miss a change.
+ *
+ * @since 0.1.0
  */
 public enum Detection {
     /** For a primitive: compares its bits. */

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * separately and passed to {@link #read}. Implementations are stateless, because all threads share them.
  *
  * @param <E> the exact class of the exceptions; subclasses are not covered
+ * @since 0.1.0
  */
 public interface ExceptionCodec<E extends Throwable> {
     /** Writes the exception's constructor arguments, except the cause, as one non-nil MessagePack value. */

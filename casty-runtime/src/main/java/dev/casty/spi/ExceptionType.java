@@ -6,5 +6,6 @@ package dev.casty.spi;
  * @param type the exception class
  * @param stableName the name that identifies the class between nodes
  * @param codec the codec for its instances
+ * @since 0.1.0
  */
 public record ExceptionType<E extends Throwable>(Class<E> type, String stableName, ExceptionCodec<E> codec) {}

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * behaviors, and provides untyped methods to which the generated, typed ones delegate.
  *
  * @param <R> the actor's generated ref class
+ * @since 0.1.0
  */
 public abstract class GeneratedContext<R extends ActorRef> implements ActorContext<R> {
     private final ActorCell cell;

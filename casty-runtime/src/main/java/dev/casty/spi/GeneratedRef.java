@@ -9,7 +9,11 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** The base class of all generated refs. It implements the methods that don't depend on the actor's messages. */
+/**
+ * The base class of all generated refs. It implements the methods that don't depend on the actor's messages.
+ *
+ * @since 0.1.0
+ */
 public abstract class GeneratedRef implements ActorRef {
     private final Target target;
 
@@ -34,12 +38,20 @@ public abstract class GeneratedRef implements ActorRef {
     /** Returns the generated descriptor of the actor's class. */
     protected abstract ActorType<?, ?> type();
 
-    /** Returns the generated descriptor of the actor's class. For use by the runtime. */
+    /**
+     * Returns the generated descriptor of the actor's class. For use by the runtime.
+     *
+     * @hidden
+     */
     public final ActorType<?, ?> actorType() {
         return type();
     }
 
-    /** Returns the ref to which a recipient sends, or null if it is not backed by a ref. For use by the runtime. */
+    /**
+     * Returns the ref to which a recipient sends, or null if it is not backed by a ref. For use by the runtime.
+     *
+     * @hidden
+     */
     public static @Nullable GeneratedRef behind(Recipient<?> recipient) {
         return switch (recipient) {
             case GeneratedRef ref -> ref;
@@ -48,12 +60,20 @@ public abstract class GeneratedRef implements ActorRef {
         };
     }
 
-    /** Returns this ref as a recipient of all of its messages. For use by the runtime. */
+    /**
+     * Returns this ref as a recipient of all of its messages. For use by the runtime.
+     *
+     * @hidden
+     */
     public final Recipient<?> anyRecipient() {
         return new Narrowed<>(this);
     }
 
-    /** Returns the target to which this ref sends. For use by the runtime. */
+    /**
+     * Returns the target to which this ref sends. For use by the runtime.
+     *
+     * @hidden
+     */
     public final Target target() {
         return target;
     }

@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The base class of the refs that are generated for {@code @Union} types. Two unions are equal if their members are.
+ *
+ * @since 0.1.0
  */
 public abstract class GeneratedUnion {
     /** Constructor for generated subclasses. */

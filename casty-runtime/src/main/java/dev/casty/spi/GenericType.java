@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Creates generic {@link Type} objects for generated code. They are equal to the types that reflection returns, so
  * dependency injection containers can match them.
+ *
+ * @since 0.1.0
  */
 public final class GenericType {
     private GenericType() {}

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * One stateless table is generated for the actor's base behavior, and one for each nested {@code Behavior}.
  *
  * @param <T> the actor or behavior class that declares the handlers
+ * @since 0.1.0
  */
 public abstract class Handlers<T> {
     /** Constructor for generated subclasses. */

@@ -12,6 +12,8 @@ import java.util.Map;
 /**
  * The codecs for an actor's messages, replies and exceptions. Messages are identified by their numbers in the actor's
  * {@link MessageSet}. Immutable.
+ *
+ * @since 0.1.0
  */
 public final class MessageCodecs {
     /** The empty instance, for an actor class without codecs. */

@@ -11,6 +11,8 @@ import java.util.stream.Collectors;
  *
  * <p>The table contains only the declared classes. An instance of a subclass is matched by a linear search in numbering
  * order, in which subclasses precede their superclasses.
+ *
+ * @since 0.1.0
  */
 public final class MessageSet {
     private final Class<?>[] messages;

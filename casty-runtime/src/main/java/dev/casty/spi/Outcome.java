@@ -1,6 +1,10 @@
 package dev.casty.spi;
 
-/** The result of {@link Handlers#handle} when no handler returned a reply directly. */
+/**
+ * The result of {@link Handlers#handle} when no handler returned a reply directly.
+ *
+ * @since 0.1.0
+ */
 public enum Outcome {
     /** A {@code void} handler has returned, which acknowledges the message. */
     ACKNOWLEDGED,

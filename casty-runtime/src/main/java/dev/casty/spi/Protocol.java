@@ -8,6 +8,7 @@ import dev.casty.codec.Codec;
  *
  * @param messages the message classes and their reply types
  * @param codecs the codecs, indexed by the same numbers
+ * @since 0.1.0
  */
 public record Protocol(MessageSet messages, MessageCodecs codecs) {
     /** Creates a protocol with one message type that has no reply. */

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * An actor factory for a constructor with {@code @Provided} parameters. For generated code.
  *
  * @param <A> the actor's class
+ * @since 0.1.0
  */
 public final class ProvidedFactory<A> implements ActorFactory<A> {
     private final @Nullable ActorConstructor signature;

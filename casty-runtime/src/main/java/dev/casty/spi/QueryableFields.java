@@ -8,6 +8,7 @@ import java.util.Set;
  * @param isAll whether the whole state is exposed
  * @param names the stable names of the exposed fields, unless the whole state is exposed
  * @param hidden the names of the fields and record components that {@code @Sensitive} redacts
+ * @since 0.1.0
  */
 public record QueryableFields(boolean isAll, Set<String> names, Set<String> hidden) {
     /** Selects the whole state, except for redacted values. */

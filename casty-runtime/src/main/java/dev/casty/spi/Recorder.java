@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  * Wraps the collections in a durable actor's fields so that they track their own edits. A wrapper is a view of the
  * given collection and behaves like it. Each method returns its argument unchanged if that is null or is already
  * tracked.
+ *
+ * @since 0.1.0
  */
 public interface Recorder {
     /** Returns a tracked view of a map, whose keys and values must be immutable. */

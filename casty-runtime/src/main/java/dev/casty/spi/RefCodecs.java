@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * Codecs for refs, recipients and reply handles, for generated code. They serialize {@linkplain Addresses addresses},
  * so a ref remains usable on the node that receives it. Actor types and protocols are resolved lazily, because two
  * actors may refer to each other.
+ *
+ * @since 0.1.0
  */
 public final class RefCodecs {
     private RefCodecs() {}

@@ -7,5 +7,6 @@ import dev.casty.Behavior;
  *
  * @param behavior the behavior instance
  * @param handlers the behavior's dispatch table
+ * @since 0.1.0
  */
 public record Restored<B extends Behavior>(B behavior, Handlers<B> handlers) {}

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The values that a handler's {@code @Retry} annotation sets. The runtime supplies a default for every value that is
  * absent. Immutable; the processor has already validated the values.
+ *
+ * @since 0.1.0
  */
 public final class RetrySettings {
     /** The settings of a handler without the annotation. */

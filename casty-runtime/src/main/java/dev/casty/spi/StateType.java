@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * application types with the same names.
  *
  * @param <A> the actor's class
+ * @since 0.1.0
  */
 public abstract class StateType<A> {
     /** The name under which the value from a {@code @SaveState} method is stored. No field can have this name. */

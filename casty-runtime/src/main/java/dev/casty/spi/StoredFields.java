@@ -4,7 +4,11 @@ import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import java.util.function.Consumer;
 
-/** The encoded fields of a state that is being migrated, by their stable names. Not thread-safe. */
+/**
+ * The encoded fields of a state that is being migrated, by their stable names. Not thread-safe.
+ *
+ * @since 0.1.0
+ */
 public interface StoredFields {
     /** Returns whether the state contains a field. */
     boolean has(String field);

@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The untyped destination to which a ref sends its messages. Only Casty's own modules implement this interface.
  * Implementations are thread-safe.
+ *
+ * @since 0.1.0
  */
 public interface Target {
     /** Sends a message without waiting for it to be handled. */

@@ -3,6 +3,8 @@ package dev.casty.telemetry;
 /**
  * Identifies an actor to a listener. Safe to read from any thread. Don't retain it beyond the callback, because it
  * keeps the actor from being garbage-collected.
+ *
+ * @since 0.1.0
  */
 public interface ActorInfo {
     /** Returns the actor's path, such as {@code /cart/validator}. The string is built on each call. */

@@ -9,6 +9,7 @@ import java.util.Map;
  * @param tags the dimensions of the sample, such as the actor class; empty for a system-wide value. Tags have low
  *     cardinality
  * @param value the value, in the measure's unit
+ * @since 0.1.0
  */
 public record Figure(Measure measure, Map<String, String> tags, double value) {
     public Figure {

@@ -7,5 +7,6 @@ import java.time.Duration;
  *
  * @param bytes the size of the batch in bytes
  * @param time the latency of the write, including the sync
+ * @since 0.1.0
  */
 public record JournalWrite(long bytes, Duration time) {}

@@ -11,6 +11,7 @@ import java.util.Objects;
  * @param grows true for a counter, which never decreases during the system's lifetime and is usually viewed as a rate;
  *     false for a gauge
  * @param description a one-sentence description
+ * @since 0.1.0
  */
 public record Measure(String name, String unit, boolean grows, String description) {
     public Measure {

@@ -5,6 +5,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Describes a message to a {@link MessageListener}. Within one system, all callbacks for a message receive the same
  * instance. Its values are valid only during a callback.
+ *
+ * @since 0.1.0
  */
 public interface MessageInfo {
     /** The source of a message. Later versions may add constants. */

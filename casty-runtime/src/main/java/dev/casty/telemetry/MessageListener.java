@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>{@link #begun}, the handler and {@link #ended} all run on the same thread. A thread-local value that is set in
  * {@link #begun} is therefore visible to the handler, and to {@link #sent} for the messages that the handler sends.
+ *
+ * @since 0.1.0
  */
 public interface MessageListener extends SystemListener {
     /**

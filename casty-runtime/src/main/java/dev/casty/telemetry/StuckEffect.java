@@ -12,6 +12,7 @@ import java.time.Duration;
  * @param attempts the number of unsuccessful attempts in this process; 0 if the first attempt is still unanswered
  * @param age the time since the first of them
  * @param lastCause why the last attempt failed
+ * @since 0.1.0
  */
 public record StuckEffect(
         String sender, String receiver, String message, int attempts, Duration age, String lastCause) {

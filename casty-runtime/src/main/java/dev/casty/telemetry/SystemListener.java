@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Failures and blocking.</b> An exception from a listener is logged and does not affect the actor. A slow
  * synchronous callback delays the actor that it reports on, as a slow handler would, but no other actor. A callback
  * must never wait for that actor.
+ *
+ * @since 0.1.0
  */
 public interface SystemListener {
     /** Called when an actor has started or restarted, after its constructor and start hook have run. */

@@ -61,7 +61,7 @@ class CodecsTest {
     @MethodSource("samples")
     <T> void everyValueRoundTrips(Sample<T> sample) {
         for (T value : sample.values()) {
-            assertComesBack(sample.codec(), value, Unpooled.buffer());
+            assertRoundTrips(sample.codec(), value, Unpooled.buffer());
         }
     }
 
@@ -70,7 +70,7 @@ class CodecsTest {
     <T> void everyValueRoundTripsThroughADirectBuffer(Sample<T> sample) {
         for (T value : sample.values()) {
             var buffer = Unpooled.directBuffer(1);
-            assertComesBack(sample.codec(), value, buffer);
+            assertRoundTrips(sample.codec(), value, buffer);
             buffer.release();
         }
     }
@@ -80,7 +80,7 @@ class CodecsTest {
     <T> void everyValueFitsABufferOfItsExactSize(Sample<T> sample) {
         for (T value : sample.values()) {
             int size = Bytes.written(sample.codec(), value).length;
-            assertComesBack(sample.codec(), value, Unpooled.buffer(size, size));
+            assertRoundTrips(sample.codec(), value, Unpooled.buffer(size, size));
         }
     }
 
@@ -89,11 +89,11 @@ class CodecsTest {
     <T> void everyValueRoundTripsAtANonZeroOffset(Sample<T> sample) {
         for (T value : sample.values()) {
             var buffer = Unpooled.buffer().writeLong(-1).readerIndex(8);
-            assertComesBack(sample.codec(), value, buffer);
+            assertRoundTrips(sample.codec(), value, buffer);
         }
     }
 
-    private static <T> void assertComesBack(Codec<T> codec, T value, ByteBuf buffer) {
+    private static <T> void assertRoundTrips(Codec<T> codec, T value, ByteBuf buffer) {
         new Packer(buffer).packNullable(value, codec);
         var bytes = ByteBufUtil.getBytes(buffer);
         var in = new Unpacker(buffer);

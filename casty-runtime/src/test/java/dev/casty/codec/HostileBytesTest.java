@@ -28,8 +28,8 @@ class HostileBytesTest {
     /** The allocation limit per input byte. The fixed allowance below covers the exception and time zone rules. */
     private static final long BYTES_PER_BYTE = 160;
 
-    private static final long BYTES_ANYWAY = 256 << 10;
-    private static final long LONGEST_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long BASE_BYTES = 256 << 10;
+    private static final long MAX_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /**
      * An input is measured again if it exceeds the limit, because a fuzzer may have loaded and instrumented a class.
@@ -55,7 +55,7 @@ class HostileBytesTest {
 
     /** Decodes the bytes, checks the limits, and returns whether they held a value. */
     static boolean read(Sample<?> sample, byte[] bytes, String origin) {
-        return read(sample, bytes, origin, BYTES_ANYWAY + BYTES_PER_BYTE * bytes.length);
+        return read(sample, bytes, origin, BASE_BYTES + BYTES_PER_BYTE * bytes.length);
     }
 
     private static boolean read(Sample<?> sample, byte[] bytes, String origin, long maxAllocated) {
@@ -77,7 +77,7 @@ class HostileBytesTest {
         }
         long nanos = System.nanoTime() - start;
         allocated = THREADS.getCurrentThreadAllocatedBytes() - allocated;
-        if (allocated > maxAllocated || nanos > LONGEST_NANOS) {
+        if (allocated > maxAllocated || nanos > MAX_NANOS) {
             if (attempt < ATTEMPTS) {
                 return read(sample, bytes, origin, maxAllocated, attempt + 1);
             }
@@ -158,11 +158,11 @@ class HostileBytesTest {
     <T> void repetitiveInputUsesBoundedMemory(Sample<T> sample) {
         int all = HEADERS.size() * PATTERNS.size();
         for (int i = samples().indexOf(sample) % Depth.stride(); i < all; i += Depth.stride()) {
-            readMuchOf(sample, HEADERS.get(i % HEADERS.size()), PATTERNS.get(i / HEADERS.size()));
+            readRepeated(sample, HEADERS.get(i % HEADERS.size()), PATTERNS.get(i / HEADERS.size()));
         }
     }
 
-    private static void readMuchOf(Sample<?> sample, String header, String pattern) {
+    private static void readRepeated(Sample<?> sample, String header, String pattern) {
         var some = Bytes.bytes(pattern);
         var bytes = new byte[1 << 20];
         for (int i = 0; i < bytes.length; i++) {
@@ -183,7 +183,7 @@ class HostileBytesTest {
             var bytes = new byte[1 << 20];
             Arrays.fill(bytes, (byte) Format.NEVER_USED);
             System.arraycopy(start, 0, bytes, 0, start.length);
-            read(sample, bytes, "announced " + announced, BYTES_ANYWAY);
+            read(sample, bytes, "announced " + announced, BASE_BYTES);
         }
     }
 }

@@ -10,13 +10,13 @@ public final class Mutation {
         0x8f, 0x91, 0x9f, 0xbf, 0xc0, 0xc1, 0xc4, 0xc6, 0xc9, 0xcb, 0xcf, 0xd3, 0xd8, 0xdb, 0xdc, 0xdd, 0xde, 0xdf, 0xff
     };
 
-    private static final int MOST_RANDOM = 100;
+    private static final int MAX_RANDOM_BYTES = 100;
 
     private Mutation() {}
 
     /** Returns random bytes. */
     public static byte[] random(Random random) {
-        var bytes = new byte[random.nextInt(MOST_RANDOM)];
+        var bytes = new byte[random.nextInt(MAX_RANDOM_BYTES)];
         random.nextBytes(bytes);
         return bytes;
     }

@@ -2,8 +2,8 @@ package dev.casty.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.casty.runtime.recording.RawEdits;
-import dev.casty.runtime.recording.Recording;
+import dev.casty.runtime.tracked.RawEdits;
+import dev.casty.runtime.tracked.TrackedCollection;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.math.BigDecimal;
@@ -26,8 +26,8 @@ class OrderTest {
     private static final BigDecimal SAME_VALUE = new BigDecimal("1.5");
 
     private final Map<BigDecimal, Integer> levels =
-            Recording.ofMap(new TreeMap<>(Map.of(STORED, 7)), Codecs.BIG_DECIMAL, Codecs.INTEGER);
-    private final Set<BigDecimal> prices = Recording.ofSet(new TreeSet<>(Set.of(STORED)), Codecs.BIG_DECIMAL);
+            TrackedCollection.ofMap(new TreeMap<>(Map.of(STORED, 7)), Codecs.BIG_DECIMAL, Codecs.INTEGER);
+    private final Set<BigDecimal> prices = TrackedCollection.ofSet(new TreeSet<>(Set.of(STORED)), Codecs.BIG_DECIMAL);
 
     @Test
     void aTrackedCollectionOfDecimalsStaysSorted() {
@@ -37,9 +37,9 @@ class OrderTest {
 
     @Test
     void aSnapshotOfATrackedCollectionStaysSorted() {
-        assertThat(read(LEVELS, bytes(((Recording) levels).copy())).get(SAME_VALUE))
+        assertThat(read(LEVELS, bytes(((TrackedCollection) levels).copy())).get(SAME_VALUE))
                 .isEqualTo(7);
-        assertThat(read(PRICES, bytes(((Recording) prices).copy())).contains(SAME_VALUE))
+        assertThat(read(PRICES, bytes(((TrackedCollection) prices).copy())).contains(SAME_VALUE))
                 .isTrue();
     }
 
@@ -51,8 +51,8 @@ class OrderTest {
         prices.addAll(List.of(BigDecimal.TEN, BigDecimal.ONE));
         prices.remove(new BigDecimal("10.0"));
 
-        var editedMap = read(LEVELS, RawEdits.apply(map, bytes(((Recording) levels)::writeEdits)));
-        var editedSet = read(PRICES, RawEdits.apply(set, bytes(((Recording) prices)::writeEdits)));
+        var editedMap = read(LEVELS, RawEdits.apply(map, bytes(((TrackedCollection) levels)::writeEdits)));
+        var editedSet = read(PRICES, RawEdits.apply(set, bytes(((TrackedCollection) prices)::writeEdits)));
 
         assertThat(editedMap.get(SAME_VALUE)).isEqualTo(7);
         assertThat(List.copyOf(editedMap.keySet())).containsExactly(BigDecimal.ONE, STORED);
@@ -84,10 +84,10 @@ class OrderTest {
 
     @Test
     void anUnsortedCollectionKeepsDecimalsOfDifferentScalesApart() {
-        var both = Recording.ofMap(new HashMap<>(Map.of(STORED, 1, SAME_VALUE, 2)), Codecs.BIG_DECIMAL, Codecs.INTEGER);
+        var both = TrackedCollection.ofMap(new HashMap<>(Map.of(STORED, 1, SAME_VALUE, 2)), Codecs.BIG_DECIMAL, Codecs.INTEGER);
 
         assertThat(readBack(LEVELS, both)).hasSize(2);
-        assertThat(read(LEVELS, bytes(((Recording) both).copy()))).hasSize(2);
+        assertThat(read(LEVELS, bytes(((TrackedCollection) both).copy()))).hasSize(2);
     }
 
     private static <T> T readBack(Codec<T> codec, T value) {

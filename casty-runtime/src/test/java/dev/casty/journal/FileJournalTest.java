@@ -174,7 +174,7 @@ class FileJournalTest {
     }
 
     /** A receipt that blocks the journal's thread. */
-    private static final class Stuck implements Receipt {
+    private static final class BlockingReceipt implements Receipt {
         final CountDownLatch begun = new CountDownLatch(1);
         final CountDownLatch over = new CountDownLatch(1);
 
@@ -196,7 +196,7 @@ class FileJournalTest {
 
     @Test
     void appendBlocksWhileMoreThan16MibArePending() throws InterruptedException {
-        var stuck = new Stuck();
+        var stuck = new BlockingReceipt();
         var appended = new AtomicInteger();
         try (var open = FileJournal.at(directory).open()) {
             open.append("/a", 1, Kind.CHANGE, new byte[0], stuck);

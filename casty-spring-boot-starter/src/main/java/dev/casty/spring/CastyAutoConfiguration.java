@@ -28,6 +28,7 @@ import org.springframework.context.annotation.DependsOn;
  *
  * @see SystemCustomizer
  * @see ClusterCustomizer
+ * @since 0.1.0
  */
 @AutoConfiguration
 @EnableConfigurationProperties(CastyProperties.class)

@@ -15,7 +15,7 @@ import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 @Endpoint(id = "casty")
 final class CastyEndpoint {
     /** Handlers that have run for this long are reported. */
-    private static final Duration LONG = Duration.ofSeconds(1);
+    private static final Duration LONG_HANDLER_THRESHOLD = Duration.ofSeconds(1);
 
     private final ActorSystem system;
 
@@ -43,7 +43,7 @@ final class CastyEndpoint {
         var actors = new TreeMap<String, Long>();
         inspector.system().classes().forEach(each -> actors.merge(each.name(), each.actors(), Long::sum));
         var handlers = inspector.handlers().stream()
-                .filter(each -> each.time().compareTo(LONG) >= 0)
+                .filter(each -> each.time().compareTo(LONG_HANDLER_THRESHOLD) >= 0)
                 .toList();
         return new Report(
                 system.name(),

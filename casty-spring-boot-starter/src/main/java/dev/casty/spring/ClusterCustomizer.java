@@ -7,6 +7,7 @@ import dev.casty.cluster.ClusterConfig;
  * all beans of this type are called before the node starts, in {@code @Order} order.
  *
  * @see SystemCustomizer
+ * @since 0.1.0
  */
 @FunctionalInterface
 public interface ClusterCustomizer {

@@ -18,6 +18,8 @@ import org.springframework.context.annotation.Import;
  *
  * <p>Only the application's own security protects the dashboard, and <b>anyone who can call its path can read actor
  * state</b>.
+ *
+ * @since 0.1.0
  */
 @AutoConfiguration(after = CastyAutoConfiguration.class)
 @ConditionalOnClass(DashboardPages.class)

@@ -13,6 +13,8 @@ import org.springframework.context.annotation.Bean;
  * Auto-configuration for the actuator endpoint {@code /actuator/casty}, which must be exposed like any other. It
  * reports readiness, the number of actors of each class, long-running handlers and the state of the cluster, but no
  * actor state or message contents.
+ *
+ * @since 0.1.0
  */
 @AutoConfiguration(after = CastyAutoConfiguration.class)
 @ConditionalOnClass({Endpoint.class, ConditionalOnAvailableEndpoint.class})

@@ -16,6 +16,8 @@ import org.springframework.core.env.ConfigurableEnvironment;
  * readiness group. It is {@code UP} if the system is ready, {@code OUT_OF_SERVICE} if it is live but not ready, and
  * {@code DOWN} otherwise, and its {@code reasons} detail lists any problems and warnings. {@code castyLiveness} is part
  * of the liveness group, and is {@code DOWN} only if the process must be restarted.
+ *
+ * @since 0.1.0
  */
 @AutoConfiguration(after = CastyAutoConfiguration.class)
 @ConditionalOnClass(HealthIndicator.class)

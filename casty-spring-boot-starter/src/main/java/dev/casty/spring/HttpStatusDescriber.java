@@ -6,6 +6,8 @@ import java.util.Map;
 /**
  * Preserves the HTTP status of an exception that a clustered actor can't send to its caller. It is public only because
  * {@link java.util.ServiceLoader} requires that; applications don't use it.
+ *
+ * @since 0.1.0
  */
 public final class HttpStatusDescriber implements FailureDescriber {
     private final boolean hasSpringWeb = hasSpringWeb();

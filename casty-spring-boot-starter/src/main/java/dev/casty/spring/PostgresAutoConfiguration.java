@@ -17,6 +17,8 @@ import org.springframework.context.annotation.Bean;
  * {@code casty-postgres} is on the class path, {@code casty.postgres.enabled} is true and there is no other
  * {@link Journal} bean. The journal connects to {@code casty.postgres.url} if that is set, and otherwise uses the
  * application's {@link DataSource}.
+ *
+ * @since 0.1.0
  */
 @AutoConfiguration
 @ConditionalOnClass(PostgresJournal.class)

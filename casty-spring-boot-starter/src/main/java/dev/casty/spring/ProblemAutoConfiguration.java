@@ -15,6 +15,8 @@ import org.springframework.web.ErrorResponse;
  * <p>The response reveals neither the actor's name nor the exception, unless the handler's exception declares its own
  * status with {@code @ResponseStatus} or {@code ErrorResponse}. The application's own {@code @ExceptionHandler} methods
  * take precedence.
+ *
+ * @since 0.1.0
  */
 @AutoConfiguration
 @ConditionalOnClass(ErrorResponse.class)

@@ -16,6 +16,8 @@ import org.springframework.context.annotation.Configuration;
  * Auto-configuration for metrics and tracing. If {@code casty-micrometer} is on the class path, Casty's meters are
  * bound to every meter registry. If {@code casty-opentelemetry} is on the class path and there is an
  * {@code OpenTelemetry} bean, messages are traced and the trace ids are added to the logging MDC.
+ *
+ * @since 0.1.0
  */
 @AutoConfiguration(
         after = CastyAutoConfiguration.class,

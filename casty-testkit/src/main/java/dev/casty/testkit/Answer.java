@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
  * Computes the stubbed reply to a message, for a {@link Fake} or for {@link dev.casty.testkit.alone.Alone}.
  *
  * @param <M> the message type
+ * @since 0.1.0
  */
 @FunctionalInterface
 public interface Answer<M> {

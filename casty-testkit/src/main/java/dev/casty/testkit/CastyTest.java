@@ -32,6 +32,8 @@ import java.lang.annotation.Target;
  *
  * <p>The annotation can be combined with {@code @ParameterizedTest}, unless the test has both a fixture and several
  * seeds. The simulation's parameters then follow the test's own.
+ *
+ * @since 0.1.0
  */
 @Documented
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})

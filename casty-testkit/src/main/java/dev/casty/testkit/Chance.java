@@ -11,6 +11,8 @@ import java.util.SplittableRandom;
  *
  * <p>When a failing run is shrunk, each choice that the failure doesn't depend on is replaced by the simplest value:
  * {@code false}, zero or the first element. Write the test so that these values mean that nothing unusual happens.
+ *
+ * @since 0.1.0
  */
 public final class Chance {
     private static final int ONE_IN = 4;

@@ -21,25 +21,27 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>As in a {@link Simulation}, nothing runs unless the test drives it. Only the thread that created the simulation,
  * and the simulation's actors, may use it.
+ *
+ * @since 0.1.0
  */
 public final class ClusterSimulation implements AutoCloseable {
     private static final Duration STEP = Duration.ofMillis(20);
-    private static final Duration FOUNDING = Duration.ofSeconds(30);
+    private static final Duration BOOTSTRAP_TIMEOUT = Duration.ofSeconds(30);
 
-    private final Run run;
+    private final SimulationRun run;
     private final SimulationScheduler scheduler;
     private final VirtualClock clock;
     private final SimulatedNetwork network;
     private final ClusterStorage storage;
     private final SimulatedNodes nodes;
-    private final List<Cast> casts = new ArrayList<>();
+    private final List<FakeRegistry> fakes = new ArrayList<>();
     private final Chance chance;
 
-    private ClusterSimulation(Run run, int size, Kind kind) {
+    private ClusterSimulation(SimulationRun run, int size, Kind kind) {
         this.run = run;
         // The order of the splits determines what each seed does.
         var random = new SplittableRandom(run.seed());
-        scheduler = run.begin(random.split());
+        scheduler = run.start(random.split());
         clock = new VirtualClock(scheduler);
         network = new SimulatedNetwork(scheduler, random.split(), run.decisions());
         storage = new ClusterStorage(kind, scheduler, random);
@@ -52,7 +54,7 @@ public final class ClusterSimulation implements AutoCloseable {
         for (int i = 0; i < size; i++) {
             nodes.add();
         }
-        await(FOUNDING, nodes::haveFormedCluster);
+        await(BOOTSTRAP_TIMEOUT, nodes::haveFormedCluster);
     }
 
     private void createAll(int size) {
@@ -62,7 +64,7 @@ public final class ClusterSimulation implements AutoCloseable {
     }
 
     /** Creates a simulation whose nodes have already formed a cluster. */
-    static ClusterSimulation started(Run run, int size, boolean sharesJournal) {
+    static ClusterSimulation started(SimulationRun run, int size, boolean sharesJournal) {
         var simulation = new ClusterSimulation(run, size, sharesJournal ? Kind.SHARED_JOURNAL : Kind.OWN_JOURNALS);
         simulation.startAll(size);
         return simulation;
@@ -86,7 +88,7 @@ public final class ClusterSimulation implements AutoCloseable {
      * @throws AssertionError if the test throws. The message includes the seed, and the cause is the test's exception
      */
     public static void run(long seed, int size, Consumer<ClusterSimulation> test) {
-        play(seed, size, Kind.OWN_JOURNALS, simulation -> {
+        simulate(seed, size, Kind.OWN_JOURNALS, simulation -> {
             simulation.startAll(size);
             test.accept(simulation);
         });
@@ -97,7 +99,7 @@ public final class ClusterSimulation implements AutoCloseable {
      * and nodes can be {@linkplain #cutJournal disconnected} from it.
      */
     public static void runWithSharedJournal(long seed, int size, Consumer<ClusterSimulation> test) {
-        play(seed, size, Kind.SHARED_JOURNAL, simulation -> {
+        simulate(seed, size, Kind.SHARED_JOURNAL, simulation -> {
             simulation.startAll(size);
             test.accept(simulation);
         });
@@ -108,7 +110,7 @@ public final class ClusterSimulation implements AutoCloseable {
      * {@link #cutJournal}, {@link #stopJournal} and {@link #holdUpJournal} then apply to the authority.
      */
     public static void runWithAuthority(long seed, int size, Consumer<ClusterSimulation> test) {
-        play(seed, size, Kind.OWN_JOURNALS_AND_AUTHORITY, simulation -> {
+        simulate(seed, size, Kind.OWN_JOURNALS_AND_AUTHORITY, simulation -> {
             simulation.startAll(size);
             test.accept(simulation);
         });
@@ -126,15 +128,15 @@ public final class ClusterSimulation implements AutoCloseable {
             throw new IllegalArgumentException(
                     "size must be between 1 and " + ClusterConfig.MAX_FOUNDERS + ", but was " + size);
         }
-        play(seed, size, Kind.OWN_JOURNALS, simulation -> {
+        simulate(seed, size, Kind.OWN_JOURNALS, simulation -> {
             simulation.createAll(size);
             test.accept(simulation);
         });
     }
 
-    private static void play(long seed, int size, Kind kind, Consumer<ClusterSimulation> test) {
-        var run = Run.untold(seed);
-        WatchedTest.play(run, "cluster-simulation-" + seed, () -> {
+    private static void simulate(long seed, int size, Kind kind, Consumer<ClusterSimulation> test) {
+        var run = SimulationRun.untraced(seed);
+        MonitoredTestRunner.runWithSeed(run, "cluster-simulation-" + seed, () -> {
             try (var simulation = new ClusterSimulation(run, size, kind)) {
                 test.accept(simulation);
             }
@@ -166,7 +168,7 @@ public final class ClusterSimulation implements AutoCloseable {
      * it.
      */
     public <M> Probe<M> probe(int number, Class<M> type) {
-        return castOf(number).probe(type, node(number));
+        return fakesOf(number).probe(type, node(number));
     }
 
     /**
@@ -174,19 +176,19 @@ public final class ClusterSimulation implements AutoCloseable {
      * so pass its {@link Fake#ref} to the actors that need it.
      */
     public <R extends ActorRef> Fake<R> fake(int number, String name, Class<R> ref) {
-        return castOf(number).fake(name, ref, node(number));
+        return fakesOf(number).fake(name, ref, node(number));
     }
 
-    private Cast castOf(int number) {
-        while (casts.size() <= number) {
-            casts.add(new Cast(new SimulationDriver(scheduler)));
+    private FakeRegistry fakesOf(int number) {
+        while (fakes.size() <= number) {
+            fakes.add(new FakeRegistry(new SimulationDriver(scheduler)));
         }
-        return casts.get(number);
+        return fakes.get(number);
     }
 
     /** Advances virtual time until the stage completes, and returns its result, like {@link Simulation#await}. */
     public <T extends @Nullable Object> T await(CompletionStage<T> stage) {
-        return castOf(0).await(stage);
+        return fakesOf(0).await(stage);
     }
 
     /** Advances virtual time by the given duration, and runs everything that becomes due. */
@@ -217,7 +219,7 @@ public final class ClusterSimulation implements AutoCloseable {
      */
     public void setClock(Duration by) {
         run.note("the clocks of all nodes move by " + by);
-        clock.set(by.toMillis());
+        clock.shift(by.toMillis());
     }
 
     /** Sets the fraction of network frames that are dropped, from 0 to 1. */
@@ -241,10 +243,10 @@ public final class ClusterSimulation implements AutoCloseable {
     /** Cuts the link from one node to another. The opposite direction is not affected. */
     public void cut(int from, int to) {
         run.note("the way from node " + from + " to node " + to + " is cut");
-        cutWay(from, to);
+        cutLink(from, to);
     }
 
-    private void cutWay(int from, int to) {
+    private void cutLink(int from, int to) {
         network.cut(nodes.port(from).address(), nodes.port(to).address());
     }
 
@@ -253,8 +255,8 @@ public final class ClusterSimulation implements AutoCloseable {
         run.note("node " + number + " is cut off");
         for (int other = 0; other < nodes.size(); other++) {
             if (other != number) {
-                cutWay(number, other);
-                cutWay(other, number);
+                cutLink(number, other);
+                cutLink(other, number);
             }
         }
     }
@@ -347,7 +349,7 @@ public final class ClusterSimulation implements AutoCloseable {
     public void restart(int number) {
         run.note("node " + number + " starts again");
         nodes.restart(number);
-        castOf(number).enter(node(number));
+        fakesOf(number).respawnIn(node(number));
     }
 
     /** Discards the journal of a node that was killed or has left, so that it restarts with an empty journal. */
@@ -387,7 +389,7 @@ public final class ClusterSimulation implements AutoCloseable {
      */
     public void stopJournal(boolean on) {
         run.note(on ? "the journal stops" : "the journal goes on");
-        storage.database().away(on);
+        storage.database().setDown(on);
     }
 
     /**
@@ -396,7 +398,7 @@ public final class ClusterSimulation implements AutoCloseable {
      * given up on it.
      */
     public void holdUpJournal(double share) {
-        storage.database().heldUp(share);
+        storage.database().setStallProbability(share);
     }
 
     /**
@@ -405,7 +407,7 @@ public final class ClusterSimulation implements AutoCloseable {
      */
     public void slowJournal(Duration each) {
         run.note("the journal takes " + each.toMillis() + " ms for each request");
-        storage.database().busy(each.toNanos());
+        storage.database().setServiceTime(each.toNanos());
     }
 
     /**
@@ -415,7 +417,7 @@ public final class ClusterSimulation implements AutoCloseable {
      */
     public void keepSharedJournal() {
         run.note("the shared journal is copied");
-        storage.sharedJournal().keep();
+        storage.sharedJournal().backUp();
     }
 
     /**
@@ -432,12 +434,12 @@ public final class ClusterSimulation implements AutoCloseable {
     /** Simulates a full disk on a node, or frees the space again. A full disk rejects writes. */
     public void fillDisk(int number, boolean full) {
         run.note("the disk of node " + number + (full ? " is full" : " has room again"));
-        storage.disk(number).full(full);
+        storage.disk(number).setFull(full);
     }
 
     /** Sets the range of write latency for each entry in a node's journal. */
     public void slowDisk(int number, Duration least, Duration most) {
-        storage.disk(number).slow(least.toNanos(), most.toNanos());
+        storage.disk(number).setLatency(least.toNanos(), most.toNanos());
     }
 
     /** Kills all nodes and stops the simulation's threads. */

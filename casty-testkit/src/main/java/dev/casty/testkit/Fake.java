@@ -27,10 +27,11 @@ import org.jspecify.annotations.Nullable;
  * message has no reply type.
  *
  * @param <R> the ref class of the actor that the fake replaces
+ * @since 0.1.0
  */
 public final class Fake<R extends ActorRef> extends Inbox<Object> {
     private final SimulationDriver driver;
-    private final StandIn<R> standIn;
+    private final StubActor<R> stub;
     /** Newest first. */
     private final List<Rule<?>> rules = new ArrayList<>();
 
@@ -40,16 +41,16 @@ public final class Fake<R extends ActorRef> extends Inbox<Object> {
     /** The stub for one message type. If the answer is null, the fake never replies. */
     private record Rule<M>(Class<M> type, @Nullable Answer<? super M> answer) {}
 
-    Fake(SimulationDriver driver, StandIn<R> standIn) {
+    Fake(SimulationDriver driver, StubActor<R> stub) {
         super(driver);
         this.driver = driver;
-        this.standIn = standIn;
-        standIn.plays(this::handle);
+        this.stub = stub;
+        stub.setHandler(this::handle);
     }
 
     /** Returns the fake's ref in the current system. Call it again after a crash or restart, which replaces it. */
     public R ref() {
-        return standIn.ref();
+        return stub.ref();
     }
 
     /**
@@ -103,14 +104,14 @@ public final class Fake<R extends ActorRef> extends Inbox<Object> {
             return answerTo(message);
         }
         var asker = hasReply(message) ? asked.get() : null;
-        driver.later(least, most, () -> {
+        driver.schedule(least, most, () -> {
             add(message);
-            answerLate(message, asker);
+            replyAfterDelay(message, asker);
         });
         return Outcome.LATER;
     }
 
-    private void answerLate(Object message, @Nullable ReplyTo<Object> asker) {
+    private void replyAfterDelay(Object message, @Nullable ReplyTo<Object> asker) {
         try {
             var reply = answerTo(message);
             if (asker != null && reply != null && reply != Outcome.LATER) {
@@ -171,7 +172,7 @@ public final class Fake<R extends ActorRef> extends Inbox<Object> {
 
     @Override
     String name() {
-        return standIn.path();
+        return stub.path();
     }
 
     @Override

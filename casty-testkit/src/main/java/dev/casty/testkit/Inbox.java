@@ -1,6 +1,6 @@
 package dev.casty.testkit;
 
-import dev.casty.testkit.story.Redaction;
+import dev.casty.testkit.trace.Redaction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,13 +13,14 @@ import java.util.stream.Collectors;
  * virtual time.
  *
  * @param <M> the message type
+ * @since 0.1.0
  */
-public abstract sealed class Inbox<M> permits Probe, Fake, Happenings {
+public abstract sealed class Inbox<M> permits Probe, Fake, EventInbox {
     /** The default timeout, which equals the simulation's ask timeout. */
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
 
     /** The number of earlier messages that an assertion error shows. */
-    private static final int SHOWN = 10;
+    private static final int MAX_MESSAGES_SHOWN = 10;
 
     private final SimulationDriver driver;
     private final List<M> received = new ArrayList<>();
@@ -34,7 +35,7 @@ public abstract sealed class Inbox<M> permits Probe, Fake, Happenings {
 
     final void add(M message) {
         received.add(message);
-        driver.changed();
+        driver.signal();
     }
 
     /** Returns all messages received so far, in order, including consumed ones. Doesn't run the simulation. */
@@ -54,7 +55,7 @@ public abstract sealed class Inbox<M> permits Probe, Fake, Happenings {
      * @throws AssertionError if no message arrives in time, or if it has a different type
      */
     public final <T extends M> T expect(Class<T> type) {
-        return expect(type, PATIENCE);
+        return expect(type, DEFAULT_TIMEOUT);
     }
 
     /**
@@ -67,7 +68,7 @@ public abstract sealed class Inbox<M> permits Probe, Fake, Happenings {
         var expected = "a " + Objects.requireNonNull(type, "type").getSimpleName();
         var message = take(expected, within);
         if (!type.isInstance(message)) {
-            throw another(expected, message);
+            throw unexpected(expected, message);
         }
         return type.cast(message);
     }
@@ -79,9 +80,9 @@ public abstract sealed class Inbox<M> permits Probe, Fake, Happenings {
      */
     public final void expect(M expected) {
         var text = Redaction.message(Objects.requireNonNull(expected, "expected"));
-        var message = take(text, PATIENCE);
+        var message = take(text, DEFAULT_TIMEOUT);
         if (!expected.equals(message)) {
-            throw another(text, message);
+            throw unexpected(text, message);
         }
     }
 
@@ -92,7 +93,7 @@ public abstract sealed class Inbox<M> permits Probe, Fake, Happenings {
      */
     public final <T extends M> T skipTo(Class<T> type) {
         Objects.requireNonNull(type, "type");
-        var end = driver.now().plus(PATIENCE);
+        var end = driver.now().plus(DEFAULT_TIMEOUT);
         while (true) {
             var message = take("a " + type.getSimpleName(), end.minus(driver.now()));
             if (type.isInstance(message)) {
@@ -108,31 +109,31 @@ public abstract sealed class Inbox<M> permits Probe, Fake, Happenings {
      */
     public final void expectNothing(Duration within) {
         if (driver.await(within, () -> next < received.size())) {
-            throw another("nothing", received.get(next));
+            throw unexpected("nothing", received.get(next));
         }
     }
 
     private M take(String expected, Duration within) {
         if (!driver.await(within, () -> next < received.size())) {
             throw new AssertionError(name() + " expected " + expected + ", but got nothing within " + within.toMillis()
-                    + " ms of virtual time" + before());
+                    + " ms of virtual time" + recentMessages());
         }
         return received.get(next++);
     }
 
-    private AssertionError another(String expected, M message) {
+    private AssertionError unexpected(String expected, M message) {
         var text = Redaction.message(message);
         var hint = text.equals(expected) ? ", which differs in a value that is not shown" : "";
-        return new AssertionError(name() + " expected " + expected + ", but got " + text + hint + before());
+        return new AssertionError(name() + " expected " + expected + ", but got " + text + hint + recentMessages());
     }
 
     /** Lists the most recently consumed messages, which often explain a failure. */
-    private String before() {
+    private String recentMessages() {
         int end = Math.min(next, received.size());
         if (end == 0) {
             return ". There were no earlier messages";
         }
-        return received.subList(Math.max(0, end - SHOWN), end).stream()
+        return received.subList(Math.max(0, end - MAX_MESSAGES_SHOWN), end).stream()
                 .map(each -> "\n    " + Redaction.message(each))
                 .collect(Collectors.joining("", ". Messages so far:", ""));
     }

@@ -14,14 +14,15 @@ import dev.casty.spi.GeneratedRef;
  * within one system.
  *
  * @param <M> the message type
+ * @since 0.1.0
  */
 public final class Probe<M> extends Inbox<M> implements Recipient<M>, Forwarding {
-    private final StandIn<?> standIn;
+    private final StubActor<?> stub;
 
-    Probe(SimulationDriver driver, StandIn<?> standIn, Class<M> type) {
+    Probe(SimulationDriver driver, StubActor<?> stub, Class<M> type) {
         super(driver);
-        this.standIn = standIn;
-        standIn.plays((message, asked) -> {
+        this.stub = stub;
+        stub.setHandler((message, asked) -> {
             add(type.cast(message));
             return null;
         });
@@ -34,12 +35,12 @@ public final class Probe<M> extends Inbox<M> implements Recipient<M>, Forwarding
 
     @Override
     public GeneratedRef ref() {
-        return GeneratedRef.of(standIn.ref());
+        return GeneratedRef.of(stub.ref());
     }
 
     @Override
     String name() {
-        return standIn.path();
+        return stub.path();
     }
 
     @Override

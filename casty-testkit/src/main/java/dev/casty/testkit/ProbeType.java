@@ -9,7 +9,7 @@ import dev.casty.spi.MessageSet;
 import dev.casty.spi.Target;
 
 /** The actor type of a probe for messages that no actor accepts. Without a codec, it works only in one system. */
-final class ProbeType extends ActorType<StandIn<?>, ProbeType.Ref> {
+final class ProbeType extends ActorType<StubActor<?>, ProbeType.Ref> {
     private final MessageSet messages;
 
     ProbeType(Class<?> type) {
@@ -40,8 +40,8 @@ final class ProbeType extends ActorType<StandIn<?>, ProbeType.Ref> {
 
     @Override
     @SuppressWarnings("unchecked") // a class literal has no type arguments
-    public Class<StandIn<?>> actorClass() {
-        return (Class<StandIn<?>>) (Class<?>) StandIn.class;
+    public Class<StubActor<?>> actorClass() {
+        return (Class<StubActor<?>>) (Class<?>) StubActor.class;
     }
 
     @Override
@@ -50,7 +50,7 @@ final class ProbeType extends ActorType<StandIn<?>, ProbeType.Ref> {
     }
 
     @Override
-    public Handlers<StandIn<?>> handlers() {
+    public Handlers<StubActor<?>> handlers() {
         throw new UnsupportedOperationException("the stub actor supplies the handlers");
     }
 

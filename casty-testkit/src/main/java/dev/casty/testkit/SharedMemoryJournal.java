@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The contents last as long as this object, even after all nodes have closed it. Appends complete immediately, and
  * their {@link Receipt} callbacks run on the appending thread. This class is thread-safe.
+ *
+ * @since 0.1.0
  */
 public final class SharedMemoryJournal implements SharedJournal {
     /** The range of entries that are written without a claim. */
@@ -41,7 +43,7 @@ public final class SharedMemoryJournal implements SharedJournal {
     private final Map<Integer, Long> tokens = new HashMap<>();
     private volatile long generation;
     private int nodes;
-    private boolean alone;
+    private boolean isOpenExclusively;
 
     /** The stored data of one key. The row of a deleted key is kept for its sequence number. */
     private static final class Row {
@@ -86,17 +88,17 @@ public final class SharedMemoryJournal implements SharedJournal {
 
     @Override
     public synchronized OpenJournal open() {
-        if (alone || nodes > 0) {
+        if (isOpenExclusively || nodes > 0) {
             throw new JournalException(
                     "this SharedMemoryJournal is open already, in an actor system or in the nodes of a cluster");
         }
-        alone = true;
-        return new Opened(() -> alone = false);
+        isOpenExclusively = true;
+        return new Opened(() -> isOpenExclusively = false);
     }
 
     @Override
     public synchronized OpenSharedJournal openShared() {
-        if (alone) {
+        if (isOpenExclusively) {
             throw new JournalException("this SharedMemoryJournal is open already, for exclusive use by one system");
         }
         nodes++;
@@ -174,16 +176,16 @@ public final class SharedMemoryJournal implements SharedJournal {
                 waiting.stream().mapToLong(each -> each.wakeMillis).min().orElse(WakeTime.NEVER));
     }
 
-    private synchronized void close(Runnable closing) {
-        closing.run();
+    private synchronized void close(Runnable onClose) {
+        onClose.run();
     }
 
     private final class Opened implements OpenSharedJournal {
-        private final Runnable closing;
+        private final Runnable onClose;
         private volatile boolean closed;
 
-        Opened(Runnable closing) {
-            this.closing = closing;
+        Opened(Runnable onClose) {
+            this.onClose = onClose;
         }
 
         @Override
@@ -212,13 +214,13 @@ public final class SharedMemoryJournal implements SharedJournal {
         }
 
         private void append(@Nullable Claim claim, String key, long sequence, Entry entry, Receipt receipt) {
-            var refusal = closed
+            var rejection = closed
                     ? new JournalException("the journal is closed")
                     : SharedMemoryJournal.this.append(claim, key, sequence, entry);
-            if (refusal == null) {
+            if (rejection == null) {
                 receipt.safe();
             } else {
-                receipt.failed(refusal);
+                receipt.failed(rejection);
             }
         }
 
@@ -252,7 +254,7 @@ public final class SharedMemoryJournal implements SharedJournal {
         public void close() {
             if (!closed) {
                 closed = true;
-                SharedMemoryJournal.this.close(closing);
+                SharedMemoryJournal.this.close(onClose);
             }
         }
     }

@@ -28,20 +28,20 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedDatabase {
     private static final long MIN_DELAY_NANOS = 100_000;
     private static final long MAX_DELAY_NANOS = 1_000_000;
-    private static final long MAX_HELD_UP_NANOS = 8_000_000_000L;
-    private static final long PATIENCE_NANOS = 2_000_000_000;
+    private static final long MAX_STALL_NANOS = 8_000_000_000L;
+    private static final long TIMEOUT_NANOS = 2_000_000_000;
 
     private final SharedMemoryJournal journal;
     private final SimulationScheduler scheduler;
     private final SplittableRandom random;
-    private final Set<Integer> cuts = new HashSet<>();
+    private final Set<Integer> disconnected = new HashSet<>();
     /** The arrival time of the last request or response on each node's connection. */
     private final Map<Integer, Long> arrivals = new HashMap<>();
 
-    private @Nullable SharedMemoryJournal kept;
-    private boolean away;
-    private double heldUp;
-    private long workNanos;
+    private @Nullable SharedMemoryJournal backup;
+    private boolean isDown;
+    private double stallProbability;
+    private long serviceNanos;
 
     SimulatedDatabase(SimulationScheduler scheduler, SplittableRandom random) {
         this(scheduler, random, new SharedMemoryJournal());
@@ -54,32 +54,32 @@ final class SimulatedDatabase {
     }
 
     /** Stops or resumes the database. Its data is preserved. */
-    void away(boolean on) {
-        away = on;
+    void setDown(boolean on) {
+        isDown = on;
     }
 
     /** Sets the fraction of requests and responses that are delayed for seconds, along with the traffic after them. */
-    void heldUp(double share) {
-        heldUp = share;
+    void setStallProbability(double probability) {
+        stallProbability = probability;
     }
 
     /** Sets the time that the database spends on each request of a node before it starts the next. */
-    void busy(long nanos) {
-        workNanos = nanos;
+    void setServiceTime(long nanos) {
+        serviceNanos = nanos;
     }
 
     /** Disconnects or reconnects a node. */
     void cut(int node, boolean on) {
         if (on) {
-            cuts.add(node);
+            disconnected.add(node);
         } else {
-            cuts.remove(node);
+            disconnected.remove(node);
         }
     }
 
     /** Keeps a copy of the present contents. */
-    void keep() {
-        kept = journal.copy();
+    void backUp() {
+        backup = journal.copy();
     }
 
     /** Returns a second database with the present contents, as from a dump. */
@@ -89,10 +89,10 @@ final class SimulatedDatabase {
 
     /** Loses every commit since the copy was kept. */
     void restore() {
-        if (kept == null) {
+        if (backup == null) {
             throw new IllegalStateException("there is no copy to restore: call keepSharedJournal() first");
         }
-        journal.restore(kept);
+        journal.restore(backup);
     }
 
     /** Returns the journal for a node's configuration. */
@@ -111,11 +111,11 @@ final class SimulatedDatabase {
     }
 
     private boolean isCut(int node) {
-        return away || cuts.contains(node);
+        return isDown || disconnected.contains(node);
     }
 
     /** Completes one future with the outcome of another. */
-    static <T> void pass(CompletableFuture<T> from, CompletableFuture<T> to) {
+    static <T> void forward(CompletableFuture<T> from, CompletableFuture<T> to) {
         var unused = from.whenComplete((value, failure) -> {
             if (failure == null) {
                 to.complete(value);
@@ -125,60 +125,60 @@ final class SimulatedDatabase {
         });
     }
 
-    private void travel(int node, long work, Runnable arrived) {
+    private void transmit(int node, long work, Runnable onArrival) {
         long delay = MIN_DELAY_NANOS + random.nextLong(MAX_DELAY_NANOS - MIN_DELAY_NANOS);
-        if (random.nextDouble() < heldUp) {
-            delay += random.nextLong(MAX_HELD_UP_NANOS);
+        if (random.nextDouble() < stallProbability) {
+            delay += random.nextLong(MAX_STALL_NANOS);
         }
         long arrival = arrivals.merge(node, scheduler.now() + delay, (last, next) -> Math.max(last + 1, next) + work);
         scheduler.schedule(arrival - scheduler.now(), () -> {
             if (!isCut(node)) {
-                arrived.run();
+                onArrival.run();
             }
         });
     }
 
     private final class Connection implements OpenSharedJournal {
         private final int node;
-        private final OpenSharedJournal opened;
+        private final OpenSharedJournal delegate;
         /** A node learns of a new generation from the first answer in it, as if it had to reconnect. */
         private long generation;
 
-        Connection(int node, OpenSharedJournal opened) {
+        Connection(int node, OpenSharedJournal delegate) {
             this.node = node;
-            this.opened = opened;
-            generation = opened.generation();
+            this.delegate = delegate;
+            generation = delegate.generation();
         }
 
-        private <T> CompletableFuture<T> ask(Consumer<CompletableFuture<T>> request) {
-            var answer = new CompletableFuture<T>();
+        private <T> CompletableFuture<T> call(Consumer<CompletableFuture<T>> request) {
+            var response = new CompletableFuture<T>();
             long sentIn = generation;
-            travel(node, workNanos, () -> {
+            transmit(node, serviceNanos, () -> {
                 var result = new CompletableFuture<T>();
-                long answeredIn = opened.generation();
+                long answeredIn = delegate.generation();
                 if (sentIn == answeredIn) {
                     request.accept(result);
                 } else {
                     result.completeExceptionally(new JournalUnavailableException("the database was restored", null));
                 }
-                var unused = result.whenComplete((value, failure) -> travel(node, 0, () -> {
+                var unused = result.whenComplete((value, failure) -> transmit(node, 0, () -> {
                     generation = answeredIn;
                     if (failure == null) {
-                        answer.complete(value);
+                        response.complete(value);
                     } else {
-                        answer.completeExceptionally(failure);
+                        response.completeExceptionally(failure);
                     }
                 }));
             });
             scheduler.schedule(
-                    PATIENCE_NANOS,
-                    () -> answer.completeExceptionally(
+                    TIMEOUT_NANOS,
+                    () -> response.completeExceptionally(
                             new JournalUnavailableException("the database did not answer in time", null)));
-            return answer;
+            return response;
         }
 
         private void write(Consumer<Receipt> request, Receipt receipt) {
-            CompletableFuture<Boolean> written = ask(result -> request.accept(new Receipt() {
+            CompletableFuture<Boolean> written = call(result -> request.accept(new Receipt() {
                 @Override
                 public void safe() {
                     result.complete(true);
@@ -189,7 +189,7 @@ final class SimulatedDatabase {
                     result.completeExceptionally(cause);
                 }
             }));
-            var unused = written.whenComplete((good, failure) -> {
+            var unused = written.whenComplete((ignored, failure) -> {
                 if (failure instanceof JournalException cause) {
                     receipt.failed(cause);
                 } else {
@@ -200,7 +200,7 @@ final class SimulatedDatabase {
 
         @Override
         public CompletableFuture<Stored> readAsync(String key) {
-            return ask(result -> pass(opened.readAsync(key), result));
+            return call(result -> forward(delegate.readAsync(key), result));
         }
 
         @Override
@@ -210,47 +210,47 @@ final class SimulatedDatabase {
 
         @Override
         public CompletableFuture<Long> fence(int range, long token) {
-            return ask(result -> pass(opened.fence(range, token), result));
+            return call(result -> forward(delegate.fence(range, token), result));
         }
 
         @Override
         public void append(String key, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
-            write(told -> opened.append(key, sequence, kind, payload, told), receipt);
+            write(callback -> delegate.append(key, sequence, kind, payload, callback), receipt);
         }
 
         @Override
         public void append(Claim claim, String key, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
-            write(told -> opened.append(claim, key, sequence, kind, payload, told), receipt);
+            write(callback -> delegate.append(claim, key, sequence, kind, payload, callback), receipt);
         }
 
         @Override
         public CompletableFuture<List<String>> keys(Set<Integer> ranges) {
-            return ask(result -> pass(opened.keys(ranges), result));
+            return call(result -> forward(delegate.keys(ranges), result));
         }
 
         @Override
         public CompletableFuture<Due> due(Set<Integer> ranges, long nowMillis, long againMillis, int max) {
-            return ask(result -> pass(opened.due(ranges, nowMillis, againMillis, max), result));
+            return call(result -> forward(delegate.due(ranges, nowMillis, againMillis, max), result));
         }
 
         @Override
         public Set<String> keys() {
-            return opened.keys();
+            return delegate.keys();
         }
 
         @Override
         public CompletableFuture<Long> countStates() {
-            return opened.countStates();
+            return delegate.countStates();
         }
 
         @Override
         public boolean wakesActors() {
-            return opened.wakesActors();
+            return delegate.wakesActors();
         }
 
         @Override
         public void close() {
-            opened.close();
+            delegate.close();
         }
     }
 }

@@ -28,8 +28,8 @@ final class SimulatedDisk implements Journal {
     private final Journal journal;
     private @Nullable Opened opened;
     private boolean full;
-    private long leastNanos;
-    private long mostNanos;
+    private long minLatencyNanos;
+    private long maxLatencyNanos;
 
     SimulatedDisk(SimulationScheduler scheduler, Journal journal) {
         this.scheduler = scheduler;
@@ -40,14 +40,14 @@ final class SimulatedDisk implements Journal {
         return new SimulatedDisk(scheduler, new MemoryJournal());
     }
 
-    void full(boolean on) {
+    void setFull(boolean on) {
         full = on;
     }
 
     /** Sets the range of write latency per entry. */
-    void slow(long least, long most) {
-        leastNanos = least;
-        mostNanos = most;
+    void setLatency(long minNanos, long maxNanos) {
+        minLatencyNanos = minNanos;
+        maxLatencyNanos = maxNanos;
     }
 
     /** Discards pending writes, as when the process is killed. */
@@ -65,14 +65,14 @@ final class SimulatedDisk implements Journal {
             for (var key : from.keys()) {
                 long number = 0;
                 for (var each : from.read(key).entries()) {
-                    to.append(key, ++number, each.kind(), each.payload(), new Copied());
+                    to.append(key, ++number, each.kind(), each.payload(), new CopyReceipt());
                 }
             }
         }
         return new SimulatedDisk(scheduler, copy);
     }
 
-    private static final class Copied implements Receipt {
+    private static final class CopyReceipt implements Receipt {
         @Override
         public void safe() {
             // The in-memory journal writes synchronously, so there is nothing to wait for.
@@ -114,7 +114,7 @@ final class SimulatedDisk implements Journal {
                 receipt.failed(new JournalFullException("the disk has no space for an entry of " + key, null));
             } else {
                 whenIdle(
-                        scheduler.between(leastNanos, mostNanos),
+                        scheduler.between(minLatencyNanos, maxLatencyNanos),
                         () -> journal.append(key, sequence, kind, payload, receipt));
             }
         }
@@ -125,7 +125,7 @@ final class SimulatedDisk implements Journal {
             if (full) {
                 change.failed(new JournalFullException("the disk has no space for an entry of " + key, null));
             } else {
-                whenIdle(scheduler.between(leastNanos, mostNanos), () -> journal.append(key, sequence, change));
+                whenIdle(scheduler.between(minLatencyNanos, maxLatencyNanos), () -> journal.append(key, sequence, change));
             }
         }
 
@@ -139,7 +139,7 @@ final class SimulatedDisk implements Journal {
                 return query.get();
             }
             var result = new CompletableFuture<T>();
-            whenIdle(0, () -> SimulatedDatabase.pass(query.get(), result));
+            whenIdle(0, () -> SimulatedDatabase.forward(query.get(), result));
             return result;
         }
 
@@ -148,16 +148,16 @@ final class SimulatedDisk implements Journal {
         }
 
         /** Runs an operation with the given latency, after all earlier operations. */
-        private void whenIdle(long nanos, Runnable what) {
+        private void whenIdle(long nanos, Runnable operation) {
             if (isIdle(nanos)) {
-                what.run();
+                operation.run();
                 return;
             }
             // The extra nanosecond preserves order, because simultaneous events run in random order.
             idleAt = Math.max(idleAt, scheduler.now()) + nanos + 1;
             scheduler.schedule(idleAt - scheduler.now(), () -> {
                 if (!crashed) {
-                    what.run();
+                    operation.run();
                 }
             });
         }

@@ -16,16 +16,16 @@ final class SimulatedDispatcher implements Dispatcher {
 
     @Override
     public void execute(Task task) {
-        process.perform(task);
+        process.submit(task);
     }
 
     @Override
     public void executeLater(Task task) {
-        process.perform(task);
+        process.submit(task);
     }
 
     @Override
-    public int batch() {
+    public int batchSize() {
         return scheduler.randomBatch();
     }
 
@@ -56,6 +56,6 @@ final class SimulatedDispatcher implements Dispatcher {
 
     @Override
     public void shutdown() {
-        scheduler.runLeftovers();
+        scheduler.runRemainingSteps();
     }
 }

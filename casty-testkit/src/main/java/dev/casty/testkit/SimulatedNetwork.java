@@ -4,9 +4,9 @@ import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.transport.Lane;
 import dev.casty.cluster.transport.Loop;
-import dev.casty.cluster.transport.Origin;
+import dev.casty.cluster.transport.ClusterIdentity;
 import dev.casty.cluster.transport.Transport;
-import dev.casty.cluster.transport.Unreached;
+import dev.casty.cluster.transport.ConnectFailure;
 import dev.casty.testkit.seeds.Decisions;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -46,17 +46,17 @@ final class SimulatedNetwork {
         this.decisions = decisions;
     }
 
-    void loss(double share) {
-        loss = share;
+    void loss(double probability) {
+        loss = probability;
     }
 
-    void duplication(double share) {
-        duplication = share;
+    void duplication(double probability) {
+        duplication = probability;
     }
 
-    void delay(long leastNanos, long mostNanos) {
-        minDelayNanos = leastNanos;
-        maxDelayNanos = mostNanos;
+    void delay(long minNanos, long maxNanos) {
+        minDelayNanos = minNanos;
+        maxDelayNanos = maxNanos;
     }
 
     void cut(NodeAddress from, NodeAddress to) {
@@ -83,15 +83,15 @@ final class SimulatedNetwork {
     }
 
     private long delay() {
-        long more = random.nextLong(maxDelayNanos - minDelayNanos + 1);
-        return decisions.byChance() ? minDelayNanos + more : minDelayNanos;
+        long jitter = random.nextLong(maxDelayNanos - minDelayNanos + 1);
+        return decisions.isNextEventRandom() ? minDelayNanos + jitter : minDelayNanos;
     }
 
-    private boolean happens(double share) {
-        return random.nextDouble() < share && decisions.byChance();
+    private boolean happens(double probability) {
+        return random.nextDouble() < probability && decisions.isNextEventRandom();
     }
 
-    private void carry(Port from, NodeAddress to, Lane lane, byte[] bytes) {
+    private void transmit(Port from, NodeAddress to, Lane lane, byte[] bytes) {
         if (isCut(from.address, to) || happens(loss)) {
             return;
         }
@@ -112,17 +112,17 @@ final class SimulatedNetwork {
     private void arrive(Port from, NodeAddress to, Lane lane, byte[] bytes) {
         var port = ports.get(to);
         if (port == null || port.closed || port.self == null) {
-            refuse(from, told -> told.refused(to), to);
-        } else if (!port.origin.fits(from.origin)) {
-            refuse(from, told -> told.unreached(to, Unreached.FOUNDED_APART), to);
+            refuse(from, listener -> listener.refused(to), to);
+        } else if (!port.origin.isCompatibleWith(from.origin)) {
+            refuse(from, listener -> listener.connectFailed(to, ConnectFailure.FOUNDED_APART), to);
         } else if (!isCut(from.address, to) && !from.closed) {
             port.arrived(from, lane, bytes);
         }
     }
 
-    private void refuse(Port from, Consumer<Transport.Receiver> news, NodeAddress to) {
+    private void refuse(Port from, Consumer<Transport.Receiver> notification, NodeAddress to) {
         if (!isCut(to, from.address)) {
-            from.loop.schedule(delay(), () -> from.tell(news));
+            from.loop.schedule(delay(), () -> from.notifyReceiver(notification));
         }
     }
 
@@ -130,8 +130,8 @@ final class SimulatedNetwork {
     final class Port implements Transport {
         private final NodeAddress address;
         private final SimulatedLoop loop = new SimulatedLoop(scheduler);
-        private final Origin origin = new Origin();
-        private final Map<NodeAddress, Peer> met = new HashMap<>();
+        private final ClusterIdentity origin = new ClusterIdentity();
+        private final Map<NodeAddress, Peer> knownPeers = new HashMap<>();
         private @Nullable Peer self;
         private @Nullable Receiver receiver;
         private boolean closed;
@@ -156,7 +156,7 @@ final class SimulatedNetwork {
             var bytes = ByteBufUtil.getBytes(frame);
             frame.release();
             if (!closed) {
-                carry(this, to, lane, bytes);
+                transmit(this, to, lane, bytes);
             }
             return true;
         }
@@ -173,7 +173,7 @@ final class SimulatedNetwork {
             }
             loop.runOrQueue(() -> {
                 if (!closed) {
-                    if (!peer.equals(met.put(peer.address(), peer))) {
+                    if (!peer.equals(knownPeers.put(peer.address(), peer))) {
                         to.connected(peer);
                     }
                     to.received(peer, lane, Unpooled.wrappedBuffer(bytes));
@@ -181,23 +181,23 @@ final class SimulatedNetwork {
             });
         }
 
-        private void tell(Consumer<Receiver> news) {
-            var told = receiver;
-            if (!closed && told != null) {
-                news.accept(told);
+        private void notifyReceiver(Consumer<Receiver> notification) {
+            var listener = receiver;
+            if (!closed && listener != null) {
+                notification.accept(listener);
             }
         }
 
         @Override
         public void reject(Peer peer, String reason) {
-            if (reason.equals(Unreached.FOUNDED_APART.text())) {
+            if (reason.equals(ConnectFailure.FOUNDED_APART.text())) {
                 return; // arrive() already blocks all traffic between the two nodes
             }
             throw new AssertionError(peer + " was refused in a simulation: " + reason);
         }
 
         @Override
-        public Origin origin() {
+        public ClusterIdentity identity() {
             return origin;
         }
 

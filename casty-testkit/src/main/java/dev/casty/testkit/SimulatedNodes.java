@@ -2,10 +2,10 @@ package dev.casty.testkit;
 
 import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.NodeAddress;
-import dev.casty.cluster.node.StartedNode;
+import dev.casty.cluster.node.DefaultClusterSystem;
 import dev.casty.cluster.node.WireTypes;
-import dev.casty.runtime.host.Seams;
-import dev.casty.runtime.host.TypeIndex;
+import dev.casty.runtime.host.Platform;
+import dev.casty.runtime.spec.TypeIndex;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,16 +21,16 @@ final class SimulatedNodes {
     /** Shorter than the default, because simulating a day would take a minute. */
     private static final Duration FORGET_AFTER = Duration.ofMinutes(10);
 
-    private final Run run;
+    private final SimulationRun run;
     private final SimulationScheduler scheduler;
     private final VirtualClock clock;
     private final SplittableRandom random;
     private final SimulatedNetwork network;
     private final ClusterStorage storage;
     private final NodeAddress[] founders;
-    private final List<StartedNode> nodes = new ArrayList<>();
+    private final List<DefaultClusterSystem> nodes = new ArrayList<>();
     private final List<SimulatedNetwork.Port> ports = new ArrayList<>();
-    private final Map<Integer, LateProvisions> provisions = new HashMap<>();
+    private final Map<Integer, MutableProvider> provisions = new HashMap<>();
 
     /** Lazily loads the type index, which all runs share. */
     private static final class Types {
@@ -46,7 +46,7 @@ final class SimulatedNodes {
     }
 
     SimulatedNodes(
-            Run run,
+            SimulationRun run,
             VirtualClock clock,
             SplittableRandom random,
             SimulatedNetwork network,
@@ -67,7 +67,7 @@ final class SimulatedNodes {
         return nodes.size();
     }
 
-    StartedNode get(int number) {
+    DefaultClusterSystem get(int number) {
         return nodes.get(number);
     }
 
@@ -75,13 +75,13 @@ final class SimulatedNodes {
         return ports.get(number);
     }
 
-    LateProvisions provisionsOf(int number) {
-        return provisions.computeIfAbsent(number, any -> new LateProvisions());
+    MutableProvider provisionsOf(int number) {
+        return provisions.computeIfAbsent(number, any -> new MutableProvider());
     }
 
     /** Returns whether every node knows the journals of all nodes. */
     boolean haveFormedCluster() {
-        return nodes.stream().allMatch(each -> each.node().agreedStores() == nodes.size());
+        return nodes.stream().allMatch(each -> each.node().rosterSize() == nodes.size());
     }
 
     /** Adds a node that has the founders as its seeds, without starting it. */
@@ -103,10 +103,10 @@ final class SimulatedNodes {
     }
 
     void killAll() {
-        nodes.forEach(StartedNode::kill);
+        nodes.forEach(DefaultClusterSystem::kill);
     }
 
-    private StartedNode start(int number) {
+    private DefaultClusterSystem start(int number) {
         var running = ports.stream()
                 .filter(SimulatedNetwork.Port::isOpen)
                 .map(SimulatedNetwork.Port::address)
@@ -116,7 +116,7 @@ final class SimulatedNodes {
         return node;
     }
 
-    private StartedNode create(int number, NodeAddress[] seeds) {
+    private DefaultClusterSystem create(int number, NodeAddress[] seeds) {
         var config = ClusterConfig.lan()
                 .port(0)
                 .journal(storage.journalOf(number))
@@ -135,8 +135,8 @@ final class SimulatedNodes {
         }
         var process = new SimulatedProcess(scheduler);
         var seams =
-                new Seams(clock, process, new SimulatedDispatcher(scheduler, process), process::call, random.split());
-        var node = new StartedNode(config.build(), port, seams, Types.current(), run.witnesses("@node-" + number));
+                new Platform(clock, process, new SimulatedDispatcher(scheduler, process), process::call, random.split());
+        var node = new DefaultClusterSystem(config.build(), port, seams, Types.current(), run.traceListeners("@node-" + number));
         node.node().keepTargets();
         return node;
     }

@@ -15,19 +15,19 @@ final class SimulatedProcess implements Scheduler {
 
     void kill() {
         killed = true;
-        scheduler.forget(this);
+        scheduler.discardProcess(this);
     }
 
     boolean isKilled() {
         return killed;
     }
 
-    void perform(Task task) {
-        scheduler.perform(this, task);
+    void submit(Task task) {
+        scheduler.submit(this, task);
     }
 
     void call(Runnable callback) {
-        scheduler.perform(this, callback);
+        scheduler.submit(this, callback);
     }
 
     @Override

@@ -1,12 +1,12 @@
 package dev.casty.testkit;
 
-import dev.casty.runtime.dispatch.Runner;
+import dev.casty.runtime.dispatch.TaskRunner;
 import dev.casty.runtime.dispatch.Task;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /** A thread controlled by the {@link SimulationScheduler}, which runs only while it holds the baton. */
-final class SimulatedThread extends Runner {
+final class SimulatedThread extends TaskRunner {
     private final SimulationScheduler scheduler;
     private final Semaphore baton = new Semaphore(0);
     private Thread thread;
@@ -18,14 +18,14 @@ final class SimulatedThread extends Runner {
     /** The parking state: whether the thread was unparked, the sequence number of that unpark, and its deadline. */
     boolean permit;
 
-    long number;
+    long sequence;
     long deadline;
 
     private SimulatedThread(SimulationScheduler scheduler, @Nullable Thread existing) {
         this.scheduler = scheduler;
         thread = existing != null
                 ? existing
-                : Thread.ofVirtual().name("simulated").unstarted(this::live);
+                : Thread.ofVirtual().name("simulated").unstarted(this::workerLoop);
     }
 
     /** Wraps the test's own thread. */
@@ -40,28 +40,28 @@ final class SimulatedThread extends Runner {
         return simulated;
     }
 
-    private void live() {
+    private void workerLoop() {
         bind();
         while (true) {
             awaitBaton();
             if (scheduler.hasEnded()) {
                 return;
             }
-            scheduler.play(this);
+            scheduler.runSteps(this);
         }
     }
 
     /** Runs an actor's turn or a callback. */
-    void play(Agenda.Step step) {
+    void runStep(EventQueue.Step step) {
         process = step.process();
         if (process != null && process.isKilled()) {
             return;
         }
         try {
-            if (step.what() instanceof Task task) {
+            if (step.work() instanceof Task task) {
                 run(task);
             } else {
-                ((Runnable) step.what()).run();
+                ((Runnable) step.work()).run();
             }
         } catch (Throwable e) {
             thread.getUncaughtExceptionHandler().uncaughtException(thread, e);
@@ -91,7 +91,7 @@ final class SimulatedThread extends Runner {
     }
 
     @Override
-    public boolean givesWay() {
+    public boolean shouldYield() {
         return false;
     }
 

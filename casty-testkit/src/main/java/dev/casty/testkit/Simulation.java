@@ -7,7 +7,7 @@ import dev.casty.Provisions;
 import dev.casty.SystemEvent;
 import dev.casty.journal.FileJournal;
 import dev.casty.journal.Journal;
-import dev.casty.runtime.host.Seams;
+import dev.casty.runtime.host.Platform;
 import dev.casty.runtime.host.SystemConfig;
 import dev.casty.runtime.system.LocalSystem;
 import dev.casty.telemetry.SystemListener;
@@ -35,23 +35,25 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Only the thread that created the simulation and the simulation's own actors may use it. A handler that blocks in
  * real time, for example in {@code Thread.sleep} or on a lock that another actor holds, stalls the whole simulation.
+ *
+ * @since 0.1.0
  */
 public final class Simulation implements AutoCloseable {
     private static final Duration ASK_TIMEOUT = Duration.ofSeconds(5);
 
-    private final Run run;
+    private final SimulationRun run;
     private final SimulationScheduler scheduler;
     private final VirtualClock clock;
-    private final LateProvisions provisions = new LateProvisions();
+    private final MutableProvider provisions = new MutableProvider();
     private final SplittableRandom random;
     private final Chance chance;
     private final @Nullable SimulatedDisk disk;
-    private final Cast cast;
-    private final Happenings events;
+    private final FakeRegistry fakes;
+    private final EventInbox events;
     private SimulatedProcess process;
     private ActorSystem system;
 
-    Simulation(Run run, @Nullable Journal journal) {
+    Simulation(SimulationRun run, @Nullable Journal journal) {
         if (journal instanceof FileJournal) {
             throw new IllegalArgumentException(
                     journal + " writes in real time, which a simulation can't wait for: use a MemoryJournal. To"
@@ -59,12 +61,12 @@ public final class Simulation implements AutoCloseable {
         }
         this.run = run;
         random = new SplittableRandom(run.seed());
-        scheduler = run.begin(random.split());
+        scheduler = run.start(random.split());
         clock = new VirtualClock(scheduler);
         disk = journal == null ? null : new SimulatedDisk(scheduler, journal);
         var driver = new SimulationDriver(scheduler);
-        cast = new Cast(driver);
-        events = new Happenings(driver);
+        fakes = new FakeRegistry(driver);
+        events = new EventInbox(driver);
         process = new SimulatedProcess(scheduler);
         system = start();
         chance = new Chance(random.split(), run.decisions());
@@ -72,8 +74,8 @@ public final class Simulation implements AutoCloseable {
 
     private ActorSystem start() {
         var seams =
-                new Seams(clock, process, new SimulatedDispatcher(scheduler, process), process::call, random.split());
-        var listeners = new ArrayList<SystemListener>(run.witnesses(""));
+                new Platform(clock, process, new SimulatedDispatcher(scheduler, process), process::call, random.split());
+        var listeners = new ArrayList<SystemListener>(run.traceListeners(""));
         listeners.add(events);
         return LocalSystem.start(
                 new SystemConfig(
@@ -83,12 +85,12 @@ public final class Simulation implements AutoCloseable {
                         listeners,
                         Provisions.none().with(provisions)),
                 seams,
-                new ScopesOnOneNode());
+                new SingleNodeScopes());
     }
 
     /** Creates a simulation without a journal, driven by the current thread. The caller must close it. */
     public static Simulation seeded(long seed) {
-        return new Simulation(Run.untold(seed), null);
+        return new Simulation(SimulationRun.untraced(seed), null);
     }
 
     /**
@@ -98,7 +100,7 @@ public final class Simulation implements AutoCloseable {
      * @throws IllegalArgumentException if the journal is a {@code FileJournal}, which writes in real time
      */
     public static Simulation seeded(long seed, Journal journal) {
-        return new Simulation(Run.untold(seed), Objects.requireNonNull(journal, "journal"));
+        return new Simulation(SimulationRun.untraced(seed), Objects.requireNonNull(journal, "journal"));
     }
 
     /**
@@ -118,8 +120,8 @@ public final class Simulation implements AutoCloseable {
      * @param journal a journal as described for {@link #seeded(long, Journal)}, or null for none
      */
     public static void run(long seed, @Nullable Journal journal, Consumer<Simulation> test) {
-        var run = Run.untold(seed);
-        WatchedTest.play(run, "simulation-" + seed, () -> {
+        var run = SimulationRun.untraced(seed);
+        MonitoredTestRunner.runWithSeed(run, "simulation-" + seed, () -> {
             try (var simulation = new Simulation(run, journal)) {
                 test.accept(simulation);
             }
@@ -188,7 +190,7 @@ public final class Simulation implements AutoCloseable {
      * back. Reminders follow the wall clock, whereas timers, timeouts and {@link #now} are unaffected.
      */
     public void setClock(Duration by) {
-        clock.set(by.toMillis());
+        clock.shift(by.toMillis());
     }
 
     /** Runs the actors until all of them are idle or waiting, without advancing virtual time. */
@@ -202,7 +204,7 @@ public final class Simulation implements AutoCloseable {
      * at an arbitrary point.
      */
     public void runPartly() {
-        scheduler.driveForAWhile();
+        scheduler.driveRandomSteps();
     }
 
     /**
@@ -213,7 +215,7 @@ public final class Simulation implements AutoCloseable {
      * @throws AssertionError if the stage doesn't complete within one day of virtual time
      */
     public <T extends @Nullable Object> T await(CompletionStage<T> stage) {
-        return cast.await(stage);
+        return fakes.await(stage);
     }
 
     /** Returns the number of scheduler steps so far, which is the same for identical runs. */
@@ -225,7 +227,7 @@ public final class Simulation implements AutoCloseable {
 
     /** Creates a probe, a recipient that records messages of the given type. */
     public <M> Probe<M> probe(Class<M> type) {
-        return cast.probe(type, system);
+        return fakes.probe(type, system);
     }
 
     /**
@@ -234,7 +236,7 @@ public final class Simulation implements AutoCloseable {
      * @param ref the generated ref class of the actor to replace, such as {@code BankRef.class}
      */
     public <R extends ActorRef> Fake<R> fake(String name, Class<R> ref) {
-        return cast.fake(name, ref, system);
+        return fakes.fake(name, ref, system);
     }
 
     /** Returns the system events since the simulation started, such as failures, restarts and dead letters. */
@@ -260,7 +262,7 @@ public final class Simulation implements AutoCloseable {
         if (disk != null) {
             disk.crash();
         }
-        startAgain();
+        startNewProcess();
     }
 
     /**
@@ -270,13 +272,13 @@ public final class Simulation implements AutoCloseable {
     public void restart() {
         run.note("the system is closed, and another one starts");
         system.close();
-        startAgain();
+        startNewProcess();
     }
 
-    private void startAgain() {
+    private void startNewProcess() {
         process = new SimulatedProcess(scheduler);
         system = start();
-        cast.enter(system);
+        fakes.respawnIn(system);
     }
 
     /**
@@ -287,7 +289,7 @@ public final class Simulation implements AutoCloseable {
      */
     public void fillDisk(boolean full) {
         run.note(full ? "the disk is full" : "the disk has room again");
-        disk().full(full);
+        disk().setFull(full);
     }
 
     /**
@@ -297,7 +299,7 @@ public final class Simulation implements AutoCloseable {
      * @throws IllegalStateException if the simulation has no journal
      */
     public void slowDisk(Duration least, Duration most) {
-        disk().slow(least.toNanos(), most.toNanos());
+        disk().setLatency(least.toNanos(), most.toNanos());
     }
 
     private SimulatedDisk disk() {

@@ -11,23 +11,23 @@ record SimulationDriver(SimulationScheduler scheduler) {
 
     /**
      * Advances virtual time until the condition holds or the timeout expires, and returns whether it holds. The
-     * condition is reevaluated early only after a call to {@link #changed}.
+     * condition is reevaluated early only after a call to {@link #signal}.
      */
-    boolean await(Duration atMost, BooleanSupplier condition) {
-        if (atMost.isNegative()) {
-            throw new IllegalArgumentException("the timeout must not be negative, but was " + atMost);
+    boolean await(Duration timeout, BooleanSupplier condition) {
+        if (timeout.isNegative()) {
+            throw new IllegalArgumentException("the timeout must not be negative, but was " + timeout);
         }
-        return scheduler.driveUntil(scheduler.now() + atMost.toNanos(), condition);
+        return scheduler.driveUntil(scheduler.now() + timeout.toNanos(), condition);
     }
 
     /** Signals that the condition of {@link #await} may have changed. */
-    void changed() {
+    void signal() {
         scheduler.wakeDriver();
     }
 
     /** Runs a task after a random delay, even if the system has crashed by then. */
-    void later(Duration least, Duration most, Runnable what) {
-        scheduler.schedule(scheduler.between(least.toNanos(), most.toNanos()), what);
+    void schedule(Duration minDelay, Duration maxDelay, Runnable task) {
+        scheduler.schedule(scheduler.between(minDelay.toNanos(), maxDelay.toNanos()), task);
     }
 
     void fail(AssertionError failure) {

@@ -24,28 +24,28 @@ import org.jspecify.annotations.Nullable;
  */
 final class SimulationScheduler implements Scheduler {
     private static final int MAX_BATCH = 4;
-    /** The number of steps that {@link #driveForAWhile} runs has fewer than this many bits. */
-    private static final int MOST_BITS = 8;
+    /** The number of steps that {@link #driveRandomSteps} runs has fewer than this many bits. */
+    private static final int MAX_STEP_COUNT_BITS = 8;
 
     private final SplittableRandom random;
     private final Decisions decisions;
-    private final Unrest unrest = new Unrest();
-    private final Agenda agenda = new Agenda();
+    private final LivelockDetector livelockDetector = new LivelockDetector();
+    private final EventQueue events = new EventQueue();
     private final List<SimulatedThread> parked = new ArrayList<>();
-    private final ArrayDeque<SimulatedThread> free = new ArrayDeque<>();
+    private final ArrayDeque<SimulatedThread> idleWorkers = new ArrayDeque<>();
     private final Map<Thread, SimulatedThread> simulatedThreads = new HashMap<>();
     private final SimulatedThread driver;
     private long now;
     private long steps;
-    private long driversStep = Long.MAX_VALUE;
-    private boolean driverLooks;
+    private long stepLimit = Long.MAX_VALUE;
+    private boolean isDriverAwaiting;
     private boolean isDriverInterruptible;
 
     /** The baton's holder. This field and the following ones are also accessed by threads without the baton. */
     private volatile SimulatedThread holder;
 
     private volatile @Nullable AssertionError failure;
-    private volatile @Nullable StandstillError abandonedWith;
+    private volatile @Nullable StallError abandonedWith;
     private volatile boolean ended;
 
     SimulationScheduler(SplittableRandom random, Decisions decisions) {
@@ -68,27 +68,27 @@ final class SimulationScheduler implements Scheduler {
 
     int randomBatch() {
         int batch = 1 + random.nextInt(MAX_BATCH);
-        return decisions.byChance() ? batch : 1;
+        return decisions.isNextEventRandom() ? batch : 1;
     }
 
     /** Returns a random time in the range, or the minimum if shrinking has removed this decision. */
-    long between(long leastNanos, long mostNanos) {
-        if (leastNanos == mostNanos) {
-            return leastNanos;
+    long between(long minNanos, long maxNanos) {
+        if (minNanos == maxNanos) {
+            return minNanos;
         }
-        long chosen = random.nextLong(leastNanos, mostNanos + 1);
-        return decisions.byChance() ? chosen : leastNanos;
+        long chosen = random.nextLong(minNanos, maxNanos + 1);
+        return decisions.isNextEventRandom() ? chosen : minNanos;
     }
 
     /** Queues an actor's turn or a callback. */
-    void perform(@Nullable SimulatedProcess process, Object what) {
+    void submit(@Nullable SimulatedProcess process, Object work) {
         requireBaton();
-        agenda.add(process, what);
+        events.add(process, work);
     }
 
     /** Queues a callback that belongs to no process. */
     void call(Runnable callback) {
-        perform(null, callback);
+        submit(null, callback);
     }
 
     @Override
@@ -98,13 +98,13 @@ final class SimulationScheduler implements Scheduler {
 
     Cancellable schedule(@Nullable SimulatedProcess process, long delayNanos, Runnable task) {
         requireBaton();
-        return agenda.addAt(later(delayNanos), process, task);
+        return events.addAt(deadlineAfter(delayNanos), process, task);
     }
 
     /** Discards the steps and timers of a killed process. Its parked threads never resume. */
-    void forget(SimulatedProcess killed) {
+    void discardProcess(SimulatedProcess killed) {
         parked.removeIf(each -> each.process == killed);
-        agenda.forget(killed);
+        events.removeAll(killed);
     }
 
     @Override
@@ -119,7 +119,7 @@ final class SimulationScheduler implements Scheduler {
         do {
             driver.permit = false;
             driver.deadline = time;
-            giveAwayAndWait(driver);
+            yieldBaton(driver);
         } while (now < time);
     }
 
@@ -128,35 +128,35 @@ final class SimulationScheduler implements Scheduler {
      * reevaluated early only after a call to {@link #wakeDriver}. Driver only.
      */
     boolean driveUntil(long time, BooleanSupplier condition) {
-        driverLooks = true;
+        isDriverAwaiting = true;
         boolean isOver = false;
         while (!isOver && !condition.getAsBoolean()) {
             driver.permit = false;
             driver.deadline = time;
-            giveAwayAndWait(driver);
+            yieldBaton(driver);
             isOver = !driver.permit && now >= time;
         }
-        driverLooks = false;
+        isDriverAwaiting = false;
         return condition.getAsBoolean();
     }
 
     /** Makes the driver runnable if it is waiting for a condition. */
     void wakeDriver() {
-        if (driverLooks) {
+        if (isDriverAwaiting) {
             driver.permit = true;
-            driver.number = agenda.nextNumber();
+            driver.sequence = events.nextSequence();
         }
     }
 
     /** Runs a random number of ready steps, or all of them if shrinking has removed this decision. Driver only. */
-    void driveForAWhile() {
-        int most = 1 << random.nextInt(MOST_BITS);
-        int some = random.nextInt(most);
-        if (decisions.chooseByChance()) {
-            driversStep = steps + some;
+    void driveRandomSteps() {
+        int bound = 1 << random.nextInt(MAX_STEP_COUNT_BITS);
+        int count = random.nextInt(bound);
+        if (decisions.isNextChoiceRandom()) {
+            stepLimit = steps + count;
         }
         driveUntil(now);
-        driversStep = Long.MAX_VALUE;
+        stepLimit = Long.MAX_VALUE;
     }
 
     /**
@@ -178,11 +178,11 @@ final class SimulationScheduler implements Scheduler {
             simulated.permit = false;
             return;
         }
-        simulated.deadline = later(nanos);
+        simulated.deadline = deadlineAfter(nanos);
         if (simulated != driver) {
             parked.add(simulated);
         }
-        giveAwayAndWait(simulated);
+        yieldBaton(simulated);
         parked.remove(simulated);
         simulated.permit = false;
     }
@@ -192,7 +192,7 @@ final class SimulationScheduler implements Scheduler {
         var simulated = simulatedThreads.get(thread);
         if (simulated != null) {
             simulated.permit = true;
-            simulated.number = agenda.nextNumber();
+            simulated.sequence = events.nextSequence();
         }
     }
 
@@ -203,13 +203,13 @@ final class SimulationScheduler implements Scheduler {
      */
     private void requireBaton() {
         if (holder.thread() != Thread.currentThread() && !ended) {
-            var text = ForeignThread.describe(Thread.currentThread());
+            var text = ForeignThreadReport.describe(Thread.currentThread());
             failure = new AssertionError(text);
             throw new IllegalStateException(text);
         }
     }
 
-    private long later(long nanos) {
+    private long deadlineAfter(long nanos) {
         return nanos > Long.MAX_VALUE - now ? Long.MAX_VALUE : now + Math.max(0, nanos);
     }
 
@@ -222,37 +222,37 @@ final class SimulationScheduler implements Scheduler {
         return simulated;
     }
 
-    private void giveAwayAndWait(SimulatedThread simulated) {
+    private void yieldBaton(SimulatedThread simulated) {
         if (simulated == driver) {
             waitAsDriver();
         } else {
-            pass(freeThread());
+            passBaton(idleWorker());
             simulated.awaitBaton();
         }
     }
 
     private void waitAsDriver() {
         if (!isAbandoned()) {
-            pass(freeThread());
+            passBaton(idleWorker());
             if (!isDriverInterruptible) {
                 driver.awaitBaton();
             } else if (!driver.awaitBatonUnlessInterrupted()) {
-                abandon(StandstillError.interrupted());
+                abandon(StallError.interrupted());
             }
         }
-        var wrong = failure();
-        if (wrong != null) {
-            throw wrong;
+        var error = failure();
+        if (error != null) {
+            throw error;
         }
     }
 
-    private void pass(SimulatedThread next) {
+    private void passBaton(SimulatedThread next) {
         holder = next;
         next.giveBaton();
     }
 
-    private SimulatedThread freeThread() {
-        var simulated = free.pollLast();
+    private SimulatedThread idleWorker() {
+        var simulated = idleWorkers.pollLast();
         if (simulated == null) {
             simulated = SimulatedThread.ofWorker(this);
             simulatedThreads.put(simulated.thread(), simulated);
@@ -261,89 +261,89 @@ final class SimulationScheduler implements Scheduler {
     }
 
     /** Runs steps on a worker until another thread is chosen, and passes the baton to that thread. */
-    void play(SimulatedThread self) {
+    void runSteps(SimulatedThread self) {
         while (!ended) {
             var next = choose();
             if (next instanceof SimulatedThread simulated) {
-                free.addLast(self);
-                pass(simulated);
+                idleWorkers.addLast(self);
+                passBaton(simulated);
                 return;
             }
-            self.play((Agenda.Step) next);
+            self.runStep((EventQueue.Step) next);
         }
     }
 
     /** Returns the next step to run or thread to resume. Advances virtual time if nothing is ready. */
     private Object choose() {
-        if (failure != null || steps >= driversStep) {
+        if (failure != null || steps >= stepLimit) {
             return driver;
         }
         steps++;
         while (true) {
-            agenda.reach(now);
-            var awake = awake();
-            int choices = agenda.size() + awake.size() + (driver.permit ? 1 : 0);
+            events.releaseDueTimers(now);
+            var runnable = runnable();
+            int choices = events.size() + runnable.size() + (driver.permit ? 1 : 0);
             if (choices > 0) {
                 int choice = random.nextInt(choices);
-                return unlessRestless(pick(choices == 1 || decisions.byChance() ? choice : oldest(awake), awake));
+                return checkForLivelock(pick(choices == 1 || decisions.isNextEventRandom() ? choice : oldest(runnable), runnable));
             }
             if (driver.deadline <= now) {
-                unrest.ends();
+                livelockDetector.reset();
                 return driver;
             }
             now = nextTime();
-            unrest.timePasses();
+            livelockDetector.onTimeAdvanced();
         }
     }
 
     /** Returns the parked threads that can resume. Avoids allocating, because most steps find none. */
-    private List<SimulatedThread> awake() {
-        var awake = List.<SimulatedThread>of();
+    private List<SimulatedThread> runnable() {
+        var runnable = List.<SimulatedThread>of();
         for (int i = 0; i < parked.size(); i++) {
             var simulated = parked.get(i);
             if (simulated.permit || simulated.deadline <= now) {
-                awake = awake.isEmpty() ? new ArrayList<>() : awake;
-                awake.add(simulated);
+                runnable = runnable.isEmpty() ? new ArrayList<>() : runnable;
+                runnable.add(simulated);
             }
         }
-        return awake;
+        return runnable;
     }
 
-    private Object unlessRestless(Object next) {
+    private Object checkForLivelock(Object next) {
         if (next == driver) {
-            unrest.ends();
-        } else if (unrest.grows(next instanceof Agenda.Step step ? step.what() : next)) {
-            failure = new AssertionError(unrest.describe());
+            livelockDetector.reset();
+        } else if (livelockDetector.exceedsLimitWith(next instanceof EventQueue.Step step ? step.work() : next)) {
+            failure = new AssertionError(livelockDetector.describe());
             return driver;
         }
         return next;
     }
 
     /** Returns the index, for {@link #pick}, of the step or thread that has been ready the longest. */
-    private int oldest(List<SimulatedThread> awake) {
-        int driversChoice = agenda.size() + awake.size();
+    private int oldest(List<SimulatedThread> runnable) {
+        int driversChoice = events.size() + runnable.size();
         int oldest = driversChoice;
-        long least = driver.permit ? driver.number : Long.MAX_VALUE;
+        long minSequence = driver.permit ? driver.sequence : Long.MAX_VALUE;
         for (int choice = 0; choice < driversChoice; choice++) {
-            long number = choice < agenda.size() ? agenda.numberOf(choice) : awake.get(choice - agenda.size()).number;
-            if (number < least) {
-                least = number;
+            long number = choice < events.size() ? events.sequenceAt(choice) : runnable.get(choice - events.size()).sequence;
+            if (number < minSequence) {
+                minSequence = number;
                 oldest = choice;
             }
         }
         return oldest;
     }
 
-    private Object pick(int choice, List<SimulatedThread> awake) {
-        if (choice < agenda.size()) {
-            return agenda.take(choice);
+    private Object pick(int choice, List<SimulatedThread> runnable) {
+        if (choice < events.size()) {
+            return events.take(choice);
         }
-        int index = choice - agenda.size();
-        return index < awake.size() ? awake.get(index) : driver;
+        int index = choice - events.size();
+        return index < runnable.size() ? runnable.get(index) : driver;
     }
 
     private long nextTime() {
-        long next = Math.min(driver.deadline, agenda.nextTime());
+        long next = Math.min(driver.deadline, events.nextTime());
         for (var simulated : parked) {
             next = Math.min(next, simulated.deadline);
         }
@@ -367,12 +367,12 @@ final class SimulationScheduler implements Scheduler {
         for (var simulated : parked) {
             simulated.thread().interrupt();
             simulated.permit = true;
-            simulated.number = agenda.nextNumber();
+            simulated.sequence = events.nextSequence();
         }
     }
 
     /** Runs the remaining ready steps without advancing time. */
-    void runLeftovers() {
+    void runRemainingSteps() {
         if (Thread.currentThread() == driver.thread()) {
             driveUntil(now);
         }
@@ -381,7 +381,7 @@ final class SimulationScheduler implements Scheduler {
     /** Stops the idle workers. Parked threads stay blocked, as they would after closing a real system. */
     void end() {
         ended = true;
-        for (@Nullable SimulatedThread simulated = free.poll(); simulated != null; simulated = free.poll()) {
+        for (@Nullable SimulatedThread simulated = idleWorkers.poll(); simulated != null; simulated = idleWorkers.poll()) {
             simulated.giveBaton();
         }
     }
@@ -395,7 +395,7 @@ final class SimulationScheduler implements Scheduler {
      * Stops scheduling, interrupts the running thread, and makes the driver throw. Safe to call from any thread. The
      * running thread may ignore the interrupt, so the simulation's state must not be used afterwards.
      */
-    void abandon(StandstillError reason) {
+    void abandon(StallError reason) {
         abandonedWith = reason;
         ended = true;
         holder.thread().interrupt();
@@ -411,8 +411,8 @@ final class SimulationScheduler implements Scheduler {
     }
 
     /** Makes the driver throw the error when it next resumes. */
-    void fail(AssertionError wrong) {
-        failure = wrong;
+    void fail(AssertionError error) {
+        failure = error;
     }
 
     boolean hasFailed() {

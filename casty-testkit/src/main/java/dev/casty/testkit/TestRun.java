@@ -15,13 +15,15 @@ import org.junit.jupiter.api.function.Executable;
  * of the API; it is public because the JUnit extension is in another package.
  *
  * @hidden
+ *
+ * @since 0.1.0
  */
 @SuppressWarnings({"exports", "InvalidBlockTag"}) // javadoc accepts @hidden on a class
 public final class TestRun {
     private static final Set<Class<?>> TYPES =
             Set.of(Simulation.class, ClusterSimulation.class, ActorSystem.class, Chance.class);
 
-    private final Run run;
+    private final SimulationRun run;
     private final CastyTest settings;
     private @Nullable Simulation simulation;
     private @Nullable ClusterSimulation cluster;
@@ -29,7 +31,7 @@ public final class TestRun {
 
     /** Creates a run that makes the given decisions, and records a trace if requested. */
     public TestRun(Seed seed, Decisions decisions, boolean isTraced, CastyTest settings) {
-        run = Run.observed(seed.number(), decisions, isTraced);
+        run = SimulationRun.observed(seed.number(), decisions, isTraced);
         this.settings = settings;
     }
 
@@ -77,7 +79,7 @@ public final class TestRun {
 
     /** Runs a whole test on a new virtual thread, closes the simulation, and throws the run's first failure. */
     public void runAndClose(String threadName, Executable test) throws Throwable {
-        WatchedTest.watch(run, threadName, () -> {
+        MonitoredTestRunner.runMonitored(run, threadName, () -> {
             run.driveFromHere(false);
             try {
                 test.execute();
@@ -135,7 +137,7 @@ public final class TestRun {
     /** After a timeout, JUnit continues without waiting for a method that it has started on a separate thread. */
     private void takeOver(boolean isInterruptible) {
         if (isInCall) {
-            run.abandon(StandstillError.interrupted());
+            run.abandon(StallError.interrupted());
         }
         run.driveFromHere(isInterruptible);
     }
@@ -165,11 +167,11 @@ public final class TestRun {
 
     /** Returns the formatted trace, which is empty unless the run is traced. */
     public String trace() {
-        return run.tell();
+        return run.formatTrace();
     }
 
     /** Returns the nondeterministic calls in the classes of the run's actors. */
     public List<String> blindSpots() {
-        return run.blindSpots();
+        return run.nondeterministicCalls();
     }
 }

@@ -6,19 +6,19 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** The clock of a simulation, which follows virtual time and starts at the same instant in every run. */
 final class VirtualClock implements Clock {
-    private static final long BEGINNING_MILLIS = 1_000_000_000_000L;
+    private static final long START_MILLIS = 1_000_000_000_000L;
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     private final SimulationScheduler scheduler;
-    private final AtomicLong setByMillis = new AtomicLong();
+    private final AtomicLong offsetMillis = new AtomicLong();
 
     VirtualClock(SimulationScheduler scheduler) {
         this.scheduler = scheduler;
     }
 
     /** Shifts the wall clock, backwards if the argument is negative. */
-    void set(long byMillis) {
-        setByMillis.addAndGet(byMillis);
+    void shift(long byMillis) {
+        offsetMillis.addAndGet(byMillis);
     }
 
     @Override
@@ -28,7 +28,7 @@ final class VirtualClock implements Clock {
 
     @Override
     public long wallMillis() {
-        return BEGINNING_MILLIS + setByMillis.get() + scheduler.now() / NANOS_PER_MILLI;
+        return START_MILLIS + offsetMillis.get() + scheduler.now() / NANOS_PER_MILLI;
     }
 
     @Override

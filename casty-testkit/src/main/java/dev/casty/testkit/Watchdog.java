@@ -8,7 +8,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Detects a stalled run while a method runs on JUnit's thread. Unlike {@link WatchedTest}, it can only interrupt that
+ * Detects a stalled run while a method runs on JUnit's thread. Unlike {@link MonitoredTestRunner}, it can only interrupt that
  * thread, so it logs the diagnosis if the thread doesn't react.
  */
 final class Watchdog {
@@ -16,7 +16,7 @@ final class Watchdog {
 
     /** Runs on the JDK's shared timer thread, which a handler that occupies every carrier thread can't starve. */
     private static final Executor NEXT_CHECK =
-            CompletableFuture.delayedExecutor(Standstill.CHECK_MILLIS, TimeUnit.MILLISECONDS, Runnable::run);
+            CompletableFuture.delayedExecutor(StallDetector.CHECK_MILLIS, TimeUnit.MILLISECONDS, Runnable::run);
 
     /** The threads that must not block in real time. */
     enum Scope {
@@ -27,18 +27,18 @@ final class Watchdog {
     private final Thread caller = Thread.currentThread();
     private final Scope scope;
     /** Null once stopped, so that a pending check doesn't retain the simulation. */
-    private @Nullable Run run;
+    private @Nullable SimulationRun run;
 
-    private @Nullable Standstill standstill;
-    private @Nullable StandstillError stall;
+    private @Nullable StallDetector detector;
+    private @Nullable StallError stall;
 
-    private Watchdog(Run run, Scope scope) {
+    private Watchdog(SimulationRun run, Scope scope) {
         this.run = run;
         this.scope = scope;
     }
 
     /** Watches the run until the current thread calls {@link #stop}. */
-    static Watchdog start(Run run, Scope scope) {
+    static Watchdog start(SimulationRun run, Scope scope) {
         var watchdog = new Watchdog(run, scope);
         NEXT_CHECK.execute(watchdog::check);
         return watchdog;
@@ -58,27 +58,27 @@ final class Watchdog {
         }
         try {
             checkProgress(run);
-        } catch (StandstillError e) {
+        } catch (StallError e) {
             stall = e;
         }
         NEXT_CHECK.execute(this::check);
     }
 
-    private void checkProgress(Run watched) {
+    private void checkProgress(SimulationRun watched) {
         var scheduler = watched.scheduler();
         boolean isCallersTurn = scheduler == null || scheduler.holder().thread() == caller;
         if (isCallersTurn && scope == Scope.ACTORS) {
-            standstill = null;
-        } else if (standstill == null) {
-            standstill = new Standstill(watched, caller);
+            detector = null;
+        } else if (detector == null) {
+            detector = new StallDetector(watched, caller);
         } else {
-            standstill.look();
+            detector.check();
         }
     }
 
     synchronized void stop() {
         run = null;
-        standstill = null;
+        detector = null;
         if (stall != null) {
             Thread.interrupted(); // The interrupt was meant for the method that has just ended.
         }

@@ -1,7 +1,7 @@
 package dev.casty.cluster.admission;
 
 import dev.casty.cluster.authority.Register;
-import dev.casty.cluster.ownership.Registers;
+import dev.casty.cluster.lease.RegisterClient;
 import dev.casty.cluster.transport.Loop;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ public final class ClusterIdCheck {
 
     private final String clusterId;
     private final String node;
-    private final Registers registers;
+    private final RegisterClient registers;
     private final Loop loop;
     private final List<Runnable> waiting = new ArrayList<>();
     /** Null until the journal has answered. */
@@ -34,7 +34,7 @@ public final class ClusterIdCheck {
 
     private volatile @Nullable String refusal;
 
-    public ClusterIdCheck(String clusterId, String node, Registers registers, Loop loop) {
+    public ClusterIdCheck(String clusterId, String node, RegisterClient registers, Loop loop) {
         this.clusterId = clusterId;
         this.node = node;
         this.registers = registers;

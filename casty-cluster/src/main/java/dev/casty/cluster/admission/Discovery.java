@@ -80,8 +80,8 @@ public final class Discovery {
     }
 
     /** Returns whether a frame may be processed now. Otherwise it was consumed, or will be replayed on admission. */
-    public boolean lets(Peer from, Lane lane, ByteBuf frame) {
-        return gate.lets(from, lane, frame);
+    public boolean accepts(Peer from, Lane lane, ByteBuf frame) {
+        return gate.accepts(from, lane, frame);
     }
 
     /** Returns whether the address book is known to have no node at this address that renews its lease. Thread-safe. */

@@ -1,7 +1,7 @@
 package dev.casty.cluster.admission;
 
 import dev.casty.cluster.ownership.AddressBook.Listing;
-import dev.casty.cluster.ownership.Lease;
+import dev.casty.cluster.lease.Lease;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +38,7 @@ final class LeaseActivity {
     }
 
     private static boolean isNewer(Lease lease, Lease other) {
-        return lease.tenure() == other.tenure() ? lease.beat() > other.beat() : lease.tenure() > other.tenure();
+        return lease.term() == other.term() ? lease.renewals() > other.renewals() : lease.term() > other.term();
     }
 
     Status of(long store, long nowNanos) {

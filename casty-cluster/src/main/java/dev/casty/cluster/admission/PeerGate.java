@@ -73,7 +73,7 @@ final class PeerGate {
     }
 
     /** Returns whether the frame may be processed now. Otherwise it was consumed, or will be replayed on admission. */
-    boolean lets(Peer from, Lane lane, ByteBuf frame) {
+    boolean accepts(Peer from, Lane lane, ByteBuf frame) {
         if (lane == Lane.CONTROL && ProofMessage.isIn(frame)) {
             received(from, ProofMessage.read(frame));
             return false;

@@ -1,6 +1,6 @@
 package dev.casty.cluster.admission;
 
-import dev.casty.cluster.ownership.Registers;
+import dev.casty.cluster.lease.RegisterClient;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -13,13 +13,13 @@ public final class ProcessMarkers {
     private static final byte[] VALUE = {1};
 
     private final long self;
-    private final Registers registers;
+    private final RegisterClient registers;
     private final LongSupplier generation;
     /** The journal generation in which this process wrote its marker; -1 before that. */
     private long writtenIn = -1;
 
     /** Creates the markers as seen by the process with the uid {@code self}. */
-    public ProcessMarkers(long self, Registers registers, LongSupplier generation) {
+    public ProcessMarkers(long self, RegisterClient registers, LongSupplier generation) {
         this.self = self;
         this.registers = registers;
         this.generation = generation;

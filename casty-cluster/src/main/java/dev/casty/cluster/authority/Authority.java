@@ -21,6 +21,8 @@ import java.util.concurrent.CompletableFuture;
  * then have taken effect, or may still do so later.
  *
  * <p>{@code AuthorityRule} in {@code casty-testkit} provides contract tests for implementations.
+ *
+ * @since 0.1.0
  */
 public interface Authority {
     /** Reads a register. The future completes with {@link Register#EMPTY} if the register has never been written. */

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param version the number of times the register has been written
  * @param value the value that was written last, or an empty array if the register has never been written
+ * @since 0.1.0
  */
 @SuppressWarnings("ArrayRecordComponent") // compared by contents, below
 public record Register(long version, byte[] value) {

@@ -5,8 +5,8 @@ import java.io.PrintStream;
 import java.time.Duration;
 
 /** The {@code ca} command, which creates a certificate authority and writes its files. */
-record CaCommand(Folder folder, String name, Duration validFor) implements Command {
-    static final String SHAPE = "ca --folder DIR [--name NAME] [--days N]";
+record CaCommand(CertificateFolder folder, String name, Duration validFor) implements CertificateCommand {
+    static final String SYNOPSIS = "ca --folder DIR [--name NAME] [--days N]";
     static final String DEFAULT_NAME = "Casty development authority";
     static final int DEFAULT_DAYS = 3650;
 
@@ -20,10 +20,10 @@ record CaCommand(Folder folder, String name, Duration validFor) implements Comma
     @Override
     public void run(PrintStream out) throws IOException {
         var authority = CertificateAuthority.create(name, Validity.fromNow(validFor));
-        boolean isPrivate = folder.write(Folder.AUTHORITY, authority.credentials());
-        out.println(folder.certificate(Folder.AUTHORITY) + ": the certificate of " + name + ", for all nodes; good"
+        boolean isPrivate = folder.write(CertificateFolder.AUTHORITY, authority.credentials());
+        out.println(folder.certificate(CertificateFolder.AUTHORITY) + ": the certificate of " + name + ", for all nodes; good"
                 + " until " + authority.validity().lastDay());
-        out.println(folder.key(Folder.AUTHORITY) + ": its key. Who has it can let anybody join: no node needs it");
-        Folder.warn(isPrivate, folder.key(Folder.AUTHORITY), out);
+        out.println(folder.key(CertificateFolder.AUTHORITY) + ": its key. Who has it can let anybody join: no node needs it");
+        CertificateFolder.warn(isPrivate, folder.key(CertificateFolder.AUTHORITY), out);
     }
 }

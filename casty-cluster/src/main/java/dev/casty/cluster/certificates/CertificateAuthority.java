@@ -24,10 +24,10 @@ public final class CertificateAuthority {
     public static CertificateAuthority create(String name, Validity validity) {
         try {
             var keys = newKeys();
-            var self = Draft.named(name);
-            var extensions = Extensions.ofAuthority(keys.getPublic());
-            var draft = new Draft(self, self, keys.getPublic(), validity, extensions);
-            return new CertificateAuthority(new Credentials(draft.sign(keys.getPrivate()), keys.getPrivate()));
+            var self = UnsignedCertificate.named(name);
+            var extensions = X509Extensions.ofAuthority(keys.getPublic());
+            var unsigned = new UnsignedCertificate(self, self, keys.getPublic(), validity, extensions);
+            return new CertificateAuthority(new Credentials(unsigned.sign(keys.getPrivate()), keys.getPrivate()));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }
@@ -40,12 +40,12 @@ public final class CertificateAuthority {
      */
     static CertificateAuthority of(Credentials own) throws GeneralSecurityException {
         var certificate = own.certificate();
-        var identifier = Der.octets(Der.octets(Extensions.identifier(certificate.getPublicKey())));
+        var identifier = Der.octets(Der.octets(X509Extensions.identifier(certificate.getPublicKey())));
         if (certificate.getBasicConstraints() < 0
-                || !Arrays.equals(certificate.getExtensionValue(Extensions.SUBJECT_KEY), identifier)) {
+                || !Arrays.equals(certificate.getExtensionValue(X509Extensions.SUBJECT_KEY), identifier)) {
             throw new GeneralSecurityException("the certificate is not a CA certificate created by this tool");
         }
-        if (!own.fit()) {
+        if (!own.keyMatches()) {
             throw new GeneralSecurityException("the key does not match the certificate");
         }
         return new CertificateAuthority(own);
@@ -56,10 +56,10 @@ public final class CertificateAuthority {
         try {
             var keys = newKeys();
             var certificate = own.certificate();
-            var extensions = Extensions.ofNode(keys.getPublic(), certificate.getPublicKey(), hosts);
+            var extensions = X509Extensions.ofNode(keys.getPublic(), certificate.getPublicKey(), hosts);
             var issuer = certificate.getSubjectX500Principal();
-            var draft = new Draft(issuer, Draft.named(name), keys.getPublic(), validity, extensions);
-            return new Credentials(draft.sign(own.key()), keys.getPrivate());
+            var unsigned = new UnsignedCertificate(issuer, UnsignedCertificate.named(name), keys.getPublic(), validity, extensions);
+            return new Credentials(unsigned.sign(own.key()), keys.getPrivate());
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }

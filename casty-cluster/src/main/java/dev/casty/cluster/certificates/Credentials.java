@@ -25,7 +25,7 @@ public final class Credentials {
     }
 
     /** Returns whether the key matches the certificate. */
-    boolean fit() throws GeneralSecurityException {
+    boolean keyMatches() throws GeneralSecurityException {
         var proof = Signature.getInstance("SHA256withECDSA");
         proof.initSign(key);
         var signed = proof.sign();

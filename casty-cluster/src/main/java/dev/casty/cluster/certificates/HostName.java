@@ -39,7 +39,7 @@ public final class HostName {
             return ip(host);
         }
         if (host.length() > MAX_LENGTH || !NAME.matcher(host).matches()) {
-            throw noHost(host);
+            throw invalidHost(host);
         }
         return dns(host);
     }
@@ -54,11 +54,11 @@ public final class HostName {
             return new HostName(
                     address, IP_ADDRESS, InetAddress.getByName(address).getAddress());
         } catch (UnknownHostException e) {
-            throw noHost(address);
+            throw invalidHost(address);
         }
     }
 
-    private static UsageException noHost(String host) {
+    private static UsageException invalidHost(String host) {
         return new UsageException(
                 "'" + host + "' is not a valid host: use a DNS name, such as node-1.example (in ASCII) or"
                         + " *.nodes.example, or an IP address, such as 10.0.0.5 or ::1, without a port or brackets");

@@ -30,7 +30,7 @@ public final class Main {
 
     int run(List<String> args) {
         try {
-            Arguments.parse(args).run(out);
+            CertificateArguments.parse(args).run(out);
             return DONE;
         } catch (UsageException e) {
             return failed(e.getMessage());

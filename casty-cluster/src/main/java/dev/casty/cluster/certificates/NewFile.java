@@ -57,17 +57,17 @@ final class NewFile {
     /** Uses an access control list, as on Windows. */
     private static boolean createOther(Path file) throws IOException {
         Files.createFile(file);
-        var list = Files.getFileAttributeView(file, AclFileAttributeView.class);
-        if (list != null) {
-            leaveToOwner(list);
+        var acl = Files.getFileAttributeView(file, AclFileAttributeView.class);
+        if (acl != null) {
+            restrictToOwner(acl);
         }
-        return list != null;
+        return acl != null;
     }
 
-    static void leaveToOwner(AclFileAttributeView list) throws IOException {
-        list.setAcl(List.of(AclEntry.newBuilder()
+    static void restrictToOwner(AclFileAttributeView acl) throws IOException {
+        acl.setAcl(List.of(AclEntry.newBuilder()
                 .setType(AclEntryType.ALLOW)
-                .setPrincipal(list.getOwner())
+                .setPrincipal(acl.getOwner())
                 .setPermissions(EnumSet.allOf(AclEntryPermission.class))
                 .build()));
     }

@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The {@code node} command, which issues a node's certificate and key and writes their files. */
-record NodeCommand(Folder folder, String name, List<HostName> hosts, Duration validFor) implements Command {
-    static final String SHAPE = "node --folder DIR --name NAME --host HOSTS [--days N]";
+record NodeCommand(CertificateFolder folder, String name, List<HostName> hosts, Duration validFor) implements CertificateCommand {
+    static final String SYNOPSIS = "node --folder DIR --name NAME --host HOSTS [--days N]";
     static final int DEFAULT_DAYS = 365;
 
     private static final Pattern FILE_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*");
@@ -22,8 +22,8 @@ record NodeCommand(Folder folder, String name, List<HostName> hosts, Duration va
                     "--name is used for file names and must have at most " + CertificateAuthority.MAX_NAME
                             + " letters, digits, '-', '.' and '_', such as node-1, but was '" + name + "'");
         }
-        if (name.equalsIgnoreCase(Folder.AUTHORITY)) {
-            throw new UsageException("the name '" + Folder.AUTHORITY
+        if (name.equalsIgnoreCase(CertificateFolder.AUTHORITY)) {
+            throw new UsageException("the name '" + CertificateFolder.AUTHORITY
                     + "' is reserved for the CA's files: give the node another name, such as node-1");
         }
     }
@@ -39,14 +39,14 @@ record NodeCommand(Folder folder, String name, List<HostName> hosts, Duration va
     public void run(PrintStream out) throws IOException {
         var authority = folder.authority();
         var validity = Validity.fromNow(validFor).noLongerThan(authority.validity());
-        if (validity.isOver()) {
-            throw new UsageException("the CA in " + folder.certificate(Folder.AUTHORITY) + " expired on "
+        if (validity.isExpired()) {
+            throw new UsageException("the CA in " + folder.certificate(CertificateFolder.AUTHORITY) + " expired on "
                     + validity.lastDay() + ": create a new one in another folder, and let nodes trust both during the"
                     + " rotation (one file can hold several certificates)");
         }
         boolean isPrivate = folder.write(name, authority.issue(name, hosts, validity));
         print(validity, out);
-        Folder.warn(isPrivate, folder.key(name), out);
+        CertificateFolder.warn(isPrivate, folder.key(name), out);
     }
 
     private void print(Validity validity, PrintStream out) {
@@ -54,9 +54,9 @@ record NodeCommand(Folder folder, String name, List<HostName> hosts, Duration va
         out.println(folder.certificate(name) + ": the certificate of the node that is reached at " + reachedAt
                 + "; good until " + validity.lastDay());
         out.println(folder.key(name) + ": its key, for this node only");
-        out.println("The node needs these two and " + folder.certificate(Folder.AUTHORITY) + ", and says so:");
+        out.println("The node needs these two and " + folder.certificate(CertificateFolder.AUTHORITY) + ", and says so:");
         out.println("  .tls(new ClusterTls(" + java(folder.certificate(name)) + ", " + java(folder.key(name)) + ", "
-                + java(folder.certificate(Folder.AUTHORITY)) + "))");
+                + java(folder.certificate(CertificateFolder.AUTHORITY)) + "))");
     }
 
     private static String java(Path file) {

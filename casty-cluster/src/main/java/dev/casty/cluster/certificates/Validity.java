@@ -10,7 +10,7 @@ import java.time.temporal.ChronoUnit;
 /** A certificate's validity period, in whole seconds and including both ends. */
 public record Validity(Instant from, Instant to) {
     /** Certificates are backdated by this much, to allow for clock skew between nodes. */
-    private static final Duration CLOCKS_APART = Duration.ofHours(1);
+    private static final Duration CLOCK_SKEW = Duration.ofHours(1);
 
     public Validity {
         from = from.truncatedTo(ChronoUnit.SECONDS);
@@ -19,7 +19,7 @@ public record Validity(Instant from, Instant to) {
 
     static Validity fromNow(Duration length) {
         var now = Instant.now();
-        return new Validity(now.minus(CLOCKS_APART), now.plus(length));
+        return new Validity(now.minus(CLOCK_SKEW), now.plus(length));
     }
 
     static Validity of(X509Certificate certificate) {
@@ -32,7 +32,7 @@ public record Validity(Instant from, Instant to) {
         return to.isAfter(other.to) ? new Validity(from, other.to) : this;
     }
 
-    boolean isOver() {
+    boolean isExpired() {
         return to.isBefore(Instant.now());
     }
 

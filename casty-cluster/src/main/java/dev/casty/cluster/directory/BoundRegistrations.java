@@ -30,7 +30,7 @@ final class BoundRegistrations {
     /** The prefix of the buckets' journal keys. */
     static final String PREFIX = "bound:/";
     /** Enough that a bucket still fits in one entry with ten million names. */
-    static final int SHARES = 256;
+    static final int BUCKETS = 256;
 
     private static final int MIN_BYTES_BETWEEN_SNAPSHOTS = 16 * 1024;
     /** The delay before retrying a failed write. */
@@ -40,10 +40,10 @@ final class BoundRegistrations {
     private final Loop loop;
     private final Peer self;
     private final Predicate<String> isKnown;
-    private final List<Share> shares =
-            IntStream.range(0, SHARES).mapToObj(Share::new).toList();
+    private final List<Bucket> buckets =
+            IntStream.range(0, BUCKETS).mapToObj(Bucket::new).toList();
 
-    private static final class Share {
+    private static final class Bucket {
         private final String key;
         private final Map<String, Registration> registrations = new HashMap<>();
         /** The registrations that have not been written yet. */
@@ -54,7 +54,7 @@ final class BoundRegistrations {
         private long bytesSinceSnapshot;
         private boolean isWriting;
 
-        Share(int number) {
+        Bucket(int number) {
             key = PREFIX + number;
         }
     }
@@ -76,41 +76,41 @@ final class BoundRegistrations {
         var bindings = new BoundRegistrations(journal, loop, self, isKnown);
         var keys = journal.keys();
         var moved = new ArrayList<Registration>();
-        for (var share : bindings.shares) {
-            if (keys.contains(share.key)) {
-                bindings.recover(share, moved);
+        for (var bucket : bindings.buckets) {
+            if (keys.contains(bucket.key)) {
+                bindings.recover(bucket, moved);
             }
         }
         // The states are in this journal, even if the node had another address when it wrote them.
-        moved.forEach(each -> bindings.remember(each.next(self, each.state())));
+        moved.forEach(each -> bindings.persist(each.next(self, each.state())));
         return bindings;
     }
 
-    private void recover(Share share, List<Registration> moved) {
-        var stored = journal.read(share.key);
-        share.records = stored.sequence();
+    private void recover(Bucket bucket, List<Registration> moved) {
+        var stored = journal.read(bucket.key);
+        bucket.records = stored.sequence();
         var here = new HashMap<String, Boolean>();
         for (var entry : stored.entries()) {
             if (entry.kind() == Entry.Kind.SNAPSHOT) {
-                share.snapshotBytes = entry.payload().length;
+                bucket.snapshotBytes = entry.payload().length;
             } else {
-                share.bytesSinceSnapshot += entry.payload().length;
+                bucket.bytesSinceSnapshot += entry.payload().length;
             }
             var in = Unpooled.wrappedBuffer(entry.payload());
             while (in.isReadable()) {
                 boolean isHere = Primitives.readByte(in) != 0;
                 var registration = Registration.read(in);
-                share.registrations.put(registration.name(), registration);
+                bucket.registrations.put(registration.name(), registration);
                 here.put(registration.name(), isHere);
             }
         }
-        share.registrations.values().stream()
+        bucket.registrations.values().stream()
                 .filter(each -> here.getOrDefault(each.name(), false) && !each.isGone() && !isHere(each))
                 .forEach(moved::add);
     }
 
-    static int shareOf(String name) {
-        return Math.floorMod(StableHash.of(name), SHARES);
+    static int bucketOf(String name) {
+        return Math.floorMod(StableHash.of(name), BUCKETS);
     }
 
     private boolean isHere(Registration registration) {
@@ -118,51 +118,51 @@ final class BoundRegistrations {
     }
 
     List<Registration> all() {
-        return shares.stream()
+        return buckets.stream()
                 .map(each -> each.registrations.values())
                 .flatMap(Collection::stream)
                 .toList();
     }
 
     /** Persists a new registration, if its actor is bound. */
-    void remember(Registration registration) {
+    void persist(Registration registration) {
         var name = registration.name();
-        var share = shares.get(shareOf(name));
-        if (!registration.encoded().bound() || registration.isGone() && !share.registrations.containsKey(name)) {
+        var bucket = buckets.get(bucketOf(name));
+        if (!registration.encoded().bound() || registration.isGone() && !bucket.registrations.containsKey(name)) {
             return;
         }
-        share.registrations.put(name, registration);
-        share.changed.put(name, registration);
-        if (!share.isWriting) {
-            write(share);
+        bucket.registrations.put(name, registration);
+        bucket.changed.put(name, registration);
+        if (!bucket.isWriting) {
+            write(bucket);
         }
     }
 
     /** Keeps one write per bucket in flight, which batches changes and keeps the journal from blocking the loop. */
-    private void write(Share share) {
-        share.isWriting = true;
+    private void write(Bucket bucket) {
+        bucket.isWriting = true;
         var out = Unpooled.buffer();
-        boolean whole = share.bytesSinceSnapshot > Math.max(MIN_BYTES_BETWEEN_SNAPSHOTS, share.snapshotBytes);
-        if (whole) {
-            share.registrations.values().removeIf(each -> each.isGone() && !isKnown.test(each.name()));
-            share.registrations.values().forEach(each -> write(out, each));
-            share.snapshotBytes = out.readableBytes();
-            share.bytesSinceSnapshot = 0;
+        boolean isSnapshot = bucket.bytesSinceSnapshot > Math.max(MIN_BYTES_BETWEEN_SNAPSHOTS, bucket.snapshotBytes);
+        if (isSnapshot) {
+            bucket.registrations.values().removeIf(each -> each.isGone() && !isKnown.test(each.name()));
+            bucket.registrations.values().forEach(each -> write(out, each));
+            bucket.snapshotBytes = out.readableBytes();
+            bucket.bytesSinceSnapshot = 0;
         } else {
-            share.changed.values().forEach(each -> write(out, each));
-            share.bytesSinceSnapshot += out.readableBytes();
+            bucket.changed.values().forEach(each -> write(out, each));
+            bucket.bytesSinceSnapshot += out.readableBytes();
         }
-        share.changed.clear();
-        var kind = whole ? Entry.Kind.SNAPSHOT : Entry.Kind.CHANGE;
-        journal.append(share.key, ++share.records, kind, ByteBufUtil.getBytes(out), new Receipt() {
+        bucket.changed.clear();
+        var kind = isSnapshot ? Entry.Kind.SNAPSHOT : Entry.Kind.CHANGE;
+        journal.append(bucket.key, ++bucket.records, kind, ByteBufUtil.getBytes(out), new Receipt() {
             @Override
             public void safe() {
-                loop.dispatch(() -> written(share));
+                loop.dispatch(() -> written(bucket));
             }
 
             @Override
             public void failed(JournalException cause) {
-                loop.schedule(RETRY_NANOS, () -> tryAgain(share));
+                loop.schedule(RETRY_NANOS, () -> retry(bucket));
             }
         });
     }
@@ -171,21 +171,21 @@ final class BoundRegistrations {
         registration.write(out.writeBoolean(isHere(registration)));
     }
 
-    private void written(Share share) {
-        share.isWriting = false;
-        if (!share.changed.isEmpty()) {
-            write(share);
+    private void written(Bucket bucket) {
+        bucket.isWriting = false;
+        if (!bucket.changed.isEmpty()) {
+            write(bucket);
         }
     }
 
     /** Rereads the sequence number, which is uncertain after a failed write. If that fails, writing stops. */
-    private void tryAgain(Share share) {
-        var unused = journal.readAsync(share.key).whenComplete((stored, failure) -> {
+    private void retry(Bucket bucket) {
+        var unused = journal.readAsync(bucket.key).whenComplete((stored, failure) -> {
             if (stored != null) {
                 loop.dispatch(() -> {
-                    share.records = stored.sequence();
-                    share.changed.putAll(share.registrations);
-                    write(share);
+                    bucket.records = stored.sequence();
+                    bucket.changed.putAll(bucket.registrations);
+                    write(bucket);
                 });
             }
         });

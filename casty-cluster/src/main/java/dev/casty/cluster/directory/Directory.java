@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /**
  * This node's table of the locations of unreplicated clustered actors, in which the newest registration of a name wins.
- * {@link Homes} decides which entries a node holds.
+ * {@link HomeNodes} decides which entries a node holds.
  *
  * <p>The tombstone of a stopped actor expires, and the order in which nodes drop it must not matter. Tombstones are
  * therefore excluded from checksums, expired ones are not accepted again, and a new name starts above every version
@@ -17,22 +17,22 @@ import java.util.Optional;
  */
 public final class Directory {
     /** The number of hash buckets. Two nodes compare a checksum per bucket and exchange those that differ. */
-    static final int SHARES = 64;
+    static final int BUCKETS = 64;
     /** The limit of tombstones, regardless of their age. */
-    static final int MAX_GONE = 100_000;
+    static final int MAX_TOMBSTONES = 100_000;
 
     /** The maps are rebuilt after shrinking by this factor, because they never release capacity. */
     private static final int SPARSE = 8;
 
     private Map<String, Registration> registrations = new HashMap<>();
-    private final CommonParts common = new CommonParts();
-    private final long[] sums = new long[SHARES];
+    private final RegistrationInterner interner = new RegistrationInterner();
+    private final long[] sums = new long[BUCKETS];
     /** The checksums over bound actors only. */
-    private final long[] boundSums = new long[SHARES];
+    private final long[] boundSums = new long[BUCKETS];
     /** The tombstones and when each was recorded, oldest first. */
-    private LinkedHashMap<String, Long> gone = new LinkedHashMap<>();
+    private LinkedHashMap<String, Long> tombstones = new LinkedHashMap<>();
     /** The largest size since the maps were last rebuilt. */
-    private int most;
+    private int peakSize;
 
     private long latest;
     private long forgotten;
@@ -50,19 +50,19 @@ public final class Directory {
                 : !registration.overrides(known)) {
             return false;
         }
-        heardOf(registration.version());
+        observeVersion(registration.version());
         remove(name);
         count(registration, registration.hash());
-        registrations.put(name, common.share(registration));
+        registrations.put(name, interner.intern(registration));
         if (registration.isGone()) {
-            gone.put(name, now);
+            tombstones.put(name, now);
         }
         return true;
     }
 
     /** Notes a registration that other nodes hold, dropping the local entry. Returns false if that entry is newer. */
-    boolean pass(Registration registration) {
-        heardOf(registration.version());
+    boolean observe(Registration registration) {
+        observeVersion(registration.version());
         var known = registrations.get(registration.name());
         if (known != null && !registration.overrides(known)) {
             return false;
@@ -75,33 +75,33 @@ public final class Directory {
         var known = registrations.remove(name);
         if (known != null) {
             count(known, -known.hash());
-            gone.remove(name);
+            tombstones.remove(name);
         }
     }
 
     private void count(Registration registration, long hash) {
-        int share = shareOf(registration.name());
-        sums[share] += hash;
+        int bucket = bucketOf(registration.name());
+        sums[bucket] += hash;
         if (registration.encoded().bound()) {
-            boundSums[share] += hash;
+            boundSums[bucket] += hash;
         }
     }
 
     /** Drops the tombstones that are older than the given age. */
-    void forget(long nanos, long now) {
-        most = Math.max(most, registrations.size());
+    void expireTombstones(long nanos, long now) {
+        peakSize = Math.max(peakSize, registrations.size());
         forgetOldest(nanos, now);
-        if (registrations.size() < most / SPARSE) {
+        if (registrations.size() < peakSize / SPARSE) {
             registrations = new HashMap<>(registrations);
-            gone = new LinkedHashMap<>(gone);
-            most = registrations.size();
+            tombstones = new LinkedHashMap<>(tombstones);
+            peakSize = registrations.size();
         }
     }
 
     private void forgetOldest(long nanos, long now) {
-        for (var all = gone.entrySet().iterator(); all.hasNext(); ) {
+        for (var all = tombstones.entrySet().iterator(); all.hasNext(); ) {
             var oldest = all.next();
-            if (gone.size() <= MAX_GONE && now - oldest.getValue() <= nanos) {
+            if (tombstones.size() <= MAX_TOMBSTONES && now - oldest.getValue() <= nanos) {
                 return;
             }
             var known = registrations.remove(oldest.getKey());
@@ -117,7 +117,7 @@ public final class Directory {
         return version <= forgotten;
     }
 
-    void heardOf(long version) {
+    void observeVersion(long version) {
         latest = Math.max(latest, version);
     }
 
@@ -126,8 +126,8 @@ public final class Directory {
         return latest;
     }
 
-    private static int shareOf(String name) {
-        return Math.floorMod(StableHash.of(name), SHARES);
+    private static int bucketOf(String name) {
+        return Math.floorMod(StableHash.of(name), BUCKETS);
     }
 
     /**
@@ -144,7 +144,7 @@ public final class Directory {
         var own = all ? sums : boundSums;
         return registrations.values().stream()
                 .filter(each -> all || each.encoded().bound())
-                .filter(each -> own[shareOf(each.name())] != others[shareOf(each.name())])
+                .filter(each -> own[bucketOf(each.name())] != others[bucketOf(each.name())])
                 .toList();
     }
 

@@ -17,9 +17,9 @@ import java.util.random.RandomGenerator;
 /** Spreads the registrations that every node must know, by forwarding them to random members. Event loop only. */
 public final class DirectoryGossip {
     /** How long updates are collected into one batch. */
-    private static final long GATHER_NANOS = 20_000_000;
+    private static final long BATCH_NANOS = 20_000_000;
 
-    private static final int MOST_NEWS = 1000;
+    private static final int MAX_BATCH = 1000;
 
     private final PeerLinks links;
     private final MembershipView view;
@@ -27,9 +27,9 @@ public final class DirectoryGossip {
     private final RandomGenerator random;
     private final int fanout;
     /** The updates that have not been forwarded yet. */
-    private final Map<String, Registration> news = new LinkedHashMap<>();
+    private final Map<String, Registration> pending = new LinkedHashMap<>();
 
-    private boolean gathering;
+    private boolean flushScheduled;
 
     DirectoryGossip(PeerLinks links, MembershipView view, Loop loop, RandomGenerator random, int fanout) {
         this.links = links;
@@ -40,40 +40,40 @@ public final class DirectoryGossip {
     }
 
     /** Queues a new registration for gossip. */
-    void pass(Registration registration) {
-        news.put(registration.name(), registration);
-        if (!gathering) {
-            gathering = true;
-            loop.schedule(GATHER_NANOS, this::tell);
+    void spread(Registration registration) {
+        pending.put(registration.name(), registration);
+        if (!flushScheduled) {
+            flushScheduled = true;
+            loop.schedule(BATCH_NANOS, this::flush);
         }
     }
 
-    private void tell() {
-        gathering = false;
+    private void flush() {
+        flushScheduled = false;
         var taken = new ArrayList<Registration>();
-        var left = news.values().iterator();
-        while (taken.size() < MOST_NEWS && left.hasNext()) {
+        var left = pending.values().iterator();
+        while (taken.size() < MAX_BATCH && left.hasNext()) {
             taken.add(left.next());
             left.remove();
         }
-        for (var peer : some(fanout)) {
-            tell(links.to(peer), taken);
+        for (var peer : randomPeers(fanout)) {
+            sendTo(links.to(peer), taken);
         }
-        if (!news.isEmpty()) {
-            gathering = true;
-            loop.schedule(GATHER_NANOS, this::tell);
+        if (!pending.isEmpty()) {
+            flushScheduled = true;
+            loop.schedule(BATCH_NANOS, this::flush);
         }
     }
 
-    void tell(PeerLink link, List<Registration> registrations) {
+    void sendTo(PeerLink link, List<Registration> registrations) {
         for (var each : registrations) {
-            link.say(out -> each.write(out.writeByte(ItemKind.REGISTERED)));
+            link.send(out -> each.write(out.writeByte(ItemKind.REGISTERED)));
         }
     }
 
-    List<Peer> some(int most) {
+    List<Peer> randomPeers(int max) {
         var others = new ArrayList<>(view.others());
         Collections.shuffle(others, Random.from(random));
-        return others.subList(0, Math.min(most, others.size()));
+        return others.subList(0, Math.min(max, others.size()));
     }
 }

@@ -3,9 +3,9 @@ package dev.casty.cluster.directory;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.link.PeerLinks;
 import dev.casty.cluster.membership.Peer;
-import dev.casty.cluster.messaging.Limits;
-import dev.casty.cluster.routing.ActorFactory;
-import dev.casty.cluster.routing.Handovers;
+import dev.casty.cluster.messaging.MessageLimits;
+import dev.casty.cluster.routing.ClusteredActorFactory;
+import dev.casty.cluster.routing.HandoverOrdering;
 import dev.casty.cluster.routing.NamedTargets;
 import dev.casty.cluster.routing.ScopeCheck;
 import dev.casty.cluster.transport.Loop;
@@ -18,10 +18,10 @@ import java.util.random.RandomGenerator;
 /** Creates and wires one node's components for locating and hosting unreplicated clustered actors. */
 public final class DirectoryServices {
     private final RegisteredCells cells;
-    private final Registrations registrations;
-    private final DirectoryComparisons comparisons;
-    private final HomeMoves moves;
-    private final HomeSearch search;
+    private final Registrar registrar;
+    private final DirectoryAntiEntropy antiEntropy;
+    private final DirectoryHandoff handoff;
+    private final DirectoryLookup lookup;
 
     /**
      * Creates the components.
@@ -35,53 +35,53 @@ public final class DirectoryServices {
             Loop loop,
             MembershipView view,
             PeerLinks links,
-            ActorFactory factory,
+            ClusteredActorFactory factory,
             NamedTargets targets,
-            Handovers handovers,
+            HandoverOrdering handovers,
             HostedSystem local,
             Addresses addresses,
-            Limits limits,
+            MessageLimits limits,
             ScopeCheck scopes,
             RandomGenerator random,
             int fanout,
             long compareNanos) {
         var directory = new Directory();
-        var homes = new Homes(self, view);
-        var briefings = new Briefings(view, loop);
-        var announcements = new Announcements(self, homes, view, links);
+        var homes = new HomeNodes(self, view);
+        var handoffs = new HandoffTracker(view, loop);
+        var publisher = new RegistrationPublisher(self, homes, view, links);
         var gossip = new DirectoryGossip(links, view, loop, random, fanout);
         cells = new RegisteredCells(self, directory, factory, targets, handovers, local);
-        registrations = new Registrations(self, loop, directory, view, homes, gossip, announcements, cells, targets);
-        comparisons = new DirectoryComparisons(directory, homes, briefings, gossip, links, loop, compareNanos);
-        moves = new HomeMoves(directory, homes, briefings, announcements, view, loop, comparisons::endBriefing);
-        search = new HomeSearch(
-                self, directory, registrations, cells, briefings, view, links, scopes, loop, addresses, limits);
+        registrar = new Registrar(self, loop, directory, view, homes, gossip, publisher, cells, targets);
+        antiEntropy = new DirectoryAntiEntropy(directory, homes, handoffs, gossip, links, loop, compareNanos);
+        handoff = new DirectoryHandoff(directory, homes, handoffs, publisher, view, loop, antiEntropy::endHandoff);
+        lookup = new DirectoryLookup(
+                self, directory, registrar, cells, handoffs, view, links, scopes, loop, addresses, limits);
     }
 
     public RegisteredCells cells() {
         return cells;
     }
 
-    public Registrations registrations() {
-        return registrations;
+    public Registrar registrar() {
+        return registrar;
     }
 
-    public DirectoryComparisons comparisons() {
-        return comparisons;
+    public DirectoryAntiEntropy antiEntropy() {
+        return antiEntropy;
     }
 
-    public HomeMoves moves() {
-        return moves;
+    public DirectoryHandoff handoff() {
+        return handoff;
     }
 
     /** Handles a peer's anti-entropy request. */
     public void compare(PeerLink from, ByteBuf item) {
-        if (comparisons.compare(from, item)) {
-            moves.appeared(from.peer());
+        if (antiEntropy.compare(from, item)) {
+            handoff.appeared(from.peer());
         }
     }
 
-    public HomeSearch search() {
-        return search;
+    public DirectoryLookup lookup() {
+        return lookup;
     }
 }

@@ -11,10 +11,10 @@ import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.messaging.Forwarder;
 import dev.casty.cluster.messaging.HostedActors;
-import dev.casty.cluster.routing.ActorFactory;
+import dev.casty.cluster.routing.ClusteredActorFactory;
 import dev.casty.cluster.routing.ActorPaths;
 import dev.casty.cluster.routing.EncodedSpec;
-import dev.casty.cluster.routing.Handovers;
+import dev.casty.cluster.routing.HandoverOrdering;
 import dev.casty.cluster.routing.NamedTargets;
 import dev.casty.cluster.wire.Primitives;
 import dev.casty.codec.CodecException;
@@ -27,23 +27,23 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Hosts the unreplicated clustered actors that the directory assigns to this node, and activates them on demand.
- * {@code ReplicatedCells} is the counterpart for replicated actors. Confined to the event loop.
+ * {@code ReplicatedActors} is the counterpart for replicated actors. Confined to the event loop.
  */
 public final class RegisteredCells implements HostedActors {
     private final Peer self;
     private final Directory directory;
-    private final ActorFactory factory;
+    private final ClusteredActorFactory factory;
     private final NamedTargets targets;
-    private final Handovers handovers;
+    private final HandoverOrdering handovers;
     private final HostedSystem events;
     private final Map<String, Running> cells = new HashMap<>();
 
     public RegisteredCells(
             Peer self,
             Directory directory,
-            ActorFactory factory,
+            ClusteredActorFactory factory,
             NamedTargets targets,
-            Handovers handovers,
+            HandoverOrdering handovers,
             HostedSystem events) {
         this.self = self;
         this.directory = directory;
@@ -86,13 +86,13 @@ public final class RegisteredCells implements HostedActors {
     /** Whether an incarnation of this name is in memory, as opposed to none or a tombstone. */
     boolean isActive(String name) {
         var running = cells.get(name);
-        return running != null && !running.cell().endsSoon();
+        return running != null && !running.cell().isTerminating();
     }
 
     /** Whether the actor of a registration is running, and can serve a spawn with this spec. */
     boolean serves(Registration registration, EncodedSpec wanted) {
         var running = cells.get(registration.name());
-        return running != null && !running.cell().endsSoon() && factory.adopt(running.cell(), wanted);
+        return running != null && !running.cell().isTerminating() && factory.adopt(running.cell(), wanted);
     }
 
     /**
@@ -101,14 +101,14 @@ public final class RegisteredCells implements HostedActors {
      * @throws UnknownTypeException with the reason, if it can't be created on this node
      */
     HostedActor spawn(Registration registration, @Nullable ActorSpec<?> given) {
-        return begin(registration, path -> factory.make(path, registration.encoded(), given));
+        return start(registration, path -> factory.create(path, registration.encoded(), given));
     }
 
     private HostedActor reactivate(Registration registration) {
-        return begin(registration, path -> factory.reactivate(path, registration.encoded()));
+        return start(registration, path -> factory.reactivate(path, registration.encoded()));
     }
 
-    private HostedActor begin(Registration registration, Function<String, HostedActor> create) {
+    private HostedActor start(Registration registration, Function<String, HostedActor> create) {
         var path = ActorPaths.pathOf(registration.name());
         try {
             return register(registration, create.apply(path));
@@ -126,7 +126,7 @@ public final class RegisteredCells implements HostedActors {
             var target = targets.target(registration.name(), cell.actorType());
             cell.passivateAfter(idle, target);
             // Messages that arrived while it was being passivated go before new ones.
-            handovers.began(cell, target);
+            handovers.started(cell, target);
         }
         return cell;
     }
@@ -164,17 +164,17 @@ public final class RegisteredCells implements HostedActors {
 
     @Override
     public void notHere(PeerLink from, String name) {
-        from.say(out -> Primitives.writeText(out.writeByte(ItemKind.NOT_HERE), name));
+        from.send(out -> Primitives.writeString(out.writeByte(ItemKind.NOT_HERE), name));
     }
 
     @Override
-    public AskException absence(PeerLink from, String name) {
+    public AskException absenceFailure(PeerLink from, String name) {
         notHere(from, name);
-        return absence(name);
+        return absenceFailure(name);
     }
 
     /** Returns the reason why the named actor is not here. */
-    AskException absence(String name) {
+    AskException absenceFailure(String name) {
         var registration = directory.find(name).orElse(null);
         if (registration != null && registration.state() != Registration.State.ACTIVE) {
             return new ActorStoppedException(ActorPaths.pathOf(name) + " has stopped", null);

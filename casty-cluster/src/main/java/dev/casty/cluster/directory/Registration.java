@@ -1,12 +1,12 @@
 package dev.casty.cluster.directory;
 
 import static dev.casty.cluster.wire.Primitives.readByte;
-import static dev.casty.cluster.wire.Primitives.readNumber;
+import static dev.casty.cluster.wire.Primitives.readVarint;
 import static dev.casty.cluster.wire.Primitives.readPeer;
-import static dev.casty.cluster.wire.Primitives.readText;
-import static dev.casty.cluster.wire.Primitives.writeNumber;
+import static dev.casty.cluster.wire.Primitives.readString;
+import static dev.casty.cluster.wire.Primitives.writeVarint;
 import static dev.casty.cluster.wire.Primitives.writePeer;
-import static dev.casty.cluster.wire.Primitives.writeText;
+import static dev.casty.cluster.wire.Primitives.writeString;
 
 import dev.casty.cluster.link.ActorAddress;
 import dev.casty.cluster.membership.Peer;
@@ -65,20 +65,20 @@ public record Registration(String name, EncodedSpec encoded, Peer host, long ver
     }
 
     void write(ByteBuf out) {
-        writeText(out, name);
+        writeString(out, name);
         out.writeByte(STATES.indexOf(state));
-        writeNumber(out, version);
+        writeVarint(out, version);
         writePeer(out, host);
         encoded.write(out);
     }
 
     static Registration read(ByteBuf in) {
-        var name = readText(in, ActorAddress.MAX_NAME_BYTES);
+        var name = readString(in, ActorAddress.MAX_NAME_BYTES);
         int state = readByte(in);
         if (state >= STATES.size()) {
             throw new MalformedException("unknown state " + state + " in a registration");
         }
-        long version = readNumber(in);
+        long version = readVarint(in);
         var host = readPeer(in);
         return new Registration(name, EncodedSpec.read(in), host, version, STATES.get(state));
     }

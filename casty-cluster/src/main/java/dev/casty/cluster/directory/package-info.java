@@ -1,6 +1,6 @@
 /**
  * The distributed directory that locates unreplicated clustered actors. An entry is held by the name's
- * {@linkplain dev.casty.cluster.directory.Homes home nodes}, the first of which creates the actor; entries of actors
+ * {@linkplain dev.casty.cluster.directory.HomeNodes home nodes}, the first of which creates the actor; entries of actors
  * that are bound to a node are gossiped to all nodes.
  */
 @NullMarked

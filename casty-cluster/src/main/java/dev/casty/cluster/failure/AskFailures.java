@@ -8,8 +8,8 @@ import dev.casty.cluster.RemoteFailure;
 import dev.casty.cluster.wire.FailureCodec;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Surroundings;
-import dev.casty.runtime.host.Failure;
-import dev.casty.runtime.host.TypeIndex;
+import dev.casty.runtime.host.AskFailure;
+import dev.casty.runtime.spec.TypeIndex;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
 
@@ -21,7 +21,7 @@ import java.util.List;
  */
 public final class AskFailures {
     private final FailureAttributes attributes;
-    private final Causes causes;
+    private final CauseCodec causes;
 
     /**
      * Creates an instance that uses the installed {@link FailureDescriber} services.
@@ -35,68 +35,68 @@ public final class AskFailures {
 
     AskFailures(TypeIndex actors, Surroundings addresses, List<FailureDescriber> describers) {
         attributes = new FailureAttributes(describers);
-        causes = new Causes(actors, addresses, attributes);
+        causes = new CauseCodec(actors, addresses, attributes);
     }
 
     /** Returns the failure as callers see it on every node. */
-    public AskException asSeenAnywhere(AskException why) {
-        var cause = why.getCause();
-        if (cause == null || !isOfActor(why)) {
-            return why;
+    public AskException toPortable(AskException failure) {
+        var cause = failure.getCause();
+        if (cause == null || !isCausedByActor(failure)) {
+            return failure;
         }
-        var seen = causes.seenAnywhere(cause);
-        return seen == cause ? why : withCause(why, seen);
+        var portable = causes.toPortable(cause);
+        return portable == cause ? failure : withCause(failure, portable);
     }
 
     /** Returns whether the cause was thrown by the actor or sent as its reply. */
-    private static boolean isOfActor(AskException why) {
-        return why instanceof ActorFailedException || why instanceof ActorStoppedException;
+    private static boolean isCausedByActor(AskException failure) {
+        return failure instanceof ActorFailedException || failure instanceof ActorStoppedException;
     }
 
-    private static AskException withCause(AskException why, Throwable cause) {
-        var text = String.valueOf(why.getMessage());
-        return why instanceof ActorStoppedException
+    private static AskException withCause(AskException failure, Throwable cause) {
+        var text = String.valueOf(failure.getMessage());
+        return failure instanceof ActorStoppedException
                 ? new ActorStoppedException(text, cause)
                 : new ActorFailedException(text, cause);
     }
 
-    /** Writes a {@linkplain #asSeenAnywhere portable} failure. */
-    public void write(ByteBuf out, AskException seen) {
-        FailureCodec.write(out, seen);
-        var cause = seen.getCause();
+    /** Writes a {@linkplain #toPortable portable} failure. */
+    public void write(ByteBuf out, AskException portable) {
+        FailureCodec.write(out, portable);
+        var cause = portable.getCause();
         if (cause != null
-                && isOfActor(seen)
+                && isCausedByActor(portable)
                 && (!(cause instanceof RemoteFailure) || FailureAttributes.arePresentIn(cause))) {
             causes.write(out, cause);
         }
     }
 
     /** Reads a failure, always representing its cause as a {@link RemoteFailure}. */
-    public Failure readNamed(ByteBuf in) {
-        var named = FailureCodec.read(in);
-        if (!in.isReadable() || !(named.toException().getCause() instanceof RemoteFailure plain)) {
-            return named;
+    public AskFailure readAsRemoteFailure(ByteBuf in) {
+        var summary = FailureCodec.read(in);
+        if (!in.isReadable() || !(summary.toException().getCause() instanceof RemoteFailure plain)) {
+            return summary;
         }
         try {
             var cause = new RemoteFailure(
                     plain.className(), String.valueOf(plain.getMessage()), attributes.of(causes.read(in)));
-            return () -> withCause(named.toException(), cause);
+            return () -> withCause(summary.toException(), cause);
         } catch (CodecException unknown) {
-            return named;
+            return summary;
         }
     }
 
     /** Reads a failure, reconstructing its cause if this node knows the class. */
-    public Failure read(ByteBuf in) {
-        var named = FailureCodec.read(in);
+    public AskFailure read(ByteBuf in) {
+        var summary = FailureCodec.read(in);
         if (!in.isReadable()) {
-            return named;
+            return summary;
         }
         try {
             var cause = causes.read(in);
-            return () -> withCause(named.toException(), cause);
+            return () -> withCause(summary.toException(), cause);
         } catch (CodecException unknown) {
-            return named;
+            return summary;
         }
     }
 }

@@ -1,9 +1,9 @@
 package dev.casty.cluster.failure;
 
-import static dev.casty.cluster.failure.PartsCodec.caused;
-import static dev.casty.cluster.failure.PartsCodec.made;
-import static dev.casty.cluster.failure.PartsCodec.parts;
-import static dev.casty.cluster.failure.PartsCodec.plain;
+import static dev.casty.cluster.failure.ConstructorArgsCodec.withCause;
+import static dev.casty.cluster.failure.ConstructorArgsCodec.custom;
+import static dev.casty.cluster.failure.ConstructorArgsCodec.arguments;
+import static dev.casty.cluster.failure.ConstructorArgsCodec.messageOnly;
 
 import dev.casty.ActorFailedException;
 import dev.casty.ActorStoppedException;
@@ -33,28 +33,28 @@ final class CastyExceptions {
 
     static List<ExceptionType<?>> all() {
         return List.of(
-                caused(ActorFailedException.class, ActorFailedException::new),
-                caused(ActorStoppedException.class, ActorStoppedException::new),
-                plain(AskCycleException.class, AskCycleException::new),
-                plain(AskInterruptedException.class, AskInterruptedException::new),
-                plain(AskTimeoutException.class, AskTimeoutException::new),
-                plain(MailboxFullException.class, MailboxFullException::new),
-                plain(NoReplyException.class, NoReplyException::new),
-                plain(UnhandledMessageException.class, UnhandledMessageException::new),
-                plain(JoinTimeoutException.class, JoinTimeoutException::new),
-                plain(NodeUnreachableException.class, NodeUnreachableException::new),
-                caused(NotSentException.class, NotSentException::new),
-                plain(OwnerUnavailableException.class, OwnerUnavailableException::new),
-                plain(QuorumUnavailableException.class, QuorumUnavailableException::new),
-                plain(UnknownTypeException.class, UnknownTypeException::new),
-                caused(CodecException.class, CodecException::new),
-                caused(JournalException.class, JournalException::new),
-                caused(JournalFullException.class, JournalFullException::new),
-                caused(StateException.class, StateException::new),
-                made(
+                withCause(ActorFailedException.class, ActorFailedException::new),
+                withCause(ActorStoppedException.class, ActorStoppedException::new),
+                messageOnly(AskCycleException.class, AskCycleException::new),
+                messageOnly(AskInterruptedException.class, AskInterruptedException::new),
+                messageOnly(AskTimeoutException.class, AskTimeoutException::new),
+                messageOnly(MailboxFullException.class, MailboxFullException::new),
+                messageOnly(NoReplyException.class, NoReplyException::new),
+                messageOnly(UnhandledMessageException.class, UnhandledMessageException::new),
+                messageOnly(JoinTimeoutException.class, JoinTimeoutException::new),
+                messageOnly(NodeUnreachableException.class, NodeUnreachableException::new),
+                withCause(NotSentException.class, NotSentException::new),
+                messageOnly(OwnerUnavailableException.class, OwnerUnavailableException::new),
+                messageOnly(QuorumUnavailableException.class, QuorumUnavailableException::new),
+                messageOnly(UnknownTypeException.class, UnknownTypeException::new),
+                withCause(CodecException.class, CodecException::new),
+                withCause(JournalException.class, JournalException::new),
+                withCause(JournalFullException.class, JournalFullException::new),
+                withCause(StateException.class, StateException::new),
+                custom(
                         RemoteFailure.class,
                         2,
-                        each -> parts(each.className(), each.getMessage()),
+                        each -> arguments(each.className(), each.getMessage()),
                         (in, cause) -> new RemoteFailure(String.valueOf(in.text()), String.valueOf(in.text()))));
     }
 }

@@ -1,6 +1,6 @@
 package dev.casty.cluster.failure;
 
-import dev.casty.runtime.host.TypeIndex;
+import dev.casty.runtime.spec.TypeIndex;
 import dev.casty.spi.ExceptionType;
 import java.util.HashMap;
 import java.util.Map;
@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class ExceptionTypes {
     private final TypeIndex actors;
-    private volatile Known known;
+    private volatile Snapshot snapshot;
 
     ExceptionTypes(TypeIndex actors) {
         this.actors = actors;
-        known = Known.of(actors);
+        snapshot = Snapshot.of(actors);
     }
 
     /**
@@ -25,10 +25,10 @@ final class ExceptionTypes {
      *
      * @param actors the number of actor types that it covers
      */
-    private record Known(int actors, Map<Class<?>, ExceptionType<?>> byClass, Map<String, ExceptionType<?>> byName) {
+    private record Snapshot(int actors, Map<Class<?>, ExceptionType<?>> byClass, Map<String, ExceptionType<?>> byName) {
         /** Visits actors in sorted order, so that all nodes choose the same codec if an exception has several. */
-        static Known of(TypeIndex index) {
-            var all = new Known(index.size(), new HashMap<>(), new HashMap<>());
+        static Snapshot of(TypeIndex index) {
+            var all = new Snapshot(index.size(), new HashMap<>(), new HashMap<>());
             JdkExceptions.all().forEach(all::add);
             CastyExceptions.all().forEach(all::add);
             all.byName.put(FailureAttributes.TYPE.stableName(), FailureAttributes.TYPE);
@@ -46,11 +46,11 @@ final class ExceptionTypes {
     }
 
     /** Rebuilds the snapshot if necessary, because some actor types are loaded only when first looked up by name. */
-    private Known known() {
-        var all = known;
+    private Snapshot snapshot() {
+        var all = snapshot;
         if (all.actors != actors.size()) {
-            all = Known.of(actors);
-            known = all;
+            all = Snapshot.of(actors);
+            snapshot = all;
         }
         return all;
     }
@@ -58,12 +58,12 @@ final class ExceptionTypes {
     /** Returns the type for exactly this class, or null if it is not serializable. */
     @Nullable
     ExceptionType<?> of(Class<?> type) {
-        return known().byClass.get(type);
+        return snapshot().byClass.get(type);
     }
 
     /** Returns the type with this stable name, or null if it is unknown. */
     @Nullable
     ExceptionType<?> named(String name) {
-        return known().byName.get(name);
+        return snapshot().byName.get(name);
     }
 }

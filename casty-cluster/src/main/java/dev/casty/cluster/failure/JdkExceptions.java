@@ -1,9 +1,9 @@
 package dev.casty.cluster.failure;
 
-import static dev.casty.cluster.failure.PartsCodec.caused;
-import static dev.casty.cluster.failure.PartsCodec.made;
-import static dev.casty.cluster.failure.PartsCodec.parts;
-import static dev.casty.cluster.failure.PartsCodec.plain;
+import static dev.casty.cluster.failure.ConstructorArgsCodec.withCause;
+import static dev.casty.cluster.failure.ConstructorArgsCodec.custom;
+import static dev.casty.cluster.failure.ConstructorArgsCodec.arguments;
+import static dev.casty.cluster.failure.ConstructorArgsCodec.messageOnly;
 
 import dev.casty.codec.CodecException;
 import dev.casty.spi.ExceptionType;
@@ -57,80 +57,80 @@ final class JdkExceptions {
     private JdkExceptions() {}
 
     static Stream<ExceptionType<?>> all() {
-        return Stream.of(language(), utilities(), input(), files(), texts()).flatMap(List::stream);
+        return Stream.of(language(), utilities(), io(), files(), parsing()).flatMap(List::stream);
     }
 
     private static List<ExceptionType<?>> language() {
         return List.of(
-                caused(Throwable.class, Throwable::new),
-                caused(Exception.class, Exception::new),
-                caused(RuntimeException.class, RuntimeException::new),
-                caused(IllegalArgumentException.class, IllegalArgumentException::new),
-                caused(IllegalStateException.class, IllegalStateException::new),
-                caused(UnsupportedOperationException.class, UnsupportedOperationException::new),
-                caused(SecurityException.class, SecurityException::new),
-                caused(ReflectiveOperationException.class, ReflectiveOperationException::new),
-                caused(ClassNotFoundException.class, ClassNotFoundException::new),
-                plain(ArithmeticException.class, ArithmeticException::new),
-                plain(ArrayIndexOutOfBoundsException.class, ArrayIndexOutOfBoundsException::new),
-                plain(ArrayStoreException.class, ArrayStoreException::new),
-                plain(ClassCastException.class, ClassCastException::new),
-                plain(CloneNotSupportedException.class, CloneNotSupportedException::new),
-                plain(IllegalMonitorStateException.class, IllegalMonitorStateException::new),
-                plain(IndexOutOfBoundsException.class, IndexOutOfBoundsException::new),
-                plain(InterruptedException.class, InterruptedException::new),
-                plain(NegativeArraySizeException.class, NegativeArraySizeException::new),
-                plain(NullPointerException.class, NullPointerException::new),
-                plain(NumberFormatException.class, NumberFormatException::new),
-                plain(StringIndexOutOfBoundsException.class, StringIndexOutOfBoundsException::new),
-                caused(Error.class, Error::new),
-                caused(AssertionError.class, AssertionError::new),
-                caused(
+                withCause(Throwable.class, Throwable::new),
+                withCause(Exception.class, Exception::new),
+                withCause(RuntimeException.class, RuntimeException::new),
+                withCause(IllegalArgumentException.class, IllegalArgumentException::new),
+                withCause(IllegalStateException.class, IllegalStateException::new),
+                withCause(UnsupportedOperationException.class, UnsupportedOperationException::new),
+                withCause(SecurityException.class, SecurityException::new),
+                withCause(ReflectiveOperationException.class, ReflectiveOperationException::new),
+                withCause(ClassNotFoundException.class, ClassNotFoundException::new),
+                messageOnly(ArithmeticException.class, ArithmeticException::new),
+                messageOnly(ArrayIndexOutOfBoundsException.class, ArrayIndexOutOfBoundsException::new),
+                messageOnly(ArrayStoreException.class, ArrayStoreException::new),
+                messageOnly(ClassCastException.class, ClassCastException::new),
+                messageOnly(CloneNotSupportedException.class, CloneNotSupportedException::new),
+                messageOnly(IllegalMonitorStateException.class, IllegalMonitorStateException::new),
+                messageOnly(IndexOutOfBoundsException.class, IndexOutOfBoundsException::new),
+                messageOnly(InterruptedException.class, InterruptedException::new),
+                messageOnly(NegativeArraySizeException.class, NegativeArraySizeException::new),
+                messageOnly(NullPointerException.class, NullPointerException::new),
+                messageOnly(NumberFormatException.class, NumberFormatException::new),
+                messageOnly(StringIndexOutOfBoundsException.class, StringIndexOutOfBoundsException::new),
+                withCause(Error.class, Error::new),
+                withCause(AssertionError.class, AssertionError::new),
+                withCause(
                         ExceptionInInitializerError.class,
                         (message, cause) -> cause == null
                                 ? new ExceptionInInitializerError(message)
                                 : new ExceptionInInitializerError(cause)),
-                plain(NoClassDefFoundError.class, NoClassDefFoundError::new),
-                plain(OutOfMemoryError.class, OutOfMemoryError::new),
-                plain(StackOverflowError.class, StackOverflowError::new));
+                messageOnly(NoClassDefFoundError.class, NoClassDefFoundError::new),
+                messageOnly(OutOfMemoryError.class, OutOfMemoryError::new),
+                messageOnly(StackOverflowError.class, StackOverflowError::new));
     }
 
     private static List<ExceptionType<?>> utilities() {
         return List.of(
-                caused(ConcurrentModificationException.class, ConcurrentModificationException::new),
-                caused(NoSuchElementException.class, NoSuchElementException::new),
-                plain(InputMismatchException.class, InputMismatchException::new),
-                made(EmptyStackException.class, 0, each -> parts(), (in, cause) -> new EmptyStackException()),
-                made(
+                withCause(ConcurrentModificationException.class, ConcurrentModificationException::new),
+                withCause(NoSuchElementException.class, NoSuchElementException::new),
+                messageOnly(InputMismatchException.class, InputMismatchException::new),
+                custom(EmptyStackException.class, 0, each -> arguments(), (in, cause) -> new EmptyStackException()),
+                custom(
                         MissingResourceException.class,
                         3,
-                        each -> parts(each.getMessage(), each.getClassName(), each.getKey()),
+                        each -> arguments(each.getMessage(), each.getClassName(), each.getKey()),
                         (in, cause) -> new MissingResourceException(in.text(), in.text(), in.text())),
-                plain(CancellationException.class, CancellationException::new),
-                caused(CompletionException.class, CompletionException::new),
-                caused(ExecutionException.class, ExecutionException::new),
-                caused(RejectedExecutionException.class, RejectedExecutionException::new),
-                plain(TimeoutException.class, TimeoutException::new));
+                messageOnly(CancellationException.class, CancellationException::new),
+                withCause(CompletionException.class, CompletionException::new),
+                withCause(ExecutionException.class, ExecutionException::new),
+                withCause(RejectedExecutionException.class, RejectedExecutionException::new),
+                messageOnly(TimeoutException.class, TimeoutException::new));
     }
 
-    private static List<ExceptionType<?>> input() {
+    private static List<ExceptionType<?>> io() {
         return List.of(
-                caused(IOException.class, IOException::new),
-                caused(
+                withCause(IOException.class, IOException::new),
+                withCause(
                         UncheckedIOException.class,
                         (message, cause) -> new UncheckedIOException(message, requireIo(cause))),
-                plain(EOFException.class, EOFException::new),
-                plain(FileNotFoundException.class, FileNotFoundException::new),
-                plain(InterruptedIOException.class, InterruptedIOException::new),
-                made(ClosedChannelException.class, 0, each -> parts(), (in, cause) -> new ClosedChannelException()),
-                plain(BindException.class, BindException::new),
-                plain(ConnectException.class, ConnectException::new),
-                plain(NoRouteToHostException.class, NoRouteToHostException::new),
-                plain(ProtocolException.class, ProtocolException::new),
-                plain(SocketException.class, SocketException::new),
-                plain(SocketTimeoutException.class, SocketTimeoutException::new),
-                plain(UnknownHostException.class, UnknownHostException::new),
-                caused(GeneralSecurityException.class, GeneralSecurityException::new));
+                messageOnly(EOFException.class, EOFException::new),
+                messageOnly(FileNotFoundException.class, FileNotFoundException::new),
+                messageOnly(InterruptedIOException.class, InterruptedIOException::new),
+                custom(ClosedChannelException.class, 0, each -> arguments(), (in, cause) -> new ClosedChannelException()),
+                messageOnly(BindException.class, BindException::new),
+                messageOnly(ConnectException.class, ConnectException::new),
+                messageOnly(NoRouteToHostException.class, NoRouteToHostException::new),
+                messageOnly(ProtocolException.class, ProtocolException::new),
+                messageOnly(SocketException.class, SocketException::new),
+                messageOnly(SocketTimeoutException.class, SocketTimeoutException::new),
+                messageOnly(UnknownHostException.class, UnknownHostException::new),
+                withCause(GeneralSecurityException.class, GeneralSecurityException::new));
     }
 
     private static IOException requireIo(@Nullable Throwable cause) {
@@ -148,52 +148,52 @@ final class JdkExceptions {
                 file(NoSuchFileException.class, NoSuchFileException::new),
                 file(NotDirectoryException.class, (file, other, reason) -> new NotDirectoryException(file)),
                 file(DirectoryNotEmptyException.class, (file, other, reason) -> new DirectoryNotEmptyException(file)),
-                made(
+                custom(
                         InvalidPathException.class,
                         3,
-                        each -> parts(each.getInput(), each.getReason(), each.getIndex()),
+                        each -> arguments(each.getInput(), each.getReason(), each.getIndex()),
                         (in, cause) -> new InvalidPathException(in.text(), in.text(), in.number())));
     }
 
     /** The constructor of a {@link FileSystemException}. */
-    private interface AboutFiles<E> {
-        E make(@Nullable String file, @Nullable String other, @Nullable String reason);
+    private interface FileExceptionConstructor<E> {
+        E create(@Nullable String file, @Nullable String other, @Nullable String reason);
     }
 
-    private static <E extends FileSystemException> ExceptionType<E> file(Class<E> type, AboutFiles<E> constructor) {
-        return made(
+    private static <E extends FileSystemException> ExceptionType<E> file(Class<E> type, FileExceptionConstructor<E> constructor) {
+        return custom(
                 type,
                 3,
-                each -> parts(each.getFile(), each.getOtherFile(), each.getReason()),
-                (in, cause) -> constructor.make(in.text(), in.text(), in.text()));
+                each -> arguments(each.getFile(), each.getOtherFile(), each.getReason()),
+                (in, cause) -> constructor.create(in.text(), in.text(), in.text()));
     }
 
-    private static List<ExceptionType<?>> texts() {
+    private static List<ExceptionType<?>> parsing() {
         return List.of(
-                caused(DateTimeException.class, DateTimeException::new),
-                caused(UnsupportedTemporalTypeException.class, UnsupportedTemporalTypeException::new),
-                made(
+                withCause(DateTimeException.class, DateTimeException::new),
+                withCause(UnsupportedTemporalTypeException.class, UnsupportedTemporalTypeException::new),
+                custom(
                         DateTimeParseException.class,
                         3,
-                        each -> parts(each.getMessage(), each.getParsedString(), each.getErrorIndex()),
+                        each -> arguments(each.getMessage(), each.getParsedString(), each.getErrorIndex()),
                         (in, cause) ->
                                 new DateTimeParseException(in.text(), String.valueOf(in.text()), in.number(), cause)),
-                made(
+                custom(
                         ParseException.class,
                         2,
-                        each -> parts(each.getMessage(), each.getErrorOffset()),
+                        each -> arguments(each.getMessage(), each.getErrorOffset()),
                         (in, cause) -> new ParseException(in.text(), in.number())),
-                plain(MalformedURLException.class, MalformedURLException::new),
-                made(
+                messageOnly(MalformedURLException.class, MalformedURLException::new),
+                custom(
                         URISyntaxException.class,
                         3,
-                        each -> parts(each.getInput(), each.getReason(), each.getIndex()),
+                        each -> arguments(each.getInput(), each.getReason(), each.getIndex()),
                         (in, cause) -> new URISyntaxException(
                                 String.valueOf(in.text()), String.valueOf(in.text()), in.number())),
-                made(
+                custom(
                         PatternSyntaxException.class,
                         3,
-                        each -> parts(each.getDescription(), each.getPattern(), each.getIndex()),
+                        each -> arguments(each.getDescription(), each.getPattern(), each.getIndex()),
                         (in, cause) -> new PatternSyntaxException(in.text(), in.text(), in.number())));
     }
 }

@@ -57,28 +57,28 @@ public sealed interface ActorAddress {
     /** Writes either the number, or 0 followed by the name. */
     default void write(ByteBuf out) {
         switch (this) {
-            case Exported(long number) -> Primitives.writeNumber(out, number);
+            case Exported(long number) -> Primitives.writeVarint(out, number);
             case Named named -> {
-                Primitives.writeNumber(out, 0);
-                Primitives.writeNumber(out, named.utf8.length);
+                Primitives.writeVarint(out, 0);
+                Primitives.writeVarint(out, named.utf8.length);
                 out.writeBytes(named.utf8);
             }
         }
     }
 
     static ActorAddress read(ByteBuf in) {
-        long number = Primitives.readNumber(in);
+        long number = Primitives.readVarint(in);
         return number != 0 ? new Exported(number) : readName(in);
     }
 
     /** Reads an address from an array-backed buffer, reusing a cached name if possible. */
-    static ActorAddress read(ByteBuf in, RecentNames recent) {
-        long number = Primitives.readNumber(in);
+    static ActorAddress read(ByteBuf in, ActorNameCache recent) {
+        long number = Primitives.readVarint(in);
         return number != 0 ? new Exported(number) : recent.read(in);
     }
 
     static Named readName(ByteBuf in) {
-        var name = Primitives.readText(in, MAX_NAME_BYTES);
+        var name = Primitives.readString(in, MAX_NAME_BYTES);
         if (name.isEmpty()) {
             throw new MalformedException("expected an actor name");
         }

@@ -60,11 +60,11 @@ public final class ItemKind {
     public static final int REACHED = 26;
 
     /** An actor's mailbox is full, so its senders must wait. */
-    public static final int HOLD = 27;
-    /** Ends a {@link #HOLD}. */
-    public static final int GO_ON = 28;
-    /** Asks whether a {@link #HOLD} still applies. */
-    public static final int MAY_GO_ON = 29;
+    public static final int PAUSE = 27;
+    /** Ends a {@link #PAUSE}. */
+    public static final int RESUME = 28;
+    /** Asks whether a {@link #PAUSE} still applies. */
+    public static final int RESUME_QUERY = 29;
 
     /** Asks whether the receiver stores an actor of the same name in another scope. */
     public static final int OTHER_SCOPE = 40;
@@ -72,9 +72,9 @@ public final class ItemKind {
     public static final int IN_OTHER_SCOPE = 41;
 
     /** A request from an inspection tool. */
-    public static final int INQUIRE = 42;
-    /** The response to {@link #INQUIRE}. */
-    public static final int INQUIRY_ANSWERED = 43;
+    public static final int INSPECT = 42;
+    /** The response to {@link #INSPECT}. */
+    public static final int INSPECT_REPLY = 43;
 
     private ItemKind() {}
 

@@ -2,7 +2,7 @@ package dev.casty.cluster.link;
 
 import dev.casty.Cancellable;
 import dev.casty.cluster.membership.Peer;
-import dev.casty.cluster.session.Session;
+import dev.casty.cluster.session.ReliableSession;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.cluster.wire.MalformedException;
 import dev.casty.runtime.host.HostedSystem;
@@ -23,21 +23,21 @@ import org.jspecify.annotations.Nullable;
  * <p>Any thread may send; everything else runs on the event loop. While the peer is declared dead, nothing is sent to
  * it, and items in flight are abandoned.
  */
-public final class PeerLink implements Session.Effects {
+public final class PeerLink implements ReliableSession.Effects {
     /** The unacknowledged bytes above which senders block. */
     private static final long MAX_BACKLOG = 8 * 1024 * 1024;
     /** The size of a stream chunk, small enough not to delay more urgent frames. */
-    private static final int PART_BYTES = 64 * 1024;
+    private static final int CHUNK_BYTES = 64 * 1024;
     /** How often a blocked sender checks whether the peer is dead. */
-    private static final long ROOM_CHECK_NANOS = 100_000_000;
+    private static final long LIVENESS_CHECK_NANOS = 100_000_000;
 
     private final PeerLinks links;
     private final Peer peer;
     private final Loop loop;
     private final HostedSystem local;
-    private final Outbox outbox = new Outbox(PooledByteBufAllocator.DEFAULT);
-    private final Reassembly reassembly;
-    private final Backpressure backpressure;
+    private final OutboundBuffer outbound = new OutboundBuffer(PooledByteBufAllocator.DEFAULT);
+    private final ItemReassembler reassembly;
+    private final RemoteBackpressure backpressure;
     private final TypeExchange types = new TypeExchange();
     private final Queue<Thread> waiting = new ConcurrentLinkedQueue<>();
     /** Unsent items that the peer will still be waiting for if it turns out to be alive. */
@@ -45,7 +45,7 @@ public final class PeerLink implements Session.Effects {
 
     private volatile long inFlight;
     private volatile boolean reachable;
-    private Session session;
+    private ReliableSession session;
     private @Nullable Cancellable timer;
     private long timerAt;
     private long receivedAt;
@@ -55,17 +55,17 @@ public final class PeerLink implements Session.Effects {
         this.peer = peer;
         loop = links.transport.loop();
         local = links.local;
-        reachable = !links.hasEnded();
-        reassembly = new Reassembly(links.maxItemBytes);
-        backpressure = new Backpressure(loop, local, this);
-        session = Session.first(peer.uid(), links.nextSession(), this);
+        reachable = !links.isClosed();
+        reassembly = new ItemReassembler(links.maxItemBytes);
+        backpressure = new RemoteBackpressure(loop, local, this);
+        session = ReliableSession.first(peer.uid(), links.nextSession(), this);
     }
 
     public Peer peer() {
         return peer;
     }
 
-    public Backpressure backpressure() {
+    public RemoteBackpressure backpressure() {
         return backpressure;
     }
 
@@ -75,34 +75,34 @@ public final class PeerLink implements Session.Effects {
 
     // ---- sending, from any thread
 
-    /** Serializes an item and sends it like {@link #say(ByteBuf)}. */
-    public boolean say(Consumer<ByteBuf> writing) {
-        var item = ScratchBuffer.take();
+    /** Serializes an item and sends it like {@link #send(ByteBuf)}. */
+    public boolean send(Consumer<ByteBuf> writer) {
+        var item = ScratchBuffer.acquire();
         try {
-            writing.accept(item);
-            return say(item);
+            writer.accept(item);
+            return send(item);
         } finally {
-            ScratchBuffer.giveBack(item);
+            ScratchBuffer.release(item);
         }
     }
 
     /** Sends an item that ends with a value of the given type. */
-    public boolean say(SentType type, Consumer<ByteBuf> writing) {
-        return say(type, Map.of(), writing);
+    public boolean send(SentType type, Consumer<ByteBuf> writer) {
+        return send(type, Map.of(), writer);
     }
 
     /** Sends such an item with headers for the peer's message listeners. */
-    public boolean say(SentType type, Map<String, String> texts, Consumer<ByteBuf> writing) {
-        return texts.isEmpty() && types.isTold(type) ? say(writing) : types.say(type, texts, writing, this::say);
+    public boolean send(SentType type, Map<String, String> headers, Consumer<ByteBuf> writer) {
+        return headers.isEmpty() && types.isAnnounced(type) ? send(writer) : types.send(type, headers, writer, this::send);
     }
 
     /**
      * Sends a copy of an item, blocking while the backlog is too large. Returns false if the peer is declared dead; an
      * item that the peer waits for is then sent if it recovers.
      */
-    private boolean say(ByteBuf item) {
+    private boolean send(ByteBuf item) {
         if (reachable && backlog() > MAX_BACKLOG) {
-            awaitRoom();
+            awaitCapacity();
         }
         if (!reachable) {
             if (isAwaited(item)) {
@@ -110,7 +110,7 @@ public final class PeerLink implements Session.Effects {
             }
             return false;
         }
-        if (outbox.add(item)) {
+        if (outbound.add(item)) {
             loop.execute(this::flush);
         }
         return true;
@@ -124,21 +124,21 @@ public final class PeerLink implements Session.Effects {
     private void owe(ByteBuf item) {
         owed.add(Unpooled.copiedBuffer(item));
         if (reachable) {
-            sayOwed(); // the peer has recovered meanwhile
+            sendOwed(); // the peer has recovered meanwhile
         }
     }
 
-    private void sayOwed() {
+    private void sendOwed() {
         for (var item = owed.poll(); item != null; item = reachable ? owed.poll() : null) {
-            say(item);
+            send(item);
         }
     }
 
     private long backlog() {
-        return inFlight + outbox.bytes();
+        return inFlight + outbound.bytes();
     }
 
-    private void awaitRoom() {
+    private void awaitCapacity() {
         if (loop.isCurrent()) {
             return; // the loop must not block, and it only responds to incoming items
         }
@@ -146,7 +146,7 @@ public final class PeerLink implements Session.Effects {
         while (reachable && backlog() > MAX_BACKLOG && !thread.isInterrupted()) {
             waiting.add(thread);
             if (reachable && backlog() > MAX_BACKLOG) {
-                local.park(ROOM_CHECK_NANOS);
+                local.park(LIVENESS_CHECK_NANOS);
             }
             waiting.remove(thread);
         }
@@ -162,21 +162,21 @@ public final class PeerLink implements Session.Effects {
 
     private void flush() {
         long now = loop.nanoTime();
-        for (var batch : outbox.take()) {
+        for (var batch : outbound.take()) {
             if (reachable) {
                 long before = inFlight;
                 inFlight = before + batch.readableBytes();
-                cut(batch, now);
+                sendInChunks(batch, now);
             } else {
-                giveUp(List.of(batch));
+                abandon(List.of(batch));
             }
         }
-        arm();
+        scheduleTick();
     }
 
-    private void cut(ByteBuf batch, long now) {
-        for (boolean begins = true; batch.readableBytes() > PART_BYTES; begins = false) {
-            session.send(batch.readRetainedSlice(PART_BYTES), begins, now);
+    private void sendInChunks(ByteBuf batch, long now) {
+        for (boolean startsItem = true; batch.readableBytes() > CHUNK_BYTES; startsItem = false) {
+            session.send(batch.readRetainedSlice(CHUNK_BYTES), startsItem, now);
         }
         session.send(batch, batch.readerIndex() == 0, now);
     }
@@ -191,7 +191,7 @@ public final class PeerLink implements Session.Effects {
             reassembly.clear();
             links.transport.reject(peer, String.valueOf(e.getMessage()));
         }
-        arm();
+        scheduleTick();
     }
 
     /** Returns the loop time at which the last frame arrived, which is the basis for the deadlines of its asks. */
@@ -201,18 +201,18 @@ public final class PeerLink implements Session.Effects {
 
     public void reconnected() {
         session.reconnected(loop.nanoTime());
-        arm();
+        scheduleTick();
     }
 
     /** Abandons unacknowledged items, because the peer has been declared dead. */
     public void fail() {
         reachable = false;
-        links.detours.failed(peer);
+        links.relays.failed(peer);
         types.restart();
         var successor = session.restart(links.nextSession());
         session = successor.session();
         inFlight = 0;
-        giveUp(successor.lost());
+        abandon(successor.lost());
         reassembly.shrink();
         flush();
         wakeWaiting();
@@ -221,17 +221,17 @@ public final class PeerLink implements Session.Effects {
 
     /** Resumes sending, because the peer has turned out to be alive. */
     public void recover() {
-        reachable = !links.hasEnded();
+        reachable = !links.isClosed();
         if (reachable) {
-            sayOwed();
+            sendOwed();
         }
     }
 
     /** Discards unsent items without reporting them and releases blocked senders, because this node is stopping. */
-    void end() {
+    void close() {
         reachable = false;
         owed.clear();
-        outbox.close();
+        outbound.close();
         var successor = session.restart(links.nextSession());
         session = successor.session();
         successor.lost().forEach(ByteBuf::release);
@@ -243,12 +243,12 @@ public final class PeerLink implements Session.Effects {
         return reachable;
     }
 
-    private void giveUp(List<ByteBuf> lost) {
+    private void abandon(List<ByteBuf> lost) {
         var items = new ArrayList<ByteBuf>();
-        var whole = new Reassembly(links.maxItemBytes);
-        for (var part : lost) {
-            whole.add(part, item -> items.add(Unpooled.copiedBuffer(item)));
-            part.release();
+        var reassembler = new ItemReassembler(links.maxItemBytes);
+        for (var chunk : lost) {
+            reassembler.add(chunk, item -> items.add(Unpooled.copiedBuffer(item)));
+            chunk.release();
         }
         for (var item : items) {
             if (isAwaited(item)) {
@@ -259,7 +259,7 @@ public final class PeerLink implements Session.Effects {
         }
     }
 
-    private void arm() {
+    private void scheduleTick() {
         long deadline = session.nextDeadline();
         if (deadline == Long.MAX_VALUE || timer != null && timerAt <= deadline) {
             return;
@@ -275,19 +275,19 @@ public final class PeerLink implements Session.Effects {
         timer = null;
         session.tick(loop.nanoTime());
         if (session.isStalled()) {
-            links.detours.stalled(peer);
+            links.relays.stalled(peer);
         }
-        arm();
+        scheduleTick();
     }
 
     @Override
-    public void send(ByteBuf frame) {
-        links.detours.send(peer, frame);
+    public void sendFrame(ByteBuf frame) {
+        links.relays.send(peer, frame);
     }
 
     @Override
-    public void received(ByteBuf part) {
-        local.deliverTogether(() -> reassembly.add(part, item -> links.listener.received(this, item)));
+    public void received(ByteBuf chunk) {
+        local.deliverBatch(() -> reassembly.add(chunk, item -> links.listener.received(this, item)));
     }
 
     @Override
@@ -305,7 +305,7 @@ public final class PeerLink implements Session.Effects {
     public void acknowledged(long bytes) {
         long before = inFlight;
         inFlight = Math.max(0, before - bytes);
-        links.detours.acknowledged(peer);
+        links.relays.acknowledged(peer);
         if (!waiting.isEmpty()) {
             wakeWaiting();
         }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PeerLinks {
     final Transport transport;
-    final Detours detours;
+    final Relays relays;
     final Peer self;
     final HostedSystem local;
     final int maxItemBytes;
@@ -34,9 +34,9 @@ public final class PeerLinks {
     private final Map<Peer, PeerLink> links = new ConcurrentHashMap<>();
     private final Map<Peer, WeakReference<PeerLink>> former = new ConcurrentHashMap<>();
     /** The peers that the previous sweep found to be non-members. */
-    private Set<Peer> strangers = Set.of();
+    private Set<Peer> nonMembers = Set.of();
 
-    private volatile boolean ended;
+    private volatile boolean closed;
 
     /** A callback for the events of all links. It runs on the event loop. */
     public interface Listener {
@@ -56,9 +56,9 @@ public final class PeerLinks {
      * @param local parks and unparks blocked senders
      */
     public PeerLinks(
-            Transport transport, Detours detours, Peer self, HostedSystem local, int maxItemBytes, Listener listener) {
+            Transport transport, Relays relays, Peer self, HostedSystem local, int maxItemBytes, Listener listener) {
         this.transport = transport;
-        this.detours = detours;
+        this.relays = relays;
         this.self = self;
         this.local = local;
         this.maxItemBytes = maxItemBytes;
@@ -72,10 +72,10 @@ public final class PeerLinks {
     /** Returns the link to a peer, creating it if necessary. Thread-safe. */
     public PeerLink to(Peer peer) {
         var known = links.get(peer);
-        return known == null ? links.computeIfAbsent(peer, this::recall) : known;
+        return known == null ? links.computeIfAbsent(peer, this::restoreOrCreate) : known;
     }
 
-    private PeerLink recall(Peer peer) {
+    private PeerLink restoreOrCreate(Peer peer) {
         var reference = former.remove(peer);
         var link = reference == null ? null : reference.get();
         return link == null ? new PeerLink(this, peer) : link;
@@ -102,21 +102,21 @@ public final class PeerLinks {
         var addresses = view.members().stream().map(Peer::address).collect(Collectors.toSet());
         var found = new HashSet<Peer>();
         for (var link : links.values()) {
-            if (!isStranger(link.peer(), view, addresses)) {
+            if (!isNonMember(link.peer(), view, addresses)) {
                 continue;
             }
-            if (strangers.contains(link.peer())) {
+            if (nonMembers.contains(link.peer())) {
                 gone.accept(link);
                 release(link);
             } else {
                 found.add(link.peer());
             }
         }
-        strangers = found;
+        nonMembers = found;
     }
 
     /** Returns whether the peer can't rejoin: it is unknown or forgotten, or another process has its address. */
-    private boolean isStranger(Peer peer, MembershipView view, Set<NodeAddress> addresses) {
+    private boolean isNonMember(Peer peer, MembershipView view, Set<NodeAddress> addresses) {
         return !view.isLive(peer) && (addresses.contains(peer.address()) || !view.remembers(peer));
     }
 
@@ -127,13 +127,13 @@ public final class PeerLinks {
     }
 
     /** Stops all links and releases blocked senders. */
-    public void end() {
-        ended = true;
-        links.values().forEach(PeerLink::end);
+    public void close() {
+        closed = true;
+        links.values().forEach(PeerLink::close);
     }
 
-    /** Returns whether {@link #end} has been called. Thread-safe. */
-    public boolean hasEnded() {
-        return ended;
+    /** Returns whether {@link #close} has been called. Thread-safe. */
+    public boolean isClosed() {
+        return closed;
     }
 }

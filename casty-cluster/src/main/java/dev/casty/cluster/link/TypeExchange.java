@@ -25,71 +25,71 @@ public final class TypeExchange {
     /** No MessagePack value starts with this byte. A value may end with it, in which case the trailer is empty. */
     private static final int MARK = 0xc1;
     /** Further headers are ignored. */
-    private static final int MAX_TEXTS = 64;
+    private static final int MAX_HEADERS = 64;
     /** Limits the total length of the signatures stored for a peer. */
     private static final int MAX_CHARS = 1 << 20;
 
     /** Replaced rather than cleared when items may be lost, so that a concurrent sender updates the obsolete set. */
-    private volatile Set<SentType> told = ConcurrentHashMap.newKeySet();
+    private volatile Set<SentType> announced = ConcurrentHashMap.newKeySet();
     /** The peer's signatures that are unchecked or incompatible. Confined to the event loop. */
-    private final Map<Long, String> heard = new HashMap<>();
+    private final Map<Long, String> peerSignatures = new HashMap<>();
 
-    private int heardChars;
+    private int peerSignatureChars;
 
     // ---- any thread
 
     /** Returns whether the type needs no trailer. Called for every message, so it must not allocate. */
-    boolean isTold(SentType type) {
-        return type.signature().equals(Signatures.UNKNOWN) || told.contains(type);
+    boolean isAnnounced(SentType type) {
+        return type.signature().equals(Signatures.UNKNOWN) || announced.contains(type);
     }
 
     /**
      * Sends an item that ends with a value of the given type, adding a trailer if needed. Concurrent senders may each
      * announce the same type, which is harmless.
      */
-    boolean say(
-            SentType type, Map<String, String> texts, Consumer<ByteBuf> writing, Predicate<Consumer<ByteBuf>> link) {
-        var known = told;
-        boolean isNew = !isTold(type);
-        if (!isNew && texts.isEmpty()) {
-            return link.test(writing);
+    boolean send(
+            SentType type, Map<String, String> headers, Consumer<ByteBuf> writer, Predicate<Consumer<ByteBuf>> link) {
+        var known = announced;
+        boolean isNew = !isAnnounced(type);
+        if (!isNew && headers.isEmpty()) {
+            return link.test(writer);
         }
-        boolean said = link.test(out -> {
-            writing.accept(out);
+        boolean sent = link.test(out -> {
+            writer.accept(out);
             var packer = new Packer(out);
             if (isNew) {
                 packer.packLong(type.id());
                 packer.packString(type.signature());
             }
-            if (!texts.isEmpty()) {
-                packer.packMapHeader(texts.size());
-                texts.forEach((name, text) -> {
+            if (!headers.isEmpty()) {
+                packer.packMapHeader(headers.size());
+                headers.forEach((name, text) -> {
                     packer.packString(name);
                     packer.packString(text);
                 });
             }
             out.writeByte(MARK);
         });
-        if (said && isNew) {
+        if (sent && isNew) {
             known.add(type);
         }
-        return said;
+        return sent;
     }
 
     /** Announces all types again, because earlier items may have been lost. */
     void restart() {
-        told = ConcurrentHashMap.newKeySet();
+        announced = ConcurrentHashMap.newKeySet();
     }
 
     // ---- event loop only
 
     /** Records the signature, if any, that follows the value at the buffer's reader index. */
-    public void hear(ByteBuf value) {
-        if (!hasType(value)) {
+    public void readSignature(ByteBuf value) {
+        if (!hasTrailer(value)) {
             return;
         }
         try {
-            var in = new Unpacker(DeliveryTail.rest(value));
+            var in = new Unpacker(DeliveryTrailer.rest(value));
             if (in.hasRemaining() && in.nextType() == ValueType.INTEGER) {
                 keep(in.unpackLong(), in.unpackString());
             }
@@ -99,36 +99,36 @@ public final class TypeExchange {
     }
 
     /** Returns the headers, if any, that follow the value at the buffer's reader index. */
-    public static Map<String, String> texts(ByteBuf value) {
-        if (!hasType(value)) {
+    public static Map<String, String> headers(ByteBuf value) {
+        if (!hasTrailer(value)) {
             return Map.of();
         }
-        var texts = new HashMap<String, String>();
+        var headers = new HashMap<String, String>();
         try {
-            var in = new Unpacker(DeliveryTail.rest(value));
+            var in = new Unpacker(DeliveryTrailer.rest(value));
             if (in.hasRemaining() && in.nextType() == ValueType.INTEGER) {
                 in.skip();
                 in.skip();
             }
             int count = in.hasRemaining() && in.nextType() == ValueType.MAP ? in.unpackMapHeader() : 0;
-            for (int i = 0; i < Math.min(count, MAX_TEXTS); i++) {
-                texts.put(in.unpackString(), in.unpackString());
+            for (int i = 0; i < Math.min(count, MAX_HEADERS); i++) {
+                headers.put(in.unpackString(), in.unpackString());
             }
         } catch (CodecException e) {
             // The trailer held only the marker. The message can be handled without headers.
         }
-        return texts;
+        return headers;
     }
 
     /** Returns whether the value may be followed by a trailer. */
-    static boolean hasType(ByteBuf value) {
+    static boolean hasTrailer(ByteBuf value) {
         return value.isReadable() && (value.getByte(value.writerIndex() - 1) & 0xff) == MARK;
     }
 
     private void keep(long id, String signature) {
-        if (heardChars + signature.length() <= MAX_CHARS) {
-            var before = heard.put(id, signature);
-            heardChars += signature.length() - (before == null ? 0 : before.length());
+        if (peerSignatureChars + signature.length() <= MAX_CHARS) {
+            var before = peerSignatures.put(id, signature);
+            peerSignatureChars += signature.length() - (before == null ? 0 : before.length());
         }
     }
 
@@ -138,11 +138,11 @@ public final class TypeExchange {
      * @throws CodecException naming the incompatibility
      */
     public void requireReadable(SentType type) {
-        var written = heard.isEmpty() ? null : heard.get(type.id());
+        var written = peerSignatures.isEmpty() ? null : peerSignatures.get(type.id());
         if (written != null) {
             Signatures.requireReadable(written, type.signature());
-            heard.remove(type.id());
-            heardChars -= written.length();
+            peerSignatures.remove(type.id());
+            peerSignatureChars -= written.length();
         }
     }
 }

@@ -14,16 +14,16 @@ final class AntiEntropy {
     private static final int PERIODS_BETWEEN_COMPARISONS = 10;
     private static final int PERIODS_BETWEEN_SEARCHES = 5;
     /** The maximum number of rumors per message. */
-    static final int MAX_STATE = 500;
+    static final int MAX_RUMORS_PER_MESSAGE = 500;
 
     private final Peer self;
     private final RandomGenerator random;
-    private final Effects effects;
-    private final Members members;
+    private final SwimEffects effects;
+    private final MembershipList members;
     private List<NodeAddress> seeds = List.of();
     private long periods;
 
-    AntiEntropy(Peer self, RandomGenerator random, Effects effects, Members members) {
+    AntiEntropy(Peer self, RandomGenerator random, SwimEffects effects, MembershipList members) {
         this.self = self;
         this.random = random;
         this.effects = effects;
@@ -32,11 +32,11 @@ final class AntiEntropy {
 
     void join(List<NodeAddress> addresses) {
         seeds = addresses.stream().filter(each -> !each.equals(self.address())).toList();
-        introduce();
+        contactSeeds();
     }
 
-    private void introduce() {
-        seeds.forEach(each -> tell(each, Digests.ALL, Digests.ALL));
+    private void contactSeeds() {
+        seeds.forEach(each -> sendState(each, MembershipDigest.ALL, MembershipDigest.ALL));
     }
 
     /** Runs once per protocol period. */
@@ -44,63 +44,63 @@ final class AntiEntropy {
         periods++;
         var live = members.states().live();
         if (live.size() == 0) {
-            introduce();
+            contactSeeds();
         } else if (periods % PERIODS_BETWEEN_COMPARISONS == 0) {
-            live.some(1, each -> true)
+            live.sample(1, each -> true)
                     .forEach(
                             each -> compareWith(each, members.states().digests().toCompare()));
         }
         if (periods % PERIODS_BETWEEN_SEARCHES == 0) {
-            lookForFailed();
-            lookForSeed();
+            contactFailedMember();
+            contactRandomSeed();
         }
     }
 
-    private void lookForFailed() {
+    private void contactFailedMember() {
         members.states()
-                .someFailed()
+                .randomFailed()
                 // Another process may have taken over the address.
                 .filter(each -> members.states().liveAt(each.address()).isEmpty())
-                .ifPresent(each -> compareWith(each, members.states().digests().whole()));
+                .ifPresent(each -> compareWith(each, members.states().digests().total()));
     }
 
     /** Reunites two halves of a cluster that started separately or have forgotten each other. */
-    private void lookForSeed() {
+    private void contactRandomSeed() {
         if (!seeds.isEmpty()) {
             var seed = seeds.get(random.nextInt(seeds.size()));
             if (members.states().liveAt(seed).isEmpty()) {
                 // The seed may already be a member under another name.
-                effects.send(seed, new Compare(self, members.states().digests().toCompare(), members.news()));
+                effects.send(seed, new Compare(self, members.states().digests().toCompare(), members.piggyback()));
             }
         }
     }
 
     private void compareWith(Peer peer, List<Long> digests) {
-        effects.send(peer.address(), new Compare(self, digests, members.newsFor(peer)));
+        effects.send(peer.address(), new Compare(self, digests, members.piggybackFor(peer)));
     }
 
-    void compared(Compare compare) {
+    void onCompare(Compare compare) {
         var from = compare.from();
         long differences =
-                members.states().isLive(from) ? members.states().digests().differences(compare.digests()) : Digests.ALL;
+                members.states().isLive(from) ? members.states().digests().differences(compare.digests()) : MembershipDigest.ALL;
         if (differences != 0) {
-            tell(from.address(), differences, differences);
+            sendState(from.address(), differences, differences);
         }
     }
 
-    void told(State state) {
+    void onState(State state) {
         if (state.wanted() != 0) {
-            tell(state.from().address(), state.wanted(), 0);
+            sendState(state.from().address(), state.wanted(), 0);
         }
     }
 
-    private void tell(NodeAddress to, long parts, long wanted) {
-        var rumors = members.states().rumors(parts);
+    private void sendState(NodeAddress to, long buckets, long wanted) {
+        var rumors = members.states().rumors(buckets);
         int from = 0;
         do {
-            var some = rumors.subList(from, Math.min(rumors.size(), from + MAX_STATE));
-            effects.send(to, new State(self, from == 0 ? wanted : 0, some));
-            from += MAX_STATE;
+            var batch = rumors.subList(from, Math.min(rumors.size(), from + MAX_RUMORS_PER_MESSAGE));
+            effects.send(to, new State(self, from == 0 ? wanted : 0, batch));
+            from += MAX_RUMORS_PER_MESSAGE;
         } while (from < rumors.size());
     }
 }

@@ -11,14 +11,14 @@ import java.util.Map;
 /** Handles ping requests by probing a peer on behalf of a member that can't reach it (SWIM §3.1). */
 final class IndirectPings {
     /** The limit of pending pings. Further requests are ignored. */
-    private static final int MAX = 256;
+    private static final int MAX_PENDING = 256;
     /** The fraction of the ping timeout after which a nack is sent, so that it arrives while the requester waits. */
     private static final double NACK_AFTER = 0.8;
 
     private final Peer self;
     private final SwimSettings settings;
-    private final Effects effects;
-    private final Members members;
+    private final SwimEffects effects;
+    private final MembershipList members;
     /** Keyed by ping sequence number, oldest first. */
     private final Map<Long, RelayedPing> pings = new LinkedHashMap<>();
 
@@ -33,7 +33,7 @@ final class IndirectPings {
         }
     }
 
-    IndirectPings(Peer self, SwimSettings settings, Effects effects, Members members) {
+    IndirectPings(Peer self, SwimSettings settings, SwimEffects effects, MembershipList members) {
         this.self = self;
         this.settings = settings;
         this.effects = effects;
@@ -41,20 +41,20 @@ final class IndirectPings {
     }
 
     /** Pings the request's target with the given sequence number. */
-    void run(PingRequest request, long number, long now) {
-        if (pings.size() < MAX) {
+    void onRequest(PingRequest request, long number, long now) {
+        if (pings.size() < MAX_PENDING) {
             pings.put(number, new RelayedPing(request, now + (long) (settings.pingTimeoutNanos() * NACK_AFTER)));
             var target = request.target();
-            effects.send(target.address(), new Ping(self, target, number, members.newsFor(target)));
+            effects.send(target.address(), new Ping(self, target, number, members.piggybackFor(target)));
         }
     }
 
     /** Forwards the target's ack to the requester, even if a nack was already sent. */
-    void answered(long number) {
+    void onAck(long number) {
         var ping = pings.remove(number);
         if (ping != null) {
-            var asker = ping.request.from();
-            effects.send(asker.address(), new Ack(self, ping.request.number(), members.newsFor(asker)));
+            var requester = ping.request.from();
+            effects.send(requester.address(), new Ack(self, ping.request.number(), members.piggybackFor(requester)));
         }
     }
 
@@ -80,8 +80,8 @@ final class IndirectPings {
     private void nack(RelayedPing ping) {
         if (!ping.nacked) {
             ping.nacked = true;
-            var asker = ping.request.from();
-            effects.send(asker.address(), new Nack(self, ping.request.number(), members.newsFor(asker)));
+            var requester = ping.request.from();
+            effects.send(requester.address(), new Nack(self, ping.request.number(), members.piggybackFor(requester)));
         }
     }
 
@@ -94,7 +94,7 @@ final class IndirectPings {
     }
 
     /** Postpones all deadlines after this node was paused. */
-    void shift(long nanos) {
+    void postpone(long nanos) {
         pings.values().forEach(each -> each.nackAt += nanos);
     }
 }

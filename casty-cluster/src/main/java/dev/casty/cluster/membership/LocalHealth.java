@@ -7,12 +7,12 @@ final class LocalHealth {
     private int score;
 
     /** Records a successful probe. */
-    void better() {
+    void improve() {
         score = Math.max(0, score - 1);
     }
 
     /** Records a failure that may be this node's own fault. */
-    void worse(int by) {
+    void degrade(int by) {
         score = Math.min(MAX, score + by);
     }
 

@@ -6,9 +6,9 @@ import org.jspecify.annotations.Nullable;
 /** This node's membership record for one peer: its latest status, any suspicion, and past false positives. */
 final class PeerState {
     /** Caps the doubling of the suspicion timeout, so that a real failure is detected in bounded time. */
-    private static final int MAX_PATIENCE = 3;
+    private static final int MAX_DOUBLINGS = 3;
     /** The number of protocol periods after which one false positive is forgotten: an hour at 1 s per period. */
-    private static final long PERIODS_TO_PARDON = 3_600;
+    private static final long DECAY_PERIODS = 3_600;
 
     private Rumor rumor;
     private long since;
@@ -17,9 +17,9 @@ final class PeerState {
     /** A member that can reach the peer when this node can't. */
     private @Nullable Peer relay;
     /** How often the peer was wrongly declared dead. */
-    private int wrongs;
+    private int falsePositives;
 
-    private long wrongedAt;
+    private long falsePositiveAt;
 
     PeerState(Rumor rumor, long now) {
         this.rumor = rumor;
@@ -32,22 +32,22 @@ final class PeerState {
         suspicion = null;
     }
 
-    void watch(Suspicion suspicion) {
+    void setSuspicion(Suspicion suspicion) {
         this.suspicion = suspicion;
     }
 
     /** Returns whether a rumor declares the peer dead before it has had a chance to refute a suspicion here. */
-    boolean doubts(Rumor verdict, long now) {
-        if (verdict.status() != Status.FAILED || !isLive() || !verdict.overrides(rumor)) {
+    boolean isPrematureDeath(Rumor verdict, long now) {
+        if (verdict.status() != MemberStatus.FAILED || !isLive() || !verdict.overrides(rumor)) {
             return false;
         }
-        return suspicion == null || verdict.incarnation() != rumor.incarnation() || !suspicion.isRipe(now);
+        return suspicion == null || verdict.incarnation() != rumor.incarnation() || !suspicion.hadChanceToRefute(now);
     }
 
     /** Records a rumor as a confirmation of the suspicion. Returns whether it came from a new accuser. */
     boolean isConfirmedBy(Rumor other) {
         return suspicion != null
-                && other.status() == Status.SUSPECT
+                && other.status() == MemberStatus.SUSPECT
                 && other.incarnation() == rumor.incarnation()
                 && suspicion.confirm(other.accuser());
     }
@@ -56,19 +56,19 @@ final class PeerState {
         this.relay = relay;
     }
 
-    void wronged(long now) {
-        wrongs = Math.min(MAX_PATIENCE, wrongs + 1);
-        wrongedAt = now;
+    void recordFalsePositive(long now) {
+        falsePositives = Math.min(MAX_DOUBLINGS, falsePositives + 1);
+        falsePositiveAt = now;
     }
 
     /** Returns how many times the peer's suspicion timeout is doubled. */
-    int patience(SwimSettings settings, long now) {
-        long pardon = PERIODS_TO_PARDON * settings.periodNanos();
-        while (wrongs > 0 && now - wrongedAt > pardon) {
-            wrongs--;
-            wrongedAt += pardon;
+    int timeoutDoublings(SwimSettings settings, long now) {
+        long decayNanos = DECAY_PERIODS * settings.periodNanos();
+        while (falsePositives > 0 && now - falsePositiveAt > decayNanos) {
+            falsePositives--;
+            falsePositiveAt += decayNanos;
         }
-        return wrongs;
+        return falsePositives;
     }
 
     Rumor rumor() {
@@ -79,7 +79,7 @@ final class PeerState {
         return rumor.peer();
     }
 
-    Status status() {
+    MemberStatus status() {
         return rumor.status();
     }
 

@@ -21,7 +21,7 @@ final class PeerStates {
     /** Members that have failed or left, oldest first. */
     private final Set<PeerState> gone = new LinkedHashSet<>();
 
-    private final Digests digests = new Digests();
+    private final MembershipDigest digests = new MembershipDigest();
 
     PeerStates(Rumor own, RandomGenerator random, long now) {
         this.random = random;
@@ -36,31 +36,31 @@ final class PeerStates {
         var state = new PeerState(rumor, now);
         all.put(rumor.peer(), state);
         digests.add(rumor);
-        file(state, false);
+        reindex(state, false);
         return state;
     }
 
     void change(PeerState state, Rumor rumor, long now) {
-        boolean lived = state.isLive();
+        boolean wasLive = state.isLive();
         digests.remove(state.rumor());
         digests.add(rumor);
         state.change(rumor, now);
         if (state != own) {
-            file(state, lived);
+            reindex(state, wasLive);
         }
     }
 
-    private void file(PeerState state, boolean lived) {
-        if (state.isLive() && !lived) {
+    private void reindex(PeerState state, boolean wasLive) {
+        if (state.isLive() && !wasLive) {
             live.add(state.peer());
-        } else if (lived && !state.isLive()) {
+        } else if (wasLive && !state.isLive()) {
             live.remove(state.peer());
         }
         suspects.remove(state);
         gone.remove(state);
         if (!state.isLive()) {
             gone.add(state);
-        } else if (state.status() == Status.SUSPECT) {
+        } else if (state.status() == MemberStatus.SUSPECT) {
             suspects.add(state);
         }
     }
@@ -100,12 +100,12 @@ final class PeerStates {
 
     boolean isSuspect(Peer peer) {
         var state = of(peer);
-        return state != null && state.status() == Status.SUSPECT;
+        return state != null && state.status() == MemberStatus.SUSPECT;
     }
 
     /** Returns the live members at an address. There can be several after an unnoticed restart. */
     List<Peer> liveAt(NodeAddress address) {
-        return live.some(Integer.MAX_VALUE, each -> each.address().equals(address));
+        return live.sample(Integer.MAX_VALUE, each -> each.address().equals(address));
     }
 
     /** Returns a live member that can reach a peer that this node can't. */
@@ -113,19 +113,19 @@ final class PeerStates {
         return Optional.ofNullable(of(peer)).map(PeerState::relay).filter(this::isLive);
     }
 
-    Optional<Peer> someSuspect() {
-        return some(suspects.stream());
+    Optional<Peer> randomSuspect() {
+        return pickRandom(suspects.stream());
     }
 
-    Optional<Peer> someFailed() {
-        return some(gone.stream().filter(each -> each.status() == Status.FAILED));
+    Optional<Peer> randomFailed() {
+        return pickRandom(gone.stream().filter(each -> each.status() == MemberStatus.FAILED));
     }
 
-    private Optional<Peer> some(Stream<PeerState> states) {
-        var some = states.toList();
-        return some.isEmpty()
+    private Optional<Peer> pickRandom(Stream<PeerState> states) {
+        var candidates = states.toList();
+        return candidates.isEmpty()
                 ? Optional.empty()
-                : Optional.of(some.get(random.nextInt(some.size())).peer());
+                : Optional.of(candidates.get(random.nextInt(candidates.size())).peer());
     }
 
     /** Returns when the earliest suspicion expires. */
@@ -138,14 +138,14 @@ final class PeerStates {
     }
 
     /** Returns the rumors about all peers in the given bit set of digest buckets. */
-    List<Rumor> rumors(long parts) {
+    List<Rumor> rumors(long buckets) {
         return all.values().stream()
                 .map(PeerState::rumor)
-                .filter(each -> (parts >>> Digests.partOf(each.peer()) & 1) != 0)
+                .filter(each -> (buckets >>> MembershipDigest.bucketOf(each.peer()) & 1) != 0)
                 .toList();
     }
 
-    Digests digests() {
+    MembershipDigest digests() {
         return digests;
     }
 }

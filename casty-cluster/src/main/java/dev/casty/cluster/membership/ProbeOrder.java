@@ -20,7 +20,7 @@ final class ProbeOrder {
     /** The peers already probed in this round, followed by those still waiting. */
     private final List<Peer> peers = new ArrayList<>();
 
-    private final Map<Peer, Integer> places = new HashMap<>();
+    private final Map<Peer, Integer> indexes = new HashMap<>();
     private int next;
 
     ProbeOrder(RandomGenerator random) {
@@ -31,37 +31,37 @@ final class ProbeOrder {
     void add(Peer peer) {
         int last = peers.size();
         peers.add(peer);
-        places.put(peer, last);
-        int place = random.nextInt(last + 1);
-        if (place < next) {
+        indexes.put(peer, last);
+        int index = random.nextInt(last + 1);
+        if (index < next) {
             // It landed among the peers already probed, so it waits for the next round.
-            place = next++;
+            index = next++;
         }
-        swap(place, last);
+        swap(index, last);
     }
 
     /** Removes a peer, which must be present. */
     void remove(Peer peer) {
-        int place = Objects.requireNonNull(places.remove(peer));
-        if (place < next) {
+        int index = Objects.requireNonNull(indexes.remove(peer));
+        if (index < next) {
             // Move the gap into the waiting section, so that no peer is skipped or probed twice.
             next--;
-            swap(place, next);
-            place = next;
+            swap(index, next);
+            index = next;
         }
-        swap(place, peers.size() - 1);
+        swap(index, peers.size() - 1);
         peers.removeLast();
     }
 
-    private void swap(int place, int other) {
-        var peer = peers.get(place);
-        put(place, peers.get(other));
+    private void swap(int index, int other) {
+        var peer = peers.get(index);
+        put(index, peers.get(other));
         put(other, peer);
     }
 
-    private void put(int place, Peer peer) {
-        peers.set(place, peer);
-        places.computeIfPresent(peer, (same, before) -> place);
+    private void put(int index, Peer peer) {
+        peers.set(index, peer);
+        indexes.computeIfPresent(peer, (same, before) -> index);
     }
 
     Optional<Peer> next() {
@@ -82,18 +82,18 @@ final class ProbeOrder {
     }
 
     /** Returns up to {@code count} random peers that match the filter. */
-    List<Peer> some(int count, Predicate<Peer> which) {
-        var some = new ArrayList<Peer>();
+    List<Peer> sample(int count, Predicate<Peer> filter) {
+        var sampled = new ArrayList<Peer>();
         int size = peers.size();
         int first = size == 0 ? 0 : random.nextInt(size);
-        for (int i = 0; i < size && some.size() < count; i++) {
+        for (int i = 0; i < size && sampled.size() < count; i++) {
             // Consecutive peers are random enough, because the list is reshuffled every round.
             var peer = peers.get((first + i) % size);
-            if (which.test(peer)) {
-                some.add(peer);
+            if (filter.test(peer)) {
+                sampled.add(peer);
             }
         }
-        return some;
+        return sampled;
     }
 
     List<Peer> all() {

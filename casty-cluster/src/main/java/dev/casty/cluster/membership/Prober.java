@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
 final class Prober {
     private final Peer self;
     private final SwimSettings settings;
-    private final Effects effects;
-    private final Members members;
+    private final SwimEffects effects;
+    private final MembershipList members;
     private final LocalHealth health;
 
-    private long numbers;
+    private long lastNumber;
     private @Nullable Probe probe;
     private long nextPeriod;
     /** A peer to probe out of turn. */
@@ -32,62 +32,62 @@ final class Prober {
     private static final class Probe {
         private final Peer target;
         private final long number;
-        private long askOthersAt;
-        private boolean answered;
+        private long indirectAt;
+        private boolean acked;
         private boolean refused;
         /** The number of ping requests sent, or -1 before the indirect phase. */
-        private int asked = -1;
+        private int requested = -1;
 
         private int nacks;
 
-        Probe(Peer target, long number, long askOthersAt) {
+        Probe(Peer target, long number, long indirectAt) {
             this.target = target;
             this.number = number;
-            this.askOthersAt = askOthersAt;
+            this.indirectAt = indirectAt;
         }
 
-        boolean isToBeAskedOfOthers() {
-            return !answered && asked < 0;
+        boolean needsIndirectProbe() {
+            return !acked && requested < 0;
         }
     }
 
     /** Creates a prober whose first period starts at the given time. */
-    Prober(Peer self, SwimSettings settings, Effects effects, Members members, LocalHealth health, long begin) {
+    Prober(Peer self, SwimSettings settings, SwimEffects effects, MembershipList members, LocalHealth health, long firstPeriod) {
         this.self = self;
         this.settings = settings;
         this.effects = effects;
         this.members = members;
         this.health = health;
-        nextPeriod = begin;
+        nextPeriod = firstPeriod;
     }
 
     void tick(long now) {
         var current = probe;
-        if (current != null && current.isToBeAskedOfOthers() && current.askOthersAt - now <= 0) {
-            askOthers(current);
+        if (current != null && current.needsIndirectProbe() && current.indirectAt - now <= 0) {
+            probeIndirectly(current);
         }
         if (nextPeriod - now <= 0) {
-            judge(now);
-            begin(now);
+            finishPeriod(now);
+            startPeriod(now);
         }
     }
 
-    private void judge(long now) {
+    private void finishPeriod(long now) {
         var ended = probe;
         probe = null;
-        if (ended == null || ended.answered) {
+        if (ended == null || ended.acked) {
             return;
         }
         if (ended.refused) {
-            members.bury(ended.target, now);
+            members.declareDead(ended.target, now);
         } else {
             // Missing nacks suggest that the problem is on this node's side.
-            health.worse(1 + Math.max(0, ended.asked - ended.nacks));
+            health.degrade(1 + Math.max(0, ended.requested - ended.nacks));
             members.suspect(ended.target, now);
         }
     }
 
-    private void begin(long now) {
+    private void startPeriod(long now) {
         nextPeriod = now + health.scaled(settings.periodNanos());
         nextTarget().ifPresent(target -> {
             probe = new Probe(target, ping(target), now + health.scaled(settings.pingTimeoutNanos()));
@@ -96,10 +96,10 @@ final class Prober {
 
     /** Urgent probes get at most every other period, so that the regular order keeps advancing. */
     private Optional<Peer> nextTarget() {
-        var asked = urgent;
+        var requested = urgent;
         urgent = null;
-        wasUrgent = asked != null && !wasUrgent && members.states().isLive(asked);
-        return wasUrgent ? Optional.ofNullable(asked) : members.states().live().next();
+        wasUrgent = requested != null && !wasUrgent && members.states().isLive(requested);
+        return wasUrgent ? Optional.ofNullable(requested) : members.states().live().next();
     }
 
     /** Probes a peer out of turn, to learn whether and through which member it is reachable. */
@@ -107,11 +107,11 @@ final class Prober {
         urgent = peer;
     }
 
-    private void askOthers(Probe of) {
-        var helpers = helpersFor(of.target);
-        of.asked = helpers.size();
+    private void probeIndirectly(Probe current) {
+        var helpers = helpersFor(current.target);
+        current.requested = helpers.size();
         helpers.forEach(each ->
-                effects.send(each.address(), new PingRequest(self, of.target, of.number, members.newsFor(each))));
+                effects.send(each.address(), new PingRequest(self, current.target, current.number, members.piggybackFor(each))));
     }
 
     /** Chooses the last successful relay plus random members, so that a working path is found and then kept. */
@@ -120,7 +120,7 @@ final class Prober {
         members.states().relayTo(target).ifPresent(helpers::add);
         helpers.addAll(members.states()
                 .live()
-                .some(
+                .sample(
                         settings.fanout() - helpers.size(),
                         each -> !each.equals(target)
                                 && !helpers.contains(each)
@@ -132,33 +132,33 @@ final class Prober {
      * Notifies a suspect directly and through one other member. If only the direct link is broken, gossip alone may not
      * bring the refutation back before the suspicion expires.
      */
-    void warn(Peer suspect) {
+    void notifySuspect(Peer suspect) {
         ping(suspect);
         var helpers = helpersFor(suspect);
         if (!helpers.isEmpty()) {
             var helper = helpers.getFirst();
-            effects.send(helper.address(), new PingRequest(self, suspect, nextNumber(), members.newsFor(helper)));
+            effects.send(helper.address(), new PingRequest(self, suspect, nextNumber(), members.piggybackFor(helper)));
         }
     }
 
     /** Pings a peer and returns the ping's sequence number. */
     long ping(Peer peer) {
         long number = nextNumber();
-        effects.send(peer.address(), new Ping(self, peer, number, members.newsFor(peer)));
+        effects.send(peer.address(), new Ping(self, peer, number, members.piggybackFor(peer)));
         return number;
     }
 
     long nextNumber() {
-        return ++numbers;
+        return ++lastNumber;
     }
 
     /** Handles an ack of a direct or indirect ping. */
-    void answered(Ack ack) {
+    void onAck(Ack ack) {
         var current = probe;
-        if (current != null && ack.number() == current.number && !current.answered) {
-            current.answered = true;
+        if (current != null && ack.number() == current.number && !current.acked) {
+            current.acked = true;
             reached(current.target, ack.from());
-            health.better();
+            health.improve();
         }
     }
 
@@ -169,7 +169,7 @@ final class Prober {
         }
     }
 
-    void nacked(Nack nack) {
+    void onNack(Nack nack) {
         var current = probe;
         if (current != null && nack.number() == current.number) {
             current.nacks++;
@@ -182,31 +182,31 @@ final class Prober {
      */
     void refused(Peer peer, long now) {
         var current = probe;
-        boolean mayGoOn = current == null || current.answered;
+        boolean mayShortenPeriod = current == null || current.acked;
         if (current != null && current.target.equals(peer)) {
             current.refused = true;
-            current.askOthersAt = now;
-            mayGoOn = true;
+            current.indirectAt = now;
+            mayShortenPeriod = true;
         } else {
             probeSoon(peer);
         }
-        if (mayGoOn) {
+        if (mayShortenPeriod) {
             nextPeriod = Math.min(nextPeriod, now + settings.periodNanos());
         }
     }
 
     long nextDeadline() {
         var current = probe;
-        return current != null && current.isToBeAskedOfOthers()
-                ? Math.min(nextPeriod, current.askOthersAt)
+        return current != null && current.needsIndirectProbe()
+                ? Math.min(nextPeriod, current.indirectAt)
                 : nextPeriod;
     }
 
     /** Postpones all deadlines after this node was paused. */
-    void shift(long nanos) {
+    void postpone(long nanos) {
         nextPeriod += nanos;
         if (probe != null) {
-            probe.askOthersAt += nanos;
+            probe.indirectAt += nanos;
         }
     }
 }

@@ -9,59 +9,59 @@ import java.util.Set;
  */
 final class Suspicion {
     /** The ratio of the unconfirmed timeout to the minimum timeout. */
-    private static final int LONGEST = 6;
+    private static final int MAX_TIMEOUT_MULTIPLIER = 6;
     /** The number of confirmations that reduce the timeout to its minimum. */
-    private static final int ENOUGH = 3;
+    private static final int CONFIRMATIONS = 3;
 
     private final long min;
     private final long max;
-    private final int enough;
-    private final long answerNanos;
+    private final int expectedConfirmations;
+    private final long pingTimeoutNanos;
     private final Set<Long> accusers = new HashSet<>();
-    private long begin;
+    private long startedAt;
     private long deadline;
-    private boolean asked;
-    private long askedAt;
+    private boolean pinged;
+    private long pingedAt;
 
     /**
      * Starts a suspicion.
      *
      * @param others the number of live members besides this node and the suspect
-     * @param patience how many times the timeout is doubled
+     * @param doublings how many times the timeout is doubled
      */
-    Suspicion(Rumor rumor, SwimSettings settings, int others, int patience, long now) {
+    Suspicion(Rumor rumor, SwimSettings settings, int others, int doublings, long now) {
         double nodes = Math.max(1, Math.log10(others + 2.0));
-        min = (long) (settings.suspicionMultiplier() * nodes * settings.periodNanos()) << patience;
+        min = (long) (settings.suspicionMultiplier() * nodes * settings.periodNanos()) << doublings;
         // Don't wait for confirmations in a cluster that is too small to provide them.
-        enough = others < ENOUGH ? 0 : ENOUGH;
-        max = enough == 0 ? min : LONGEST * min;
-        answerNanos = settings.pingTimeoutNanos();
-        begin = now;
+        expectedConfirmations = others < CONFIRMATIONS ? 0 : CONFIRMATIONS;
+        max = expectedConfirmations == 0 ? min : MAX_TIMEOUT_MULTIPLIER * min;
+        pingTimeoutNanos = settings.pingTimeoutNanos();
+        startedAt = now;
         confirm(rumor.accuser());
     }
 
     /** Records an accuser. Returns whether it shortened the timeout and should be gossiped. */
     boolean confirm(long accuser) {
-        if (accusers.size() > enough || !accusers.add(accuser)) {
+        if (accusers.size() > expectedConfirmations || !accusers.add(accuser)) {
             return false;
         }
-        double share = enough == 0 ? 1 : Math.log(accusers.size()) / Math.log(enough + 1.0);
-        deadline = begin + Math.max(min, (long) (max - (max - min) * share));
+        double fraction = expectedConfirmations == 0 ? 1 : Math.log(accusers.size()) / Math.log(expectedConfirmations + 1.0);
+        deadline = startedAt + Math.max(min, (long) (max - (max - min) * fraction));
         return true;
     }
 
     /** Returns whether half the minimum timeout has passed and the suspect has failed to answer a direct ping. */
-    boolean isRipe(long now) {
-        return now - begin >= min / 2 && asked && now - askedAt >= answerNanos;
+    boolean hadChanceToRefute(long now) {
+        return now - startedAt >= min / 2 && pinged && now - pingedAt >= pingTimeoutNanos;
     }
 
     /** Records that the suspect is being pinged because another node declared it dead. Returns true only once. */
-    boolean ask(long now) {
-        if (asked) {
+    boolean markPinged(long now) {
+        if (pinged) {
             return false;
         }
-        asked = true;
-        askedAt = now;
+        pinged = true;
+        pingedAt = now;
         return true;
     }
 
@@ -70,9 +70,9 @@ final class Suspicion {
     }
 
     /** Postpones the deadline after this node was paused. */
-    void shift(long nanos) {
-        begin += nanos;
+    void postpone(long nanos) {
+        startedAt += nanos;
         deadline += nanos;
-        askedAt += nanos;
+        pingedAt += nanos;
     }
 }

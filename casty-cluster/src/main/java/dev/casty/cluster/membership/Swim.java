@@ -4,7 +4,7 @@ import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.membership.SwimMessage.Ack;
 import dev.casty.cluster.membership.SwimMessage.Compare;
 import dev.casty.cluster.membership.SwimMessage.Gossip;
-import dev.casty.cluster.membership.SwimMessage.Mistaken;
+import dev.casty.cluster.membership.SwimMessage.WrongPeer;
 import dev.casty.cluster.membership.SwimMessage.Nack;
 import dev.casty.cluster.membership.SwimMessage.Ping;
 import dev.casty.cluster.membership.SwimMessage.PingRequest;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * One node's state machine for the SWIM membership and failure detection protocol, with the Lifeguard extensions.
  *
  * <p>In each protocol period it probes one member ({@link Prober}), and it pings others on request
- * ({@link IndirectPings}). Updates are merged by {@link Members} and piggybacked on these messages, and
+ * ({@link IndirectPings}). Updates are merged by {@link MembershipList} and piggybacked on these messages, and
  * {@link AntiEntropy} repairs what gets lost.
  *
  * <p>It uses no clock, thread or socket, and is not thread-safe. Times are monotonic nanoseconds.
@@ -29,30 +29,30 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Swim {
     /** The maximum number of members that are notified of a leave per period. */
-    private static final int MAX_GOOD_BYES = 64;
+    private static final int MAX_LEAVE_NOTICES = 64;
     /** Roughly how many members notify a suspect per period. */
-    private static final int WARNERS = 8;
+    private static final int SUSPECT_NOTIFIERS = 8;
 
     private final Peer self;
     private final SwimSettings settings;
     private final RandomGenerator random;
-    private final Effects effects;
-    private final Members members;
+    private final SwimEffects effects;
+    private final MembershipList members;
     private final Prober prober;
     private final IndirectPings indirectPings;
     private final AntiEntropy antiEntropy;
     private long nextRound;
-    private long last;
+    private long lastActiveAt;
     private boolean left;
 
-    public Swim(Peer self, SwimSettings settings, RandomGenerator random, Effects effects, long now) {
+    public Swim(Peer self, SwimSettings settings, RandomGenerator random, SwimEffects effects, long now) {
         this.self = self;
         this.settings = settings;
         this.random = random;
         this.effects = effects;
-        last = now;
+        lastActiveAt = now;
         var health = new LocalHealth();
-        members = new Members(self, settings, random, effects, health, now);
+        members = new MembershipList(self, settings, random, effects, health, now);
         // A random offset keeps nodes that start together from probing in lockstep.
         nextRound = now + random.nextLong(settings.periodNanos());
         prober = new Prober(self, settings, effects, members, health, nextRound);
@@ -72,22 +72,22 @@ public final class Swim {
     public void leave(long now) {
         left = true;
         members.leave(now);
-        sayGoodBye();
+        announceLeave();
     }
 
-    private void sayGoodBye() {
-        var goodBye = new Gossip(self, List.of(members.states().own().rumor()));
+    private void announceLeave() {
+        var notice = new Gossip(self, List.of(members.states().own().rumor()));
         members.states()
                 .live()
-                .some(MAX_GOOD_BYES, each -> true)
-                .forEach(each -> effects.send(each.address(), goodBye));
+                .sample(MAX_LEAVE_NOTICES, each -> true)
+                .forEach(each -> effects.send(each.address(), notice));
     }
 
     // ---- timers
 
     /** Runs the work that is due. Call it at or after {@link #nextDeadline}. */
     public void tick(long now) {
-        wake(now);
+        compensateForPause(now);
         members.tick(now);
         indirectPings.tick(now);
         if (!left) {
@@ -102,32 +102,32 @@ public final class Swim {
     private void round(long now) {
         members.forget(now);
         if (left) {
-            sayGoodBye();
+            announceLeave();
         } else {
             antiEntropy.round();
-            members.states().someSuspect().ifPresent(this::warn);
+            members.states().randomSuspect().ifPresent(this::notifySuspect);
         }
     }
 
     /** Notifies a suspect so that it can refute in time (Lifeguard §IV.C). Only a few members need to do this. */
-    private void warn(Peer suspect) {
-        if (random.nextInt(members.states().live().size()) < WARNERS) {
-            prober.warn(suspect);
+    private void notifySuspect(Peer suspect) {
+        if (random.nextInt(members.states().live().size()) < SUSPECT_NOTIFIERS) {
+            prober.notifySuspect(suspect);
         }
     }
 
     /** Postpones long-overdue deadlines: this node was paused and couldn't receive, so no peer is to blame. */
-    private void wake(long now) {
+    private void compensateForPause(long now) {
         // A deadline can be in the past when it is set, if a confirmation shortens a suspicion.
-        long late = now - Math.max(last, nextDeadline());
-        last = now;
+        long late = now - Math.max(lastActiveAt, nextDeadline());
+        lastActiveAt = now;
         if (late > settings.periodNanos()) {
             // Allow extra time for the messages that queued up during the pause.
-            long shift = late + settings.pingTimeoutNanos();
-            nextRound += shift;
-            prober.shift(shift);
-            indirectPings.shift(shift);
-            members.shift(shift);
+            long delay = late + settings.pingTimeoutNanos();
+            nextRound += delay;
+            prober.postpone(delay);
+            indirectPings.postpone(delay);
+            members.postpone(delay);
         }
     }
 
@@ -143,28 +143,28 @@ public final class Swim {
         if (message.from().equals(self)) {
             return; // a seed that is an alias of this node
         }
-        wake(now);
+        compensateForPause(now);
         boolean wasAlone = members.states().live().size() == 0;
-        message.rumors().forEach(each -> hear(each, now));
+        message.rumors().forEach(each -> merge(each, now));
         if (members.states().of(message.from()) == null) {
             // The sender is evidently alive. It will gossip its actual incarnation itself.
-            hear(new Rumor(message.from(), Status.ALIVE, 0, message.from().uid()), now);
+            merge(new Rumor(message.from(), MemberStatus.ALIVE, 0, message.from().uid()), now);
         }
         switch (message) {
-            case Ping ping -> answer(ping);
+            case Ping ping -> onPing(ping);
             case Ack ack -> {
-                prober.answered(ack);
-                indirectPings.answered(ack.number());
+                prober.onAck(ack);
+                indirectPings.onAck(ack.number());
             }
-            case PingRequest request -> indirectPings.run(request, prober.nextNumber(), now);
-            case Nack nack -> prober.nacked(nack);
-            case Mistaken mistaken -> bury(mistaken, now);
+            case PingRequest request -> indirectPings.onRequest(request, prober.nextNumber(), now);
+            case Nack nack -> prober.onNack(nack);
+            case WrongPeer wrongPeer -> onWrongPeer(wrongPeer, now);
             case Gossip gossip -> {}
-            case Compare compare -> antiEntropy.compared(compare);
+            case Compare compare -> antiEntropy.onCompare(compare);
             case State state -> {
-                antiEntropy.told(state);
+                antiEntropy.onState(state);
                 if (wasAlone) {
-                    greetAll();
+                    pingAll();
                 }
             }
         }
@@ -174,37 +174,37 @@ public final class Swim {
      * Pings all members after joining. They ignore this node's items until they know it, and gossip would take several
      * periods to reach them all.
      */
-    private void greetAll() {
+    private void pingAll() {
         members.states().live().all().forEach(prober::ping);
     }
 
-    private void hear(Rumor rumor, long now) {
-        if (members.hear(rumor, now)) {
+    private void merge(Rumor rumor, long now) {
+        if (members.merge(rumor, now)) {
             prober.ping(rumor.peer());
         }
     }
 
-    private void answer(Ping ping) {
-        var news = members.newsFor(ping.from());
+    private void onPing(Ping ping) {
+        var news = members.piggybackFor(ping.from());
         effects.send(
                 ping.from().address(),
-                ping.to().equals(self) ? new Ack(self, ping.number(), news) : new Mistaken(self, ping.to(), news));
+                ping.to().equals(self) ? new Ack(self, ping.number(), news) : new WrongPeer(self, ping.to(), news));
     }
 
-    private void bury(Mistaken mistaken, long now) {
-        if (mistaken.meant().address().equals(mistaken.from().address())) {
-            members.bury(mistaken.meant(), now);
+    private void onWrongPeer(WrongPeer wrongPeer, long now) {
+        if (wrongPeer.intended().address().equals(wrongPeer.from().address())) {
+            members.declareDead(wrongPeer.intended(), now);
         }
     }
 
     /** Handles a refused connection, which means that nothing is listening at the address. */
     public void refused(NodeAddress address, long now) {
-        wake(now);
+        compensateForPause(now);
         for (var peer : members.states().liveAt(address)) {
             prober.refused(peer, now);
             indirectPings.refused(peer);
             if (members.states().isSuspect(peer)) {
-                members.bury(peer, now);
+                members.declareDead(peer, now);
             }
         }
     }
@@ -226,7 +226,7 @@ public final class Swim {
 
     /** Returns whether any failed member might still return with stale state. */
     public boolean mayAnyReturn() {
-        return members.states().gone().stream().anyMatch(each -> each.status() == Status.FAILED);
+        return members.states().gone().stream().anyMatch(each -> each.status() == MemberStatus.FAILED);
     }
 
     /** Returns all live members, including this node unless it has left. */

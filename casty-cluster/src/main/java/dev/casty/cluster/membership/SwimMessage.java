@@ -21,12 +21,12 @@ public sealed interface SwimMessage {
     record Nack(Peer from, long number, List<Rumor> rumors) implements SwimMessage {}
 
     /** The response to a ping that was meant for an earlier process at the sender's address. */
-    record Mistaken(Peer from, Peer meant, List<Rumor> rumors) implements SwimMessage {}
+    record WrongPeer(Peer from, Peer intended, List<Rumor> rumors) implements SwimMessage {}
 
     /** Carries only rumors. */
     record Gossip(Peer from, List<Rumor> rumors) implements SwimMessage {}
 
-    /** The sender's {@link Digests}: one checksum or 64. A receiver that disagrees responds with {@link State}. */
+    /** The sender's {@link MembershipDigest}: one checksum or 64. A receiver that disagrees responds with {@link State}. */
     record Compare(Peer from, List<Long> digests, List<Rumor> rumors) implements SwimMessage {}
 
     /**

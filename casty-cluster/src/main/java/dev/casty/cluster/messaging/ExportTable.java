@@ -31,7 +31,7 @@ public final class ExportTable {
     public record Asker(PendingAsk ask, Protocol protocol) {}
 
     /** Wraps a path so that it never equals an actor, because each needs its own number. */
-    private record Kept(HostedPath actor) {}
+    private record PathKey(HostedPath actor) {}
 
     /** Returns the actor's number, assigning one on first use. */
     public long export(HostedActor cell) {
@@ -39,8 +39,8 @@ public final class ExportTable {
     }
 
     /** Returns the path's number, assigning one on first use. */
-    public long export(HostedPath kept) {
-        return number(new Kept(kept), kept);
+    public long export(HostedPath path) {
+        return number(new PathKey(path), path);
     }
 
     /** Returns the asker's number, assigning one on first use. */
@@ -65,20 +65,20 @@ public final class ExportTable {
     private void sweep() {
         if (numbers.size() >= nextSweep) {
             numbers.entrySet().removeIf(each -> {
-                boolean over = isOver(each.getKey());
-                if (over) {
+                boolean finished = isFinished(each.getKey());
+                if (finished) {
                     byNumber.remove(each.getValue());
                 }
-                return over;
+                return finished;
             });
             nextSweep = Math.max(FIRST_SWEEP, 2 * numbers.size());
         }
     }
 
-    private static boolean isOver(Object key) {
+    private static boolean isFinished(Object key) {
         return switch (key) {
             case HostedActor cell -> cell.isStopped();
-            case Kept(var actor) -> !actor.hasTop();
+            case PathKey(var actor) -> !actor.isTopLevelRunning();
             case PendingAsk ask -> ask.isDone();
             default -> throw new AssertionError(key);
         };

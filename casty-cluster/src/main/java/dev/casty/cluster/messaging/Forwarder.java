@@ -1,12 +1,12 @@
 package dev.casty.cluster.messaging;
 
-import dev.casty.runtime.host.Participant;
+import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.spi.ActorType;
 
 /** Forwards incoming messages for an actor that has moved or must first receive older ones. Event loop only. */
-public interface Forwarder extends Participant {
+public interface Forwarder extends ActorEndpoint {
     ActorType<?, ?> type();
 
     /** Forwards a message, an ask or a barrier. */
-    void passOn(Object element);
+    void forwardInbound(Object element);
 }

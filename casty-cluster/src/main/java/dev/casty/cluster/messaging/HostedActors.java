@@ -22,5 +22,5 @@ public interface HostedActors {
     void notHere(PeerLink from, String name);
 
     /** Returns the failure for a message that can't be forwarded, and tells its sender to locate the actor again. */
-    AskException absence(PeerLink from, String name);
+    AskException absenceFailure(PeerLink from, String name);
 }

@@ -4,10 +4,10 @@ import dev.casty.ActorFailedException;
 import dev.casty.AskException;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.codec.CodecException;
-import dev.casty.runtime.host.DistantAsker;
-import dev.casty.runtime.host.Failure;
+import dev.casty.runtime.host.RemoteCaller;
+import dev.casty.runtime.host.AskFailure;
 import dev.casty.runtime.host.PendingAsk;
-import dev.casty.runtime.host.Wording;
+import dev.casty.runtime.host.Descriptions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param deadline when the ask times out, in event loop time
  */
 record InboundAsk(OutboundReplies replies, PeerLink asker, long number, SentCodec reply, long deadline)
-        implements DistantAsker {
+        implements RemoteCaller {
     @Override
     public long nanosLeft() {
         return deadline - replies.loop().nanoTime();
@@ -36,27 +36,27 @@ record InboundAsk(OutboundReplies replies, PeerLink asker, long number, SentCode
     }
 
     @Override
-    public void answered(PendingAsk ask, @Nullable Object outcome) {
+    public void sendReply(PendingAsk ask, @Nullable Object outcome) {
         try {
             replies.reply(asker, number, reply, outcome);
         } catch (VirtualMachineError e) {
             throw e;
         } catch (RuntimeException | Error e) {
             // For example, the reply is too large or one of its accessors threw.
-            var text = ask.asked().path() + " answered " + Wording.name(ask.message())
+            var text = ask.asked().path() + " answered " + Descriptions.name(ask.message())
                     + " with a reply that can't be sent to another node: "
-                    + (e instanceof CodecException ? e.getMessage() : Wording.describe(e));
-            refused(new ActorFailedException(text, e));
+                    + (e instanceof CodecException ? e.getMessage() : Descriptions.describe(e));
+            sendFailure(new ActorFailedException(text, e));
         }
     }
 
     @Override
-    public void refused(AskException why) {
-        replies.refuse(asker, number, why);
+    public void sendFailure(AskException failure) {
+        replies.refuse(asker, number, failure);
     }
 
     @Override
-    public void undelivered(Failure why) {
-        replies.refuseDelivery(asker, number, why);
+    public void sendDeliveryFailure(AskFailure failure) {
+        replies.refuseDelivery(asker, number, failure);
     }
 }

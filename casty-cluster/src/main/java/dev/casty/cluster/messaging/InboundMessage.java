@@ -12,16 +12,16 @@ import io.netty.buffer.Unpooled;
  * @param askNumber the sender's correlation id, or 0 for a one-way message
  * @param deadline when the ask times out, in event loop time
  * @param to the recipient
- * @param message the id of the message class
+ * @param messageId the id of the message class
  * @param payload valid only during the call that delivers it
  */
-record InboundMessage(PeerLink from, long askNumber, long deadline, ActorAddress to, long message, ByteBuf payload) {
+record InboundMessage(PeerLink from, long askNumber, long deadline, ActorAddress to, long messageId, ByteBuf payload) {
     boolean isAsk() {
         return askNumber != 0;
     }
 
     /** Returns a copy that stays valid after the call. */
-    InboundMessage kept() {
-        return new InboundMessage(from, askNumber, deadline, to, message, Unpooled.copiedBuffer(payload));
+    InboundMessage copy() {
+        return new InboundMessage(from, askNumber, deadline, to, messageId, Unpooled.copiedBuffer(payload));
     }
 }

@@ -1,7 +1,7 @@
 package dev.casty.cluster.messaging;
 
 import static dev.casty.cluster.wire.Primitives.readLong;
-import static dev.casty.cluster.wire.Primitives.readNumber;
+import static dev.casty.cluster.wire.Primitives.readVarint;
 
 import dev.casty.ActorFailedException;
 import dev.casty.ActorStoppedException;
@@ -11,15 +11,15 @@ import dev.casty.SystemEvent;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.UnknownTypeException;
 import dev.casty.cluster.link.ActorAddress;
-import dev.casty.cluster.link.DeliveryTail;
+import dev.casty.cluster.link.DeliveryTrailer;
 import dev.casty.cluster.link.PeerLink;
-import dev.casty.cluster.link.RecentNames;
+import dev.casty.cluster.link.ActorNameCache;
 import dev.casty.cluster.link.TypeExchange;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Unpacker;
 import dev.casty.runtime.host.Barrier;
 import dev.casty.runtime.host.HostedActor;
-import dev.casty.runtime.host.Participant;
+import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.PendingAsk;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Addresses;
@@ -36,14 +36,14 @@ import java.util.function.Predicate;
  */
 public final class InboundMessages {
     private final NodeAddress self;
-    private final LocalActors actors;
+    private final LocalActorLookup actors;
     private final Addresses addresses;
     private final OutboundReplies replies;
     private final OverflowQueue overflow;
-    private final RecentNames recent = new RecentNames();
+    private final ActorNameCache nameCache = new ActorNameCache();
 
     @SuppressWarnings("this-escape") // the overflow queue makes no calls before a message arrives
-    public InboundMessages(NodeAddress self, LocalActors actors, Addresses addresses, OutboundReplies replies) {
+    public InboundMessages(NodeAddress self, LocalActorLookup actors, Addresses addresses, OutboundReplies replies) {
         this.self = self;
         this.actors = actors;
         this.addresses = addresses;
@@ -52,30 +52,30 @@ public final class InboundMessages {
     }
 
     public void tell(PeerLink from, ByteBuf item) {
-        mail(new InboundMessage(from, 0, 0, ActorAddress.read(item, recent), readLong(item), item));
+        accept(new InboundMessage(from, 0, 0, ActorAddress.read(item, nameCache), readLong(item), item));
     }
 
     public void ask(PeerLink from, ByteBuf item) {
-        mail(new InboundMessage(
+        accept(new InboundMessage(
                 from,
-                readNumber(item),
+                readVarint(item),
                 readDeadline(from, item),
-                ActorAddress.read(item, recent),
+                ActorAddress.read(item, nameCache),
                 readLong(item),
                 item));
     }
 
     private static long readDeadline(PeerLink from, ByteBuf item) {
-        return from.receivedAt() + TimeUnit.MILLISECONDS.toNanos(readNumber(item));
+        return from.receivedAt() + TimeUnit.MILLISECONDS.toNanos(readVarint(item));
     }
 
-    private void mail(InboundMessage mail) {
-        mail.from().types().hear(mail.payload());
-        if ((overflow.isBefore(mail.to()) || !deliver(mail)) && !overflow.add(mail)) {
+    private void accept(InboundMessage inbound) {
+        inbound.from().types().readSignature(inbound.payload());
+        if ((overflow.hasBacklog(inbound.to()) || !deliver(inbound)) && !overflow.add(inbound)) {
             refuse(
-                    mail,
+                    inbound,
                     new MailboxFullException(
-                            "the mailbox of " + mail.to() + " on " + self + " is full, and so is the overflow queue"));
+                            "the mailbox of " + inbound.to() + " on " + self + " is full, and so is the overflow queue"));
         }
     }
 
@@ -83,42 +83,42 @@ public final class InboundMessages {
      * Delivers, forwards or rejects a message. Returns false if the mailbox is full, in which case the overflow queue
      * is notified when there may be capacity.
      */
-    boolean deliver(InboundMessage mail) {
-        var cell = actors.find(mail.to());
+    boolean deliver(InboundMessage inbound) {
+        var cell = actors.find(inbound.to());
         if (cell != null && (!cell.isStopped() || cell.hasPassivated())) {
-            var older = actors.olderMail(cell);
-            return older == null ? deliver(mail, cell) : passOn(mail, older);
+            var older = actors.backlogForwarder(cell);
+            return older == null ? deliver(inbound, cell) : forward(inbound, older);
         }
-        var kept = actors.kept(mail.to());
-        if (kept != null) {
-            return handOver(mail, kept, kept.actorType(), element -> {
-                kept.deliver(element);
+        var path = actors.exportedPath(inbound.to());
+        if (path != null) {
+            return handOver(inbound, path, path.actorType(), element -> {
+                path.deliver(element);
                 return true;
             });
         }
-        if (mail.to() instanceof ActorAddress.Named named) {
-            follow(mail, named.name());
+        if (inbound.to() instanceof ActorAddress.Named named) {
+            forwardByName(inbound, named.name());
         } else {
-            refuse(mail, new ActorStoppedException("the actor on " + self + " has stopped", null));
+            refuse(inbound, new ActorStoppedException("the actor on " + self + " has stopped", null));
         }
         return true;
     }
 
     /** Forwards a message to an actor that has moved, or that must first be activated here. */
-    private void follow(InboundMessage mail, String name) {
+    private void forwardByName(InboundMessage inbound, String name) {
         var hosted = actors.hosted(name);
         var target = hosted.forwarder(name);
         if (target == null) {
-            refuse(mail, hosted.absence(mail.from(), name));
+            refuse(inbound, hosted.absenceFailure(inbound.from(), name));
         } else {
-            hosted.notHere(mail.from(), name);
-            passOn(mail, target);
+            hosted.notHere(inbound.from(), name);
+            forward(inbound, target);
         }
     }
 
-    private boolean passOn(InboundMessage mail, Forwarder target) {
-        return handOver(mail, target, target.type(), element -> {
-            target.passOn(element);
+    private boolean forward(InboundMessage inbound, Forwarder target) {
+        return handOver(inbound, target, target.type(), element -> {
+            target.forwardInbound(element);
             return true;
         });
     }
@@ -129,92 +129,92 @@ public final class InboundMessages {
         var elsewhere = to instanceof ActorAddress.Named named
                 ? actors.hosted(named.name()).forwarder(named.name())
                 : null;
-        var older = cell == null ? null : actors.olderMail(cell);
+        var older = cell == null ? null : actors.backlogForwarder(cell);
         if (older != null) {
-            older.passOn(barrier);
+            older.forwardInbound(barrier);
         } else if (cell != null) {
-            cell.deliverBehind(barrier);
+            cell.enqueueBarrier(barrier);
         } else if (elsewhere != null) {
-            elsewhere.passOn(barrier);
+            elsewhere.forwardInbound(barrier);
         } else {
             barrier.reach();
         }
     }
 
     /** Handles a blocked sender's query whether it may resume. */
-    public void mayGoOn(PeerLink from, ActorAddress actor) {
-        overflow.asked(from, actor);
+    public void onResumeQuery(PeerLink from, ActorAddress actor) {
+        overflow.onResumeQuery(from, actor);
     }
 
-    private boolean deliver(InboundMessage mail, HostedActor cell) {
+    private boolean deliver(InboundMessage inbound, HostedActor cell) {
         return handOver(
-                mail,
+                inbound,
                 cell,
                 cell.actorType(),
-                element -> cell.deliverOrWait(element, () -> overflow.hasRoom(mail.to())));
+                element -> cell.deliverOrWait(element, () -> overflow.onCapacity(inbound.to())));
     }
 
-    private boolean handOver(InboundMessage mail, Participant to, ActorType<?, ?> type, Predicate<Object> delivery) {
+    private boolean handOver(InboundMessage inbound, ActorEndpoint to, ActorType<?, ?> type, Predicate<Object> delivery) {
         var table = MessageTable.of(type);
-        int number = table.numberOf(mail.message());
+        int number = table.numberOf(inbound.messageId());
         if (number < 0) {
             refuse(
-                    mail,
+                    inbound,
                     new UnknownTypeException(to.path() + " on " + self
                             + " does not know the message that was sent: that node runs another version of the"
                             + " application, which accepts " + table));
             return true;
         }
         try {
-            int start = mail.payload().readerIndex();
-            mail.from().types().requireReadable(table.message(number).type());
-            var message = new Unpacker(mail.payload(), addresses).unpack(table.message(number));
-            var content = observe(mail, to, message);
-            var element = mail.isAsk() ? incomingAsk(mail, content, to, table.reply(number)) : content;
+            int start = inbound.payload().readerIndex();
+            inbound.from().types().requireReadable(table.message(number).type());
+            var message = new Unpacker(inbound.payload(), addresses).unpack(table.message(number));
+            var content = observe(inbound, to, message);
+            var element = inbound.isAsk() ? incomingAsk(inbound, content, to, table.reply(number)) : content;
             if (!delivery.test(element)) {
-                mail.payload().readerIndex(start); // it will be read again
+                inbound.payload().readerIndex(start); // it will be read again
                 return false;
             }
         } catch (CodecException e) {
             refuse(
-                    mail,
+                    inbound,
                     new ActorFailedException(
                             to.path() + " on " + self + " can't read the " + table.name(number) + " that was sent: "
                                     + e.getMessage(),
                             e));
         } catch (MailboxFullException e) {
-            refuse(mail, e);
+            refuse(inbound, e);
         }
         return true;
     }
 
     /** Returns the message, wrapped if a message listener is observing it. */
-    private Object observe(InboundMessage mail, Participant to, Object message) {
+    private Object observe(InboundMessage inbound, ActorEndpoint to, Object message) {
         var watch = replies.local().listeners().messages();
         if (watch == null) {
             return message;
         }
-        boolean isAsk = mail.isAsk() && DeliveryTail.read(mail.payload()) == null;
+        boolean isAsk = inbound.isAsk() && DeliveryTrailer.read(inbound.payload()) == null;
         var kind = isAsk ? MessageInfo.Kind.ASK : MessageInfo.Kind.MESSAGE;
-        var observed = watch.arrived(kind, to, message, TypeExchange.texts(mail.payload()));
+        var observed = watch.arrived(kind, to, message, TypeExchange.headers(inbound.payload()));
         return observed == null ? message : observed;
     }
 
-    private PendingAsk incomingAsk(InboundMessage mail, Object message, Participant to, SentCodec reply) {
-        var asker = new InboundAsk(replies, mail.from(), mail.askNumber(), reply, mail.deadline());
-        var delivery = DeliveryTail.read(mail.payload());
+    private PendingAsk incomingAsk(InboundMessage inbound, Object message, ActorEndpoint to, SentCodec reply) {
+        var asker = new InboundAsk(replies, inbound.from(), inbound.askNumber(), reply, inbound.deadline());
+        var delivery = DeliveryTrailer.read(inbound.payload());
         return delivery == null
-                ? replies.local().arrivedAsk(message, to, asker)
-                : replies.local().arrivedDelivery(message, to, asker, delivery);
+                ? replies.local().receivedAsk(message, to, asker)
+                : replies.local().receivedDelivery(message, to, asker, delivery);
     }
 
-    private void refuse(InboundMessage mail, AskException why) {
-        if (mail.isAsk()) {
-            replies.refuse(mail.from(), mail.askNumber(), why);
+    private void refuse(InboundMessage inbound, AskException failure) {
+        if (inbound.isAsk()) {
+            replies.refuse(inbound.from(), inbound.askNumber(), failure);
         } else {
             replies.local()
                     .publish(new SystemEvent.DeadLetter(
-                            mail.to().toString(), "a message from " + mail.from(), String.valueOf(why.getMessage())));
+                            inbound.to().toString(), "a message from " + inbound.from(), String.valueOf(failure.getMessage())));
         }
     }
 }

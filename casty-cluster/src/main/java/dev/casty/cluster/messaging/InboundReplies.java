@@ -1,12 +1,12 @@
 package dev.casty.cluster.messaging;
 
 import static dev.casty.cluster.wire.Primitives.readLong;
-import static dev.casty.cluster.wire.Primitives.readNumber;
+import static dev.casty.cluster.wire.Primitives.readVarint;
 
 import dev.casty.ActorFailedException;
 import dev.casty.SystemEvent;
 import dev.casty.cluster.failure.AskFailures;
-import dev.casty.cluster.failure.FailureTail;
+import dev.casty.cluster.failure.FailureTrailer;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Unpacker;
@@ -32,8 +32,8 @@ public final class InboundReplies {
     }
 
     public void reply(PeerLink from, ByteBuf payload) {
-        long number = readNumber(payload);
-        from.types().hear(payload);
+        long number = readVarint(payload);
+        from.types().readSignature(payload);
         var waiting = pending.remove(number, from.peer());
         if (waiting == null) {
             return; // the ask has already completed, for example by timing out
@@ -52,26 +52,26 @@ public final class InboundReplies {
     }
 
     public void failure(PeerLink from, ByteBuf payload) {
-        long number = readNumber(payload);
+        long number = readVarint(payload);
         var waiting = pending.remove(number, from.peer());
         if (waiting == null) {
             return;
         }
         var ask = waiting.ask();
         if (ask.delivery() != null) {
-            ask.fail(FailureTail.read(payload, failures::read));
+            ask.fail(FailureTrailer.read(payload, failures::read));
             return;
         }
         // Callers of an actor that is pinned to a node expect a RemoteFailure.
         boolean isPinned = ask.asked() instanceof PinnedActor actor && actor.isPinned();
-        ask.fail(isPinned ? failures.readNamed(payload) : failures.read(payload));
+        ask.fail(isPinned ? failures.readAsRemoteFailure(payload) : failures.read(payload));
     }
 
     /** Handles a reply sent through a {@code ReplyTo} that was passed to another node. */
     public void toAsker(PeerLink from, ByteBuf payload) {
-        long number = readNumber(payload);
+        long number = readVarint(payload);
         long message = readLong(payload);
-        from.types().hear(payload);
+        from.types().readSignature(payload);
         var asker = exports.asker(number);
         if (asker == null) {
             events.publish(
@@ -96,11 +96,11 @@ public final class InboundReplies {
 
     /** Handles a failure sent through such a {@code ReplyTo}. */
     public void failAsker(ByteBuf payload) {
-        long number = readNumber(payload);
+        long number = readVarint(payload);
         var failure = failures.read(payload);
         var asker = exports.asker(number);
         if (asker != null) {
-            asker.ask().refuseWhenSafe(failure);
+            asker.ask().failWhenDurable(failure);
         }
     }
 }

@@ -2,14 +2,14 @@ package dev.casty.cluster.messaging;
 
 import dev.casty.cluster.NotSentException;
 import dev.casty.cluster.link.ActorAddress;
-import dev.casty.cluster.link.DeliveryTail;
+import dev.casty.cluster.link.DeliveryTrailer;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.wire.Primitives;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Packer;
 import dev.casty.runtime.host.PendingAsk;
-import dev.casty.runtime.host.Wording;
+import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.telemetry.ObservedMessage;
 import dev.casty.spi.Addresses;
 import io.netty.buffer.ByteBuf;
@@ -19,9 +19,9 @@ import java.util.concurrent.TimeUnit;
 public final class OutboundMessages {
     private final PendingAsks pending;
     private final Addresses addresses;
-    private final Limits limits;
+    private final MessageLimits limits;
 
-    public OutboundMessages(PendingAsks pending, Addresses addresses, Limits limits) {
+    public OutboundMessages(PendingAsks pending, Addresses addresses, MessageLimits limits) {
         this.pending = pending;
         this.addresses = addresses;
         this.limits = limits;
@@ -33,9 +33,9 @@ public final class OutboundMessages {
      * @throws CodecException if the message can't be serialized
      */
     public boolean tell(PeerLink link, ActorAddress to, MessageTable table, Object element) {
-        var message = ObservedMessage.plain(element);
+        var message = ObservedMessage.unwrap(element);
         int number = table.require(message);
-        return link.say(table.message(number).type(), ObservedMessage.textsOf(element), out -> {
+        return link.send(table.message(number).type(), ObservedMessage.headersOf(element), out -> {
             out.writeByte(ItemKind.TELL);
             to.write(out);
             writeMessage(out, table, number, message);
@@ -46,25 +46,25 @@ public final class OutboundMessages {
     public boolean ask(PeerLink link, ActorAddress to, MessageTable table, PendingAsk ask) {
         int number = table.require(ask.message());
         long askNumber = pending.add(ask, link.peer(), to, table.reply(number));
-        boolean said = false;
+        boolean sent = false;
         try {
-            said = link.say(table.message(number).type(), DeliveryTail.texts(ask.texts(), ask.delivery()), out -> {
-                Primitives.writeNumber(out.writeByte(ItemKind.ASK), askNumber);
-                Primitives.writeNumber(out, millis(ask));
+            sent = link.send(table.message(number).type(), DeliveryTrailer.headers(ask.headers(), ask.delivery()), out -> {
+                Primitives.writeVarint(out.writeByte(ItemKind.ASK), askNumber);
+                Primitives.writeVarint(out, millis(ask));
                 to.write(out);
                 writeMessage(out, table, number, ask.message());
-                DeliveryTail.write(out, ask.delivery());
+                DeliveryTrailer.write(out, ask.delivery());
             });
         } catch (CodecException e) {
-            said = true;
-            var text = ask.asked().path() + " was not sent " + Wording.name(ask.message()) + ": " + e.getMessage();
+            sent = true;
+            var text = ask.asked().path() + " was not sent " + Descriptions.name(ask.message()) + ": " + e.getMessage();
             ask.fail(() -> new NotSentException(text, e));
         } finally {
-            if (!said || ask.isDone()) {
+            if (!sent || ask.isDone()) {
                 pending.forget(askNumber);
             }
         }
-        return said;
+        return sent;
     }
 
     /** Returns the ask's remaining time, which lets the receiver skip asks that have timed out. */
@@ -79,7 +79,7 @@ public final class OutboundMessages {
         int size = out.writerIndex() - start;
         if (size > limits.maxMessageBytes()) {
             throw new CodecException(
-                    Wording.name(message) + " takes " + size + " bytes, but a message between nodes may have at most "
+                    Descriptions.name(message) + " takes " + size + " bytes, but a message between nodes may have at most "
                             + limits.maxMessageBytes() + ": split it, or raise maxMessageBytes on all nodes");
         }
     }

@@ -2,14 +2,14 @@ package dev.casty.cluster.messaging;
 
 import dev.casty.AskException;
 import dev.casty.cluster.failure.AskFailures;
-import dev.casty.cluster.failure.FailureTail;
+import dev.casty.cluster.failure.FailureTrailer;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.cluster.wire.Primitives;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Packer;
-import dev.casty.runtime.host.Failure;
+import dev.casty.runtime.host.AskFailure;
 import dev.casty.runtime.host.HostedSystem;
 import dev.casty.spi.Addresses;
 import org.jspecify.annotations.Nullable;
@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
 public final class OutboundReplies {
     private final Loop loop;
     private final Addresses addresses;
-    private final Limits limits;
+    private final MessageLimits limits;
     private final HostedSystem local;
     private final AskFailures failures;
 
-    public OutboundReplies(Loop loop, Addresses addresses, Limits limits, HostedSystem local, AskFailures failures) {
+    public OutboundReplies(Loop loop, Addresses addresses, MessageLimits limits, HostedSystem local, AskFailures failures) {
         this.loop = loop;
         this.addresses = addresses;
         this.limits = limits;
@@ -44,8 +44,8 @@ public final class OutboundReplies {
      * @throws CodecException if the reply can't be serialized or is too large
      */
     void reply(PeerLink asker, long number, SentCodec codec, @Nullable Object reply) {
-        asker.say(codec.type(), out -> {
-            Primitives.writeNumber(out.writeByte(ItemKind.REPLY), number);
+        asker.send(codec.type(), out -> {
+            Primitives.writeVarint(out.writeByte(ItemKind.REPLY), number);
             var packer = new Packer(out, addresses);
             if (reply == null) {
                 packer.packNil();
@@ -65,12 +65,12 @@ public final class OutboundReplies {
     }
 
     /** Tells the sender of a delivery that it was not handled, and what kind of failure that was. */
-    void refuseDelivery(PeerLink asker, long number, Failure failure) {
-        var seen = failures.asSeenAnywhere(failure.toException());
-        asker.say(out -> {
-            Primitives.writeNumber(out.writeByte(ItemKind.FAILURE), number);
-            failures.write(out, seen);
-            FailureTail.write(out, failure);
+    void refuseDelivery(PeerLink asker, long number, AskFailure failure) {
+        var portable = failures.toPortable(failure.toException());
+        asker.send(out -> {
+            Primitives.writeVarint(out.writeByte(ItemKind.FAILURE), number);
+            failures.write(out, portable);
+            FailureTrailer.write(out, failure);
         });
     }
 
@@ -81,14 +81,14 @@ public final class OutboundReplies {
     boolean replyTo(RemoteAsker asker, @Nullable Object reply) {
         var table = asker.table();
         if (reply == null) {
-            return asker.link().say(out -> {
-                Primitives.writeNumber(out.writeByte(ItemKind.TO_ASKER), asker.number());
+            return asker.link().send(out -> {
+                Primitives.writeVarint(out.writeByte(ItemKind.TO_ASKER), asker.number());
                 out.writeLong(0);
             });
         }
         int message = table.require(reply);
-        return asker.link().say(table.message(message).type(), out -> {
-            Primitives.writeNumber(out.writeByte(ItemKind.TO_ASKER), asker.number());
+        return asker.link().send(table.message(message).type(), out -> {
+            Primitives.writeVarint(out.writeByte(ItemKind.TO_ASKER), asker.number());
             out.writeLong(table.id(message));
             table.message(message).write(new Packer(out, addresses), reply);
         });
@@ -100,10 +100,10 @@ public final class OutboundReplies {
     }
 
     private boolean fail(int kind, PeerLink asker, long number, AskException failure) {
-        var seen = failures.asSeenAnywhere(failure);
-        return asker.say(out -> {
-            Primitives.writeNumber(out.writeByte(kind), number);
-            failures.write(out, seen);
+        var portable = failures.toPortable(failure);
+        return asker.send(out -> {
+            Primitives.writeVarint(out.writeByte(kind), number);
+            failures.write(out, portable);
         });
     }
 }

@@ -24,7 +24,7 @@ final class OverflowQueue {
 
     private final Loop loop;
     private final Predicate<InboundMessage> delivery;
-    private final Map<ActorAddress, Line> lines = new HashMap<>();
+    private final Map<ActorAddress, ActorBacklog> backlogs = new HashMap<>();
     private long bytes;
 
     /**
@@ -38,68 +38,68 @@ final class OverflowQueue {
     }
 
     /** The buffered messages for one actor, and when each sender was told to pause. */
-    private static final class Line {
-        private final Deque<InboundMessage> mail = new ArrayDeque<>();
-        private final Map<PeerLink, Long> told = new HashMap<>();
+    private static final class ActorBacklog {
+        private final Deque<InboundMessage> messages = new ArrayDeque<>();
+        private final Map<PeerLink, Long> pausedAt = new HashMap<>();
     }
 
     /** Returns whether messages are buffered for the actor, in which case new ones must queue behind them. */
-    boolean isBefore(ActorAddress actor) {
-        return !lines.isEmpty() && lines.containsKey(actor);
+    boolean hasBacklog(ActorAddress actor) {
+        return !backlogs.isEmpty() && backlogs.containsKey(actor);
     }
 
     /** Buffers a message. Returns false if the queue is full. */
-    boolean add(InboundMessage mail) {
-        int size = sizeOf(mail);
+    boolean add(InboundMessage message) {
+        int size = sizeOf(message);
         if (bytes + size > MAX_BYTES) {
             return false;
         }
         bytes += size;
-        var line = lines.computeIfAbsent(mail.to(), any -> new Line());
-        line.mail.add(mail.kept());
+        var backlog = backlogs.computeIfAbsent(message.to(), any -> new ActorBacklog());
+        backlog.messages.add(message.copy());
         long now = loop.nanoTime();
-        Long told = line.told.get(mail.from());
-        if (told == null || now - told > REMIND_NANOS) {
-            line.told.put(mail.from(), now);
-            say(ItemKind.HOLD, mail.from(), mail.to());
+        Long pausedAt = backlog.pausedAt.get(message.from());
+        if (pausedAt == null || now - pausedAt > REMIND_NANOS) {
+            backlog.pausedAt.put(message.from(), now);
+            signal(ItemKind.PAUSE, message.from(), message.to());
         }
         return true;
     }
 
-    private static int sizeOf(InboundMessage mail) {
-        return mail.payload().readableBytes() + OVERHEAD_BYTES;
+    private static int sizeOf(InboundMessage message) {
+        return message.payload().readableBytes() + OVERHEAD_BYTES;
     }
 
-    private void say(int kind, PeerLink to, ActorAddress actor) {
-        to.say(out -> actor.write(out.writeByte(kind)));
+    private void signal(int kind, PeerLink to, ActorAddress actor) {
+        to.send(out -> actor.write(out.writeByte(kind)));
     }
 
     /** Signals that an actor's mailbox may have capacity. Thread-safe. */
-    void hasRoom(ActorAddress actor) {
-        loop.execute(() -> goOn(actor));
+    void onCapacity(ActorAddress actor) {
+        loop.execute(() -> drain(actor));
     }
 
-    private void goOn(ActorAddress actor) {
-        var line = lines.get(actor);
-        if (line == null) {
+    private void drain(ActorAddress actor) {
+        var backlog = backlogs.get(actor);
+        if (backlog == null) {
             return;
         }
-        for (var next = line.mail.peek(); next != null; next = line.mail.peek()) {
+        for (var next = backlog.messages.peek(); next != null; next = backlog.messages.peek()) {
             int size = sizeOf(next);
             if (!delivery.test(next)) {
                 return;
             }
-            line.mail.remove();
+            backlog.messages.remove();
             bytes -= size;
         }
-        lines.remove(actor);
-        line.told.keySet().forEach(each -> say(ItemKind.GO_ON, each, actor));
+        backlogs.remove(actor);
+        backlog.pausedAt.keySet().forEach(each -> signal(ItemKind.RESUME, each, actor));
     }
 
     /** Answers a blocked sender's query, in case the resume notification was lost. */
-    void asked(PeerLink from, ActorAddress actor) {
-        if (!isBefore(actor)) {
-            say(ItemKind.GO_ON, from, actor);
+    void onResumeQuery(PeerLink from, ActorAddress actor) {
+        if (!hasBacklog(actor)) {
+            signal(ItemKind.RESUME, from, actor);
         }
     }
 }

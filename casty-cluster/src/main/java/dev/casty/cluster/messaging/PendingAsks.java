@@ -22,16 +22,16 @@ import org.jspecify.annotations.Nullable;
  * not removed, but its slot is reused on demand. Thread-safe, and lock-free except while growing.
  */
 public final class PendingAsks {
-    private static final int FIRST_SIZE = 1024;
-    private static final int LARGEST_SIZE = 1 << 24;
+    private static final int INITIAL_SIZE = 1024;
+    private static final int MAX_SIZE = 1 << 24;
     /** The number of consecutive collisions after which the table grows. */
-    private static final int TRIES = 8;
+    private static final int MAX_COLLISIONS = 8;
 
     private final AtomicLong lastNumber = new AtomicLong();
-    private volatile Table newest = new Table(FIRST_SIZE, null);
-    private volatile int age;
+    private volatile Table newest = new Table(INITIAL_SIZE, null);
+    private volatile int epoch;
     /** The callback to run on the next blocking ask, or null. */
-    private final AtomicReference<@Nullable Runnable> lookout = new AtomicReference<>();
+    private final AtomicReference<@Nullable Runnable> blockingCallback = new AtomicReference<>();
 
     /**
      * A pending ask.
@@ -41,48 +41,48 @@ public final class PendingAsks {
      * @param peer the node that must reply
      * @param to the actor that was asked
      * @param reply the codec of the reply
-     * @param age the number of calls to {@link #grow} before it was added
+     * @param epoch the number of calls to {@link #advanceEpoch} before it was added
      */
-    public record Entry(long number, PendingAsk ask, Peer peer, ActorAddress to, Codec<Object> reply, int age) {}
+    public record Entry(long number, PendingAsk ask, Peer peer, ActorAddress to, Codec<Object> reply, int epoch) {}
 
     /** An array of slots, linked to its smaller predecessor. */
     private static final class Table {
-        private final AtomicReferenceArray<@Nullable Entry> places;
+        private final AtomicReferenceArray<@Nullable Entry> slots;
         private final @Nullable Table smaller;
 
         Table(int size, @Nullable Table smaller) {
-            places = new AtomicReferenceArray<>(size);
+            slots = new AtomicReferenceArray<>(size);
             this.smaller = smaller;
         }
 
-        private int place(long number) {
-            return (int) number & (places.length() - 1);
+        private int slot(long number) {
+            return (int) number & (slots.length() - 1);
         }
 
         boolean add(Entry entry) {
-            int place = place(entry.number);
-            var there = places.get(place);
-            return (there == null || there.ask.isDone()) && places.compareAndSet(place, there, entry);
+            int slot = slot(entry.number);
+            var occupant = slots.get(slot);
+            return (occupant == null || occupant.ask.isDone()) && slots.compareAndSet(slot, occupant, entry);
         }
 
         @Nullable
         Entry get(long number) {
-            var there = places.get(place(number));
-            if (there != null && there.number == number) {
-                return there;
+            var occupant = slots.get(slot(number));
+            if (occupant != null && occupant.number == number) {
+                return occupant;
             }
             return smaller == null ? null : smaller.get(number);
         }
 
         boolean remove(Entry entry) {
-            return places.compareAndSet(place(entry.number), entry, null) || smaller != null && smaller.remove(entry);
+            return slots.compareAndSet(slot(entry.number), entry, null) || smaller != null && smaller.remove(entry);
         }
 
         void forEach(Consumer<Entry> action) {
-            for (int place = 0; place < places.length(); place++) {
-                var there = places.get(place);
-                if (there != null && !there.ask.isDone()) {
-                    action.accept(there);
+            for (int slot = 0; slot < slots.length(); slot++) {
+                var occupant = slots.get(slot);
+                if (occupant != null && !occupant.ask.isDone()) {
+                    action.accept(occupant);
                 }
             }
             if (smaller != null) {
@@ -107,15 +107,15 @@ public final class PendingAsks {
     long add(PendingAsk ask, Peer peer, ActorAddress to, Codec<Object> reply) {
         for (int tries = 0; ; tries++) {
             var table = newest;
-            if (tries == TRIES) {
+            if (tries == MAX_COLLISIONS) {
                 enlarge(table);
                 tries = 0;
                 continue;
             }
             long number = lastNumber.incrementAndGet();
-            if (table.add(new Entry(number, ask, peer, to, reply, age))) {
-                if (ask.isBlocking() && lookout.get() != null) {
-                    callLookout();
+            if (table.add(new Entry(number, ask, peer, to, reply, epoch))) {
+                if (ask.isBlocking() && blockingCallback.get() != null) {
+                    runBlockingCallback();
                 }
                 return number;
             }
@@ -123,8 +123,8 @@ public final class PendingAsks {
     }
 
     private synchronized void enlarge(Table full) {
-        int size = full.places.length();
-        if (newest == full && size < LARGEST_SIZE) {
+        int size = full.slots.length();
+        if (newest == full && size < MAX_SIZE) {
             newest = new Table(2 * size, full);
         }
     }
@@ -140,37 +140,37 @@ public final class PendingAsks {
      * Advances the epoch and returns the asks that have been pending for one full epoch: those added between the two
      * previous calls. Only one thread may call this.
      */
-    public Map<Long, Entry> grow() {
-        int now = age + 1;
-        age = now;
-        var grown = new HashMap<Long, Entry>();
+    public Map<Long, Entry> advanceEpoch() {
+        int now = epoch + 1;
+        epoch = now;
+        var aged = new HashMap<Long, Entry>();
         newest.forEach(each -> {
-            if (each.age == now - 2) {
-                grown.put(each.number, each);
+            if (each.epoch == now - 2) {
+                aged.put(each.number, each);
             }
         });
-        return grown;
+        return aged;
     }
 
     /**
-     * Runs a callback once, as soon as there is a blocking ask that {@link #grow} has yet to return. This avoids
+     * Runs a callback once, as soon as there is a blocking ask that {@link #advanceEpoch} has yet to return. This avoids
      * polling while there is none. The callback may run immediately, and on any thread.
      */
-    public void whenAnyBlocks(Runnable called) {
+    public void whenAnyBlocks(Runnable callback) {
         // Set the callback before scanning, so that a concurrent ask either sees it or is found in the table.
-        lookout.set(called);
-        int now = age;
+        blockingCallback.set(callback);
+        int now = epoch;
         var blocks = new boolean[1];
-        newest.forEach(each -> blocks[0] |= each.age > now - 2 && each.ask.isBlocking());
+        newest.forEach(each -> blocks[0] |= each.epoch > now - 2 && each.ask.isBlocking());
         if (blocks[0]) {
-            callLookout();
+            runBlockingCallback();
         }
     }
 
-    private void callLookout() {
-        var called = lookout.getAndSet(null);
-        if (called != null) {
-            called.run();
+    private void runBlockingCallback() {
+        var callback = blockingCallback.getAndSet(null);
+        if (callback != null) {
+            callback.run();
         }
     }
 

@@ -4,8 +4,8 @@ import dev.casty.ActorFailedException;
 import dev.casty.ReplyTo;
 import dev.casty.SystemEvent;
 import dev.casty.cluster.link.PeerLink;
-import dev.casty.runtime.host.Effect;
-import dev.casty.runtime.host.Wording;
+import dev.casty.runtime.host.DeferredEffect;
+import dev.casty.runtime.host.Descriptions;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +23,7 @@ public record RemoteAsker(OutboundReplies replies, PeerLink link, long number, M
     @Override
     public void send(@Nullable Object reply) {
         replies.local()
-                .whenSafe(new Sending(
+                .whenDurable(new Sending(
                         this, Objects.requireNonNullElse(reply, "null"), () -> replies.replyTo(this, reply)));
     }
 
@@ -31,8 +31,8 @@ public record RemoteAsker(OutboundReplies replies, PeerLink link, long number, M
     public void fail(Throwable cause) {
         Objects.requireNonNull(cause, "cause");
         var failure =
-                new ActorFailedException("the ask was answered with a failure: " + Wording.describe(cause), cause);
-        replies.local().whenSafe(new Sending(this, cause, () -> replies.failTo(this, failure)));
+                new ActorFailedException("the ask was answered with a failure: " + Descriptions.describe(cause), cause);
+        replies.local().whenDurable(new Sending(this, cause, () -> replies.failTo(this, failure)));
     }
 
     private void drop(Object reply, String reason) {
@@ -40,10 +40,10 @@ public record RemoteAsker(OutboundReplies replies, PeerLink link, long number, M
     }
 
     /** A reply that is held until the handler's state changes are durable. */
-    private record Sending(RemoteAsker to, Object reply, BooleanSupplier saying) implements Effect {
+    private record Sending(RemoteAsker to, Object reply, BooleanSupplier sender) implements DeferredEffect {
         @Override
         public void release() {
-            if (!saying.getAsBoolean()) {
+            if (!sender.getAsBoolean()) {
                 to.drop(reply, to.link + " was declared dead");
             }
         }

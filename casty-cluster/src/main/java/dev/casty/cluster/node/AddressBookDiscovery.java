@@ -11,18 +11,18 @@ import java.util.function.Consumer;
 final class AddressBookDiscovery implements PeerDiscovery {
     private static final int PERIODS_BETWEEN_POLLS = 5;
 
-    private final Wiring wiring;
+    private final NodeComponents wiring;
     private final AddressBook book;
 
-    AddressBookDiscovery(Wiring wiring, Authority authority) {
+    AddressBookDiscovery(NodeComponents wiring, Authority authority) {
         this.wiring = wiring;
         book = new AddressBook(wiring.replication().storageId(), wiring.self().address(), authority, wiring.loop());
     }
 
     /** Registers this node once per journal generation, and finds the listed nodes that are not live peers yet. */
     void findListings(long generation, Consumer<List<Listing>> found) {
-        book.enter(generation);
-        book.find(each -> wiring.replication().storages().liveWith(each) != null, found);
+        book.publish(generation);
+        book.find(each -> wiring.replication().storages().livePeer(each) != null, found);
     }
 
     static List<NodeAddress> addressesOf(List<Listing> listings) {

@@ -16,19 +16,19 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * <p>Thread-safe.
  */
 final class DefaultFounders {
-    static final int FEWEST = 2;
+    static final int MIN_SEEDS = 2;
 
-    private final List<NodeAddress> names;
+    private final List<NodeAddress> addresses;
     private final boolean hasJournal;
-    private final Node node;
-    private final Executor blocking;
-    private final AtomicBoolean begun = new AtomicBoolean();
+    private final ClusterNode node;
+    private final Executor blockingExecutor;
+    private final AtomicBoolean started = new AtomicBoolean();
 
-    DefaultFounders(ClusterConfig config, Node node, Executor blocking) {
-        names = config.founders().isEmpty() ? of(config) : List.of();
+    DefaultFounders(ClusterConfig config, ClusterNode node, Executor blockingExecutor) {
+        addresses = config.founders().isEmpty() ? of(config) : List.of();
         hasJournal = config.journal() != null;
         this.node = node;
-        this.blocking = blocking;
+        this.blockingExecutor = blockingExecutor;
     }
 
     /** Returns the configured founders, or the seeds if there are none. */
@@ -43,16 +43,16 @@ final class DefaultFounders {
 
     /** Returns whether this node would be a founder, but has no journal to keep its promises across a restart. */
     boolean lacksJournal() {
-        return names.size() >= FEWEST && !hasJournal && node.seeds().isSeed();
+        return addresses.size() >= MIN_SEEDS && !hasJournal && node.seeds().isSeed();
     }
 
     /** Starts the bootstrap unless it has started. Returns false if the seeds can't act as founders. */
-    boolean begin() {
-        if (names.size() < FEWEST || lacksJournal()) {
+    boolean bootstrap() {
+        if (addresses.size() < MIN_SEEDS || lacksJournal()) {
             return false;
         }
-        if (begun.compareAndSet(false, true)) {
-            blocking.execute(() -> node.wiring().replication().found(names));
+        if (started.compareAndSet(false, true)) {
+            blockingExecutor.execute(() -> node.wiring().replication().bootstrap(addresses));
         }
         return true;
     }

@@ -13,41 +13,41 @@ import org.jspecify.annotations.Nullable;
 
 /** Computes a node's health from its local actor system, its cluster membership and its lease. Thread-safe. */
 final class NodeHealth {
-    private final Node node;
+    private final ClusterNode node;
     private final List<NodeAddress> founders;
-    private final Instant begun;
+    private final Instant startTime;
     private volatile boolean joined;
-    private volatile @Nullable Instant leaving;
+    private volatile @Nullable Instant leavingSince;
 
-    NodeHealth(Node node, List<NodeAddress> founders) {
+    NodeHealth(ClusterNode node, List<NodeAddress> founders) {
         this.node = node;
         this.founders = List.copyOf(founders);
-        begun = wallTime();
+        startTime = wallTime();
     }
 
     private Instant wallTime() {
         return Instant.ofEpochMilli(node.local().wallMillis());
     }
 
-    void joined() {
+    void onJoined() {
         joined = true;
     }
 
-    void leaves() {
-        leaving = leaving == null ? wallTime() : leaving;
+    void onLeaving() {
+        leavingSince = leavingSince == null ? wallTime() : leavingSince;
     }
 
     Health health() {
-        var own = node.local().health();
-        if (!own.live()) {
-            return own;
+        var localHealth = node.local().health();
+        if (!localHealth.live()) {
+            return localHealth;
         }
         var reasons = new ArrayList<Reason>();
-        var outdated = node.outdated().map(each -> new Reason(each, begun, true));
-        Stream.of(outdated, membership(), arrival(), majority())
+        var journalProblem = node.journalProblem().map(each -> new Reason(each, startTime, true));
+        Stream.of(journalProblem, membership(), startup(), lease())
                 .flatMap(Optional::stream)
                 .forEach(reasons::add);
-        reasons.addAll(own.reasons());
+        reasons.addAll(localHealth.reasons());
         return new Health(reasons);
     }
 
@@ -56,22 +56,22 @@ final class NodeHealth {
     }
 
     private Optional<Reason> membership() {
-        var since = leaving;
+        var since = leavingSince;
         if (since != null) {
             return Optional.of(new Reason(
                     "this node is leaving the cluster, and other nodes are taking over its actors", since, false));
         }
         return joined
                 ? Optional.empty()
-                : Optional.of(new Reason("this node has not joined the cluster yet. " + node.seeds(), begun, false));
+                : Optional.of(new Reason("this node has not joined the cluster yet. " + node.seeds(), startTime, false));
     }
 
-    private Optional<Reason> arrival() {
-        return leaving == null && node.isArriving()
+    private Optional<Reason> startup() {
+        return leavingSince == null && node.isStarting()
                 ? Optional.of(new Reason(
                         "this node has just started, and has yet to get its share of the clustered actors."
                                 + " This takes a few seconds",
-                        begun,
+                        startTime,
                         false))
                 : Optional.empty();
     }
@@ -80,8 +80,8 @@ final class NodeHealth {
      * Reports a lost lease, unless the node is leaving and has released it. A node that has just started is ready
      * without a majority, because Kubernetes may start the other nodes only then.
      */
-    private Optional<Reason> majority() {
-        long nanos = leaving == null ? node.lackingNanos() : 0;
+    private Optional<Reason> lease() {
+        long nanos = leavingSince == null ? node.nanosWithoutLease() : 0;
         if (nanos == 0) {
             return Optional.empty();
         }
@@ -101,7 +101,7 @@ final class NodeHealth {
                         + (missing.isEmpty()
                                 ? "; all of them are members, so this may resolve in a few seconds"
                                 : ". Unreachable: "
-                                        + node.wiring().difficulties().with(missing)
+                                        + node.wiring().connectFailures().describe(missing)
                                         + ". Start the nodes that have stopped"),
                 wallTime().minusNanos(nanos),
                 false));

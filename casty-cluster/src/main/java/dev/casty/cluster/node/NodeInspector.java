@@ -30,7 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /** The {@link Inspector} of a cluster node, which adds a cluster report to the inspector of its local actors. */
-record NodeInspector(Wiring wiring, Inspector local, MemberEvents events) implements Inspector {
+record NodeInspector(NodeComponents wiring, Inspector local, MemberEventPublisher events) implements Inspector {
     /** Enough sample names to estimate each node's share of the hash ring to within one percent. */
     private static final int SAMPLES = 10_000;
 
@@ -72,7 +72,7 @@ record NodeInspector(Wiring wiring, Inspector local, MemberEvents events) implem
 
     @Override
     public Optional<OtherNodes> others() {
-        return Optional.of(wiring.inquiries());
+        return Optional.of(wiring.inspection());
     }
 
     @Override
@@ -94,7 +94,7 @@ record NodeInspector(Wiring wiring, Inspector local, MemberEvents events) implem
         return new ClusterReport(
                 wiring.self().address().toString(),
                 members(),
-                Duration.ofNanos(owners == null ? 0 : owners.lackingNanos()),
+                Duration.ofNanos(owners == null ? 0 : owners.nanosSinceLeaseExpiry()),
                 owned.actors(),
                 owned.copies(),
                 owned.missing().entrySet().stream()
@@ -102,11 +102,11 @@ record NodeInspector(Wiring wiring, Inspector local, MemberEvents events) implem
                         .toList(),
                 owners == null
                         ? List.of()
-                        : owners.replicas().entrySet().stream()
+                        : owners.replicationProgress().entrySet().stream()
                                 .map(each -> new Replica(
                                         each.getKey(),
-                                        each.getValue().changes(),
-                                        each.getValue().behind()))
+                                        each.getValue().writes(),
+                                        each.getValue().lag()))
                                 .toList(),
                 changes(owned));
     }
@@ -145,7 +145,7 @@ record NodeInspector(Wiring wiring, Inspector local, MemberEvents events) implem
         long wall = local.wallMillis();
         long now = local.nanoTime();
         var changes = new ArrayList<Change>();
-        Stream.concat(owned.moves().stream(), events.last().stream())
+        Stream.concat(owned.moves().stream(), events.recent().stream())
                 .forEach(each -> changes.add(
                         new Change(Instant.ofEpochMilli(wall).minusNanos(now - each.nanoTime()), each.text())));
         changes.sort(Comparator.comparing(Change::time).reversed());

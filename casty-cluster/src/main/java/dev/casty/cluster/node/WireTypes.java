@@ -1,7 +1,7 @@
 package dev.casty.cluster.node;
 
 import dev.casty.cluster.placement.StableHash;
-import dev.casty.runtime.host.TypeIndex;
+import dev.casty.runtime.spec.TypeIndex;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Protocol;
 import java.util.Collection;
@@ -18,22 +18,22 @@ public final class WireTypes {
      */
     public static TypeIndex load() {
         var types = TypeIndex.load();
-        types.requireClearNames();
-        requireClearNumbers(
+        types.requireUniqueNames();
+        requireUniqueMessageIds(
                 types.all().values().stream().map(ActorType::protocol).toList());
         return types;
     }
 
     /** The annotation processor only checks types that are compiled together, not those from different jars. */
-    static void requireClearNumbers(Collection<Protocol> protocols) {
+    static void requireUniqueMessageIds(Collection<Protocol> protocols) {
         var seen = new HashMap<Long, Named>();
         for (var protocol : protocols) {
             for (int number = 0; number < protocol.messages().size(); number++) {
-                var own = new Named(
+                var message = new Named(
                         protocol.messages().classOf(number), protocol.codecs().stableName(number));
-                var other = seen.putIfAbsent(StableHash.of(own.name()), own);
-                if (other != null && other.type() != own.type()) {
-                    throw notToldApart(own, other);
+                var other = seen.putIfAbsent(StableHash.of(message.name()), message);
+                if (other != null && other.type() != message.type()) {
+                    throw collision(message, other);
                 }
             }
         }
@@ -46,9 +46,9 @@ public final class WireTypes {
         }
     }
 
-    private static IllegalStateException notToldApart(Named own, Named other) {
-        return new IllegalStateException("the messages " + other + " and " + own + " would both be sent with the ID "
-                + Long.toHexString(StableHash.of(own.name()))
+    private static IllegalStateException collision(Named message, Named other) {
+        return new IllegalStateException("the messages " + other + " and " + message + " would both be sent with the ID "
+                + Long.toHexString(StableHash.of(message.name()))
                 + ": rename one of them with @StableName, or remove the unused one from this application");
     }
 }

@@ -1,5 +1,7 @@
 package dev.casty.cluster.ownership;
 
+import dev.casty.cluster.lease.Lease;
+import dev.casty.cluster.lease.RegisterClient;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.authority.Authority;
 import dev.casty.cluster.transport.Loop;
@@ -16,9 +18,9 @@ import java.util.function.LongPredicate;
 public final class AddressBook {
     private final long self;
     private final NodeAddress address;
-    private final Registers registers;
+    private final RegisterClient registers;
     /** The journal generation in which the address was written; -1 before that. */
-    private long enteredIn = -1;
+    private long publishedIn = -1;
 
     /** The address and lease of a node that has not left. */
     public record Listing(long store, NodeAddress address, Lease lease) {}
@@ -27,7 +29,7 @@ public final class AddressBook {
     public AddressBook(long self, NodeAddress address, Authority authority, Loop loop) {
         this.self = self;
         this.address = address;
-        registers = new Registers(authority, loop);
+        registers = new RegisterClient(authority, loop);
     }
 
     private static String register(long store) {
@@ -35,20 +37,20 @@ public final class AddressBook {
     }
 
     /** Publishes this node's address once per journal generation. Call again if the authority doesn't respond. */
-    public void enter(long generation) {
-        if (enteredIn == generation) {
+    public void publish(long generation) {
+        if (publishedIn == generation) {
             return;
         }
-        var written = address.toString().getBytes(StandardCharsets.UTF_8);
+        var encoded = address.toString().getBytes(StandardCharsets.UTF_8);
         registers.read(register(self), register -> {
-            if (register != null && register.holds(written)) {
-                enteredIn = generation;
+            if (register != null && register.holds(encoded)) {
+                publishedIn = generation;
             } else if (register != null) {
                 registers.change(
                         register(self),
                         register.version(),
-                        written,
-                        result -> enteredIn = result != null && result.holds(written) ? generation : -1);
+                        encoded,
+                        result -> publishedIn = result != null && result.holds(encoded) ? generation : -1);
             }
         });
     }
@@ -60,34 +62,34 @@ public final class AddressBook {
      * @param found receives an empty list if the authority doesn't respond
      */
     public void find(LongPredicate isKnown, Consumer<List<Listing>> found) {
-        registers.read(StoreList.REGISTER, register -> {
+        registers.read(StorageRoster.REGISTER, register -> {
             var stores = register == null || register.version() == 0
                     ? List.<Long>of()
-                    : StoreList.of(register).stores().stream()
+                    : StorageRoster.of(register).stores().stream()
                             .filter(each -> each != self && !isKnown.test(each))
                             .toList();
-            new Search(stores.size(), found).begin(stores);
+            new Search(stores.size(), found).start(stores);
         });
     }
 
     private final class Search {
         private final Consumer<List<Listing>> found;
         private final List<Listing> listings = new ArrayList<>();
-        private int left;
+        private int remaining;
 
         Search(int stores, Consumer<List<Listing>> found) {
-            left = stores;
+            remaining = stores;
             this.found = found;
         }
 
-        void begin(List<Long> stores) {
+        void start(List<Long> stores) {
             if (stores.isEmpty()) {
                 found.accept(List.of());
             }
             for (long each : stores) {
                 registers.read(Lease.register(each), lease -> {
                     if (lease == null || Lease.of(lease).ended()) {
-                        looked();
+                        onStoreDone();
                     } else {
                         readAddress(each, Lease.of(lease));
                     }
@@ -98,15 +100,15 @@ public final class AddressBook {
         private void readAddress(long store, Lease lease) {
             registers.read(register(store), register -> {
                 if (register != null && register.version() > 0) {
-                    var place = NodeAddress.parse(new String(register.value(), StandardCharsets.UTF_8));
-                    listings.add(new Listing(store, place, lease));
+                    var parsed = NodeAddress.parse(new String(register.value(), StandardCharsets.UTF_8));
+                    listings.add(new Listing(store, parsed, lease));
                 }
-                looked();
+                onStoreDone();
             });
         }
 
-        private void looked() {
-            if (--left == 0) {
+        private void onStoreDone() {
+            if (--remaining == 0) {
                 found.accept(List.copyOf(listings));
             }
         }

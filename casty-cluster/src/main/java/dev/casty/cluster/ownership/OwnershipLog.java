@@ -1,8 +1,8 @@
 package dev.casty.cluster.ownership;
 
 import dev.casty.cluster.ownership.OwnershipReport.Move;
-import dev.casty.cluster.replication.Shard;
-import dev.casty.cluster.replication.Store;
+import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.quorum.ReplicaStore;
 import dev.casty.cluster.transport.Loop;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -18,26 +18,26 @@ import java.util.function.Consumer;
  * few sample names. Runs on the loop.
  */
 final class OwnershipLog {
-    private static final long GATHER_NANOS = 1_000_000_000;
+    private static final long BATCH_NANOS = 1_000_000_000;
     private static final int MAX_NAMES = 5;
     /** More distinct lines than are expected within one batch. */
     private static final int MAX_LINES = 20;
 
     private static final int MAX_MOVES = 100;
 
-    private final Store store;
+    private final ReplicaStore store;
     private final StoreNetwork network;
     private final Loop loop;
     private final Consumer<String> log;
     /** The shards of the current batch, grouped by log line. */
-    private final Map<Line, List<Shard>> gathered = new LinkedHashMap<>();
+    private final Map<Line, List<Shard>> batch = new LinkedHashMap<>();
     /** The most recent lines, kept for inspection. */
     private final Deque<Move> moves = new ArrayDeque<>();
 
     /** The text before and after the number of actors. */
     private record Line(String before, String after) {}
 
-    OwnershipLog(Store store, StoreNetwork network, Loop loop, Consumer<String> log) {
+    OwnershipLog(ReplicaStore store, StoreNetwork network, Loop loop, Consumer<String> log) {
         this.store = store;
         this.network = network;
         this.loop = loop;
@@ -45,34 +45,34 @@ final class OwnershipLog {
     }
 
     /** Records that a shard has moved here. {@code from} is the previous owner, or 0 if the shard was released. */
-    void took(Shard shard, long from) {
+    void acquired(Shard shard, long from) {
         add(
                 new Line("runs", from == 0 ? "handed over by another node" : "previously on " + network.nameOf(from)),
                 shard);
     }
 
     /** Records that a shard was handed over to a store's node, or to no particular node if {@code to} is 0. */
-    void gave(Shard shard, long to) {
+    void handedOver(Shard shard, long to) {
         add(new Line("gave", "to " + (to == 0 ? "the next node that needs them" : network.nameOf(to))), shard);
     }
 
     /** Records that this node has lost a shard. */
-    void lost(Shard shard, String why) {
-        add(new Line("gave up", "because " + why), shard);
+    void lost(Shard shard, String reason) {
+        add(new Line("gave up", "because " + reason), shard);
     }
 
     private void add(Line line, Shard shard) {
-        if (gathered.isEmpty()) {
-            loop.schedule(GATHER_NANOS, this::write);
+        if (batch.isEmpty()) {
+            loop.schedule(BATCH_NANOS, this::flush);
         }
-        if (gathered.size() < MAX_LINES || gathered.containsKey(line)) {
-            gathered.computeIfAbsent(line, any -> new ArrayList<>()).add(shard);
+        if (batch.size() < MAX_LINES || batch.containsKey(line)) {
+            batch.computeIfAbsent(line, any -> new ArrayList<>()).add(shard);
         }
     }
 
-    private void write() {
-        var lines = Map.copyOf(gathered);
-        gathered.clear();
+    private void flush() {
+        var lines = Map.copyOf(batch);
+        batch.clear();
         lines.forEach((line, shards) -> {
             long count = shards.stream().mapToLong(store::size).sum();
             var shared = shards.stream().filter(Shard::isShared).toList();

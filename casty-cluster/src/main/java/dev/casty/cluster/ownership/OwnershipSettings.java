@@ -4,13 +4,13 @@ package dev.casty.cluster.ownership;
  * The lease duration and timeouts of shard ownership.
  *
  * @param leaseNanos how long a node owns its shards without a renewal; other nodes wait at least this long to take over
- * @param patienceNanos how long a write may wait for replicas
+ * @param writeTimeoutNanos how long a write may wait for replicas
  * @param replaceAfterNanos how long a node may be unreachable before its replicas are replaced
- * @param workNanos how long actors may take to finish their work before they move to another node
+ * @param drainTimeoutNanos how long actors may take to finish their work before they move to another node
  */
-public record OwnershipSettings(long leaseNanos, long patienceNanos, long replaceAfterNanos, long workNanos) {
+public record OwnershipSettings(long leaseNanos, long writeTimeoutNanos, long replaceAfterNanos, long drainTimeoutNanos) {
     /** Returns a time that is sufficient for another node to take over this node's shards. */
     public long takeoverNanos() {
-        return patienceNanos + 2 * leaseNanos;
+        return writeTimeoutNanos + 2 * leaseNanos;
     }
 }

@@ -1,6 +1,6 @@
 package dev.casty.cluster.ownership;
 
-import dev.casty.cluster.replication.Shard;
+import dev.casty.cluster.quorum.Shard;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -12,84 +12,84 @@ import java.util.Set;
  * a few shards move at a time, so that few requests are delayed.
  */
 final class Rebalancer {
-    private static final int MOVES = 16;
+    private static final int MAX_CONCURRENT_MOVES = 16;
 
     private final long self;
-    private final OwnedShards owned;
-    private final AgreedStores agreed;
+    private final ShardLifecycle owned;
+    private final RosterTracker roster;
     private final StoreNetwork network;
     private final ShardActors actors;
     private final Set<Shard> moving = new HashSet<>();
 
-    Rebalancer(long self, OwnedShards owned, AgreedStores agreed, StoreNetwork network, ShardActors actors) {
+    Rebalancer(long self, ShardLifecycle owned, RosterTracker roster, StoreNetwork network, ShardActors actors) {
         this.self = self;
         this.owned = owned;
-        this.agreed = agreed;
+        this.roster = roster;
         this.network = network;
         this.actors = actors;
     }
 
     /** Called periodically to start the next moves. */
     void check() {
-        int room = MOVES - moving.size();
-        for (var each : List.copyOf(owned.holdings().all().keySet())) {
-            if (room <= 0) {
+        int budget = MAX_CONCURRENT_MOVES - moving.size();
+        for (var each : List.copyOf(owned.table().all().keySet())) {
+            if (budget <= 0) {
                 return;
             }
-            if (lookAfter(each)) {
-                room--;
+            if (rebalance(each)) {
+                budget--;
             }
         }
     }
 
     /** Starts a reconfiguration or handover if an owned shard needs one, and returns whether it did. */
-    boolean lookAfter(Shard shard) {
-        var holding = owned.holdings().of(shard);
-        if (holding == null || !holding.primary.isOpen() || moving.contains(shard)) {
+    boolean rebalance(Shard shard) {
+        var entry = owned.table().get(shard);
+        if (entry == null || !entry.primary.isOpen() || moving.contains(shard)) {
             return false;
         }
-        var placement = agreed.placementOf(shard);
+        var placement = roster.placementOf(shard);
         if (placement.isEmpty()) {
             return false;
         }
-        if (replaceReplicas(shard, placement, holding)) {
+        if (replaceReplicas(shard, placement, entry)) {
             return true;
         }
-        long first = shard.isShared()
-                ? placement.stream().filter(this::isThere).findFirst().orElse(placement.getFirst())
+        long preferred = shard.isShared()
+                ? placement.stream().filter(this::isAlive).findFirst().orElse(placement.getFirst())
                 : placement.getFirst();
         // A singleton moves only when its node leaves or fails.
-        if (!shard.isOfSingletons() && isHeir(first, holding)) {
-            giveTo(shard, first);
+        if (!shard.isForSingletons() && canTakeOver(preferred, entry)) {
+            handOver(shard, preferred);
             return true;
         }
         return false;
     }
 
     /** Returns whether a store's node is alive and in sync, so that it can take over immediately. */
-    private boolean isHeir(long store, Holding holding) {
-        return store != holding.primary.terms().self()
-                && (holding.primary.ofShard().isShared()
-                        || holding.grant.replicas().contains(store))
+    private boolean canTakeOver(long store, OwnedShard entry) {
+        return store != entry.primary.replicaSet().self()
+                && (entry.primary.shard().isShared()
+                        || entry.assignment.replicas().contains(store))
                 && network.isLive(store)
-                && holding.primary.isSynced(store);
+                && entry.primary.isSynced(store);
     }
 
     /** Starts moving the shard's replicas to their placement, if that is possible without interrupting its actors. */
-    private boolean replaceReplicas(Shard shard, List<Long> placement, Holding holding) {
+    private boolean replaceReplicas(Shard shard, List<Long> placement, OwnedShard entry) {
         if (shard.isShared()) {
             return false;
         }
-        var wanted = wanted(shard, placement, holding);
-        if (new HashSet<>(wanted).equals(new HashSet<>(holding.grant.replicas()))
-                || wanted.stream().filter(this::isThere).count() < shard.quorum()) {
+        var target = targetReplicas(shard, placement, entry);
+        if (new HashSet<>(target).equals(new HashSet<>(entry.assignment.replicas()))
+                || target.stream().filter(this::isAlive).count() < shard.quorum()) {
             return false;
         }
-        owned.reconfigure(shard, wanted);
+        owned.reconfigure(shard, target);
         return true;
     }
 
-    private boolean isThere(long store) {
+    private boolean isAlive(long store) {
         return store == self || network.isLive(store);
     }
 
@@ -98,27 +98,27 @@ final class Rebalancer {
      * stay, because the epoch could not open otherwise. Apart from that, a store that has left is dropped even without
      * a replacement, so that the next owner doesn't have to wait for it.
      */
-    private List<Long> wanted(Shard shard, List<Long> placement, Holding holding) {
-        var wanted = new LinkedHashSet<>(placement);
-        if (!wanted.contains(self)) {
+    private List<Long> targetReplicas(Shard shard, List<Long> placement, OwnedShard entry) {
+        var target = new LinkedHashSet<>(placement);
+        if (!target.contains(self)) {
             // The owner must remain a replica until it has handed the shard over.
-            if (wanted.size() == shard.replicas()) {
-                wanted.remove(placement.getLast());
+            if (target.size() == shard.replicas()) {
+                target.remove(placement.getLast());
             }
-            wanted.add(self);
+            target.add(self);
         }
-        var present = new ArrayList<>(holding.grant.replicas());
-        present.sort((one, other) -> Boolean.compare(isThere(other), isThere(one)));
-        for (long each : present) {
-            if (wanted.size() < shard.quorum()) {
-                wanted.add(each);
+        var current = new ArrayList<>(entry.assignment.replicas());
+        current.sort((one, other) -> Boolean.compare(isAlive(other), isAlive(one)));
+        for (long each : current) {
+            if (target.size() < shard.quorum()) {
+                target.add(each);
             }
         }
-        return List.copyOf(wanted);
+        return List.copyOf(target);
     }
 
     /** Stops the shard's actors, releases the shard, and asks the successor, unless that is 0, to take it. */
-    private void giveTo(Shard shard, long successor) {
+    private void handOver(Shard shard, long successor) {
         moving.add(shard);
         actors.evict(
                 shard,
@@ -132,21 +132,21 @@ final class Rebalancer {
 
     /** Hands over every shard that a remaining node can take, and returns whether none is left. */
     boolean releaseAll() {
-        for (var each : List.copyOf(owned.holdings().all().entrySet())) {
+        for (var each : List.copyOf(owned.table().all().entrySet())) {
             var shard = each.getKey();
             if (each.getValue().primary.isOpen() && !moving.contains(shard)) {
                 release(shard, each.getValue());
             }
         }
-        return owned.holdings().all().isEmpty() && moving.isEmpty();
+        return owned.table().all().isEmpty() && moving.isEmpty();
     }
 
-    private void release(Shard shard, Holding holding) {
-        var placement = agreed.placementOf(shard);
+    private void release(Shard shard, OwnedShard entry) {
+        var placement = roster.placementOf(shard);
         if (placement.isEmpty()) {
-            giveTo(shard, 0); // No node remains.
-        } else if (!replaceReplicas(shard, placement, holding)) {
-            placement.stream().filter(each -> isHeir(each, holding)).findFirst().ifPresent(heir -> giveTo(shard, heir));
+            handOver(shard, 0); // No node remains.
+        } else if (!replaceReplicas(shard, placement, entry)) {
+            placement.stream().filter(each -> canTakeOver(each, entry)).findFirst().ifPresent(successor -> handOver(shard, successor));
         }
     }
 }

@@ -1,6 +1,6 @@
 package dev.casty.cluster.ownership;
 
-import dev.casty.cluster.replication.Shard;
+import dev.casty.cluster.quorum.Shard;
 
 /** Stops and resumes this node's actors, shard by shard, as ownership changes. Called on the loop. */
 public interface ShardActors {
@@ -14,5 +14,5 @@ public interface ShardActors {
     void resume(Shard shard);
 
     /** Called when the tombstone of a deleted actor has been purged. */
-    void forgotten(String key);
+    void tombstonePurged(String key);
 }

@@ -1,7 +1,7 @@
 package dev.casty.cluster.ownership;
 
-import dev.casty.cluster.replication.Message;
-import dev.casty.cluster.replication.Shard;
+import dev.casty.cluster.quorum.ReplicationMessage;
+import dev.casty.cluster.quorum.Shard;
 import java.util.Set;
 
 /** The liveness of the other nodes and the means to message them, addressed by storage ID. Called on the loop. */
@@ -30,7 +30,7 @@ public interface StoreNetwork {
     String ownName();
 
     /** Sends a message to a store's node. It may be lost. */
-    void send(long store, Message message);
+    void send(long store, ReplicationMessage message);
 
     /** Asks a store's node to take or rebalance a shard. The request may be lost. */
     void askToTake(long store, Shard shard);

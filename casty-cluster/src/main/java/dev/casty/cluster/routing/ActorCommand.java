@@ -10,28 +10,28 @@ import dev.casty.runtime.host.Watcher;
 /** A control operation, such as stop or watch, that is routed to a clustered actor in order with its messages. */
 sealed interface ActorCommand {
     /** Executes the command on an actor of this node. */
-    void here(HostedActor cell);
+    void executeLocally(HostedActor cell);
 
     /** Sends the command to the actor's node. Returns false if that node has been declared dead. */
-    boolean there(PeerLink link, ActorAddress address);
+    boolean sendRemote(PeerLink link, ActorAddress address);
 
     /** Completes the command when the actor can't be found. */
-    void nowhere();
+    void onNotFound();
 
     /** Stops the actor. */
     record Stop() implements ActorCommand {
         @Override
-        public void here(HostedActor cell) {
+        public void executeLocally(HostedActor cell) {
             cell.requestStop();
         }
 
         @Override
-        public boolean there(PeerLink link, ActorAddress address) {
-            return link.say(out -> address.write(out.writeByte(ItemKind.STOP)));
+        public boolean sendRemote(PeerLink link, ActorAddress address) {
+            return link.send(out -> address.write(out.writeByte(ItemKind.STOP)));
         }
 
         @Override
-        public void nowhere() {
+        public void onNotFound() {
             // There is nothing to stop.
         }
     }
@@ -39,37 +39,37 @@ sealed interface ActorCommand {
     /** Starts watching the actor. */
     record Watch(RemoteWatches watches, NamedTarget target, Watcher watcher) implements ActorCommand {
         @Override
-        public void here(HostedActor cell) {
-            cell.addWatcher(new Through(target, watcher));
+        public void executeLocally(HostedActor cell) {
+            cell.addWatcher(new TargetWatcher(target, watcher));
         }
 
         @Override
-        public boolean there(PeerLink link, ActorAddress address) {
+        public boolean sendRemote(PeerLink link, ActorAddress address) {
             watches.watch(link, address, target, watcher);
             return true;
         }
 
         @Override
-        public void nowhere() {
+        public void onNotFound() {
             watcher.watchedStopped(target);
         }
     }
 
     /** Starts watching the actor for a remote watcher, which expects it to be on this node. */
-    record WatchHere(NamedTarget target, Watcher watcher) implements ActorCommand {
+    record WatchLocal(NamedTarget target, Watcher watcher) implements ActorCommand {
         @Override
-        public void here(HostedActor cell) {
+        public void executeLocally(HostedActor cell) {
             cell.addWatcher(watcher);
         }
 
         @Override
-        public boolean there(PeerLink link, ActorAddress address) {
-            nowhere();
+        public boolean sendRemote(PeerLink link, ActorAddress address) {
+            onNotFound();
             return true;
         }
 
         @Override
-        public void nowhere() {
+        public void onNotFound() {
             watcher.watchedStopped(target);
         }
     }
@@ -77,24 +77,24 @@ sealed interface ActorCommand {
     /** Stops watching the actor. */
     record Unwatch(RemoteWatches watches, NamedTarget target, Watcher watcher) implements ActorCommand {
         @Override
-        public void here(HostedActor cell) {
-            cell.removeWatcher(new Through(target, watcher));
+        public void executeLocally(HostedActor cell) {
+            cell.removeWatcher(new TargetWatcher(target, watcher));
         }
 
         @Override
-        public boolean there(PeerLink link, ActorAddress address) {
+        public boolean sendRemote(PeerLink link, ActorAddress address) {
             watches.unwatch(link, address, target, watcher);
             return true;
         }
 
         @Override
-        public void nowhere() {
+        public void onNotFound() {
             // There is no watch to remove.
         }
     }
 
     /** Reports a cell's termination as that of the named target, which is what the watcher knows. */
-    record Through(NamedTarget target, Watcher watcher) implements Watcher {
+    record TargetWatcher(NamedTarget target, Watcher watcher) implements Watcher {
         @Override
         public void watchedStopped(Watchable cell) {
             watcher.watchedStopped(target);

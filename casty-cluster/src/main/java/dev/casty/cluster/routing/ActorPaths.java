@@ -1,6 +1,6 @@
 package dev.casty.cluster.routing;
 
-import dev.casty.cluster.replication.ReplicaName;
+import dev.casty.cluster.quorum.ReplicatedName;
 import dev.casty.runtime.host.HostedActor;
 import java.util.List;
 import java.util.Objects;
@@ -14,12 +14,12 @@ public final class ActorPaths {
     private ActorPaths() {}
 
     public static String pathOf(String name) {
-        return ReplicaName.isKey(name) ? name : PREFIX + name;
+        return ReplicatedName.isKey(name) ? name : PREFIX + name;
     }
 
     /** Returns the cluster-wide name for a path, or null if the path is not that of a top-level clustered actor. */
     public static @Nullable String nameOfPath(String path) {
-        if (ReplicaName.isKey(path)) {
+        if (ReplicatedName.isKey(path)) {
             return path.indexOf('/', path.indexOf('/') + 1) < 0 ? path : null;
         }
         return path.startsWith(PREFIX) && path.indexOf('/', PREFIX.length()) < 0
@@ -37,16 +37,16 @@ public final class ActorPaths {
 
     /** Returns the name that the user gave the actor, without the scope prefix. */
     public static String withoutScope(String path) {
-        if (ReplicaName.isKey(path)) {
-            return ReplicaName.parse(path).userName();
+        if (ReplicatedName.isKey(path)) {
+            return ReplicatedName.parse(path).userName();
         }
         var name = nameOfPath(path);
         return name != null ? name : path.startsWith("/") ? path.substring(1) : path;
     }
 
     /** Returns whether the path belongs to a clustered actor or one of its descendants. */
-    public static boolean isOfCluster(String path) {
-        return ReplicaName.isKey(path) || path.startsWith(PREFIX);
+    public static boolean isClusterPath(String path) {
+        return ReplicatedName.isKey(path) || path.startsWith(PREFIX);
     }
 
     /** Returns whether an actor has a cluster-wide name. */

@@ -36,12 +36,12 @@ public final class ConstructorsInUse {
 
     public void write(ByteBuf out) {
         var all = Map.copyOf(signatures);
-        Primitives.writeNumber(out, all.size());
+        Primitives.writeVarint(out, all.size());
         all.forEach((type, each) -> {
             var some = Set.copyOf(each);
-            Primitives.writeText(out, type);
-            Primitives.writeNumber(out, some.size());
-            some.forEach(signature -> Primitives.writeText(out, signature));
+            Primitives.writeString(out, type);
+            Primitives.writeVarint(out, some.size());
+            some.forEach(signature -> Primitives.writeString(out, signature));
         });
     }
 
@@ -49,10 +49,10 @@ public final class ConstructorsInUse {
     public static ConstructorsInUse read(ByteBuf in) {
         var read = new ConstructorsInUse();
         if (in.isReadable()) {
-            for (int types = Primitives.readNumber(in, MAX_TYPES); types > 0; types--) {
-                var type = Primitives.readText(in, EncodedSpec.MAX_TYPE_BYTES);
-                for (int left = Primitives.readNumber(in, MAX_CONSTRUCTORS); left > 0; left--) {
-                    read.add(type, Primitives.readText(in, MAX_SIGNATURE_BYTES));
+            for (int types = Primitives.readVarint(in, MAX_TYPES); types > 0; types--) {
+                var type = Primitives.readString(in, EncodedSpec.MAX_TYPE_BYTES);
+                for (int left = Primitives.readVarint(in, MAX_CONSTRUCTORS); left > 0; left--) {
+                    read.add(type, Primitives.readString(in, MAX_SIGNATURE_BYTES));
                 }
             }
         }

@@ -1,8 +1,8 @@
 package dev.casty.cluster.routing;
 
 import static dev.casty.cluster.wire.Primitives.readByte;
-import static dev.casty.cluster.wire.Primitives.readText;
-import static dev.casty.cluster.wire.Primitives.writeText;
+import static dev.casty.cluster.wire.Primitives.readString;
+import static dev.casty.cluster.wire.Primitives.writeString;
 
 import dev.casty.ActorSpec;
 import dev.casty.cluster.ClusterScope;
@@ -10,8 +10,8 @@ import dev.casty.cluster.wire.PayloadCodec;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
-import dev.casty.runtime.host.PlanCodec;
-import dev.casty.runtime.host.SentArguments;
+import dev.casty.runtime.spec.PlanCodec;
+import dev.casty.runtime.spec.EncodedArguments;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Addresses;
 import io.netty.buffer.ByteBuf;
@@ -82,13 +82,13 @@ public record EncodedSpec(String type, byte[] bytes, boolean bound) {
     }
 
     public void write(ByteBuf out) {
-        writeText(out, type);
+        writeString(out, type);
         out.writeBoolean(bound);
         PayloadCodec.writeBytes(out, bytes);
     }
 
     public static EncodedSpec read(ByteBuf in) {
-        var type = readText(in, MAX_TYPE_BYTES);
+        var type = readString(in, MAX_TYPE_BYTES);
         boolean bound = readByte(in) != 0;
         return new EncodedSpec(type, PayloadCodec.readBytes(in, in.readableBytes()), bound);
     }
@@ -108,26 +108,26 @@ public record EncodedSpec(String type, byte[] bytes, boolean bound) {
     }
 
     /** Deserializes the spec. */
-    public ActorSpec<?> spec(ActorType<?, ?> known, Addresses addresses) {
-        return read(known, new Unpacker(Unpooled.wrappedBuffer(bytes), addresses), addresses);
+    public ActorSpec<?> spec(ActorType<?, ?> actorType, Addresses addresses) {
+        return read(actorType, new Unpacker(Unpooled.wrappedBuffer(bytes), addresses), addresses);
     }
 
     /** Returns the serialized constructor arguments. */
-    SentArguments arguments() {
+    EncodedArguments arguments() {
         var in = new Unpacker(Unpooled.wrappedBuffer(bytes));
         // The arguments are the last part.
         for (int left = in.unpackArrayHeader(); left > 1; left--) {
             in.skip();
         }
-        return new SentArguments(Arrays.copyOfRange(bytes, in.offset(), bytes.length));
+        return new EncodedArguments(Arrays.copyOfRange(bytes, in.offset(), bytes.length));
     }
 
-    private <A> ActorSpec<?> read(ActorType<A, ?> known, Unpacker in, Addresses addresses) {
+    private <A> ActorSpec<?> read(ActorType<A, ?> actorType, Unpacker in, Addresses addresses) {
         readPassivation(in);
-        var plan = PlanCodec.read(in, known);
-        ArgumentTypes.requireReadable(known, Unpooled.wrappedBuffer(bytes, in.offset(), bytes.length - in.offset()));
-        var arguments = new Unpacker(Unpooled.wrappedBuffer(arguments().fitFor(known)), addresses);
-        return ActorSpec.of(known, known.factory(arguments), out -> out.buffer().writeBytes(bytes))
+        var plan = PlanCodec.read(in, actorType);
+        ArgumentTypes.requireReadable(actorType, Unpooled.wrappedBuffer(bytes, in.offset(), bytes.length - in.offset()));
+        var arguments = new Unpacker(Unpooled.wrappedBuffer(arguments().adaptTo(actorType)), addresses);
+        return ActorSpec.of(actorType, actorType.factory(arguments), out -> out.buffer().writeBytes(bytes))
                 .mailbox(plan.mailbox())
                 .stashCapacity(plan.stashCapacity())
                 .durable(plan.durable())

@@ -12,12 +12,12 @@ import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.messaging.Forwarder;
 import dev.casty.cluster.messaging.MessageTable;
 import dev.casty.cluster.messaging.PinnedActor;
-import dev.casty.cluster.replication.ReplicaName;
+import dev.casty.cluster.quorum.ReplicatedName;
 import dev.casty.runtime.host.Barrier;
-import dev.casty.runtime.host.Effect;
+import dev.casty.runtime.host.DeferredEffect;
 import dev.casty.runtime.host.ForwardingAddress;
 import dev.casty.runtime.host.HostedActor;
-import dev.casty.runtime.host.Participant;
+import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.PendingAsk;
 import dev.casty.runtime.host.Watchable;
 import dev.casty.runtime.host.Watcher;
@@ -36,9 +36,9 @@ import org.jspecify.annotations.Nullable;
  * The local proxy behind the refs to a clustered actor. It looks up the actor's location on first use and again after a
  * move; in the meantime, messages wait in its {@link Route}.
  */
-public final class NamedTarget implements Target, Participant, Watchable, ForwardingAddress, Forwarder, PinnedActor {
+public final class NamedTarget implements Target, ActorEndpoint, Watchable, ForwardingAddress, Forwarder, PinnedActor {
     /** The interval at which a sender polls while the route's buffer is full. */
-    private static final long ROOM_CHECK_NANOS = 1_000_000;
+    private static final long CAPACITY_POLL_NANOS = 1_000_000;
 
     private final TargetContext context;
     private final String name;
@@ -49,7 +49,7 @@ public final class NamedTarget implements Target, Participant, Watchable, Forwar
     private final Route route;
     private volatile @Nullable ActorSpec<?> spec;
     /** A spec whose spawn failed without notifying a caller. The first message retries it and gets the error. */
-    private volatile @Nullable ActorSpec<?> unheard;
+    private volatile @Nullable ActorSpec<?> unreportedSpec;
 
     /** Whether the search in progress carries a spec. Confined to the loop. */
     private boolean isSearchForSpawn;
@@ -65,7 +65,7 @@ public final class NamedTarget implements Target, Participant, Watchable, Forwar
         this.type = type;
         table = MessageTable.of(type);
         address = new ActorAddress.Named(name);
-        replicated = ReplicaName.isKey(name);
+        replicated = ReplicatedName.isKey(name);
         route = new Route(context, this);
     }
 
@@ -101,7 +101,7 @@ public final class NamedTarget implements Target, Participant, Watchable, Forwar
 
     @Override
     public @Nullable Object ask(Object message, @Nullable Duration timeout) {
-        return route.open() instanceof HostedActor cell && !cell.endsSoon()
+        return route.destination() instanceof HostedActor cell && !cell.isTerminating()
                 ? cell.ask(message, timeout)
                 : context.local().ask(this, message, timeout);
     }
@@ -113,50 +113,50 @@ public final class NamedTarget implements Target, Participant, Watchable, Forwar
 
     @Override
     public void deliver(Object element) {
-        var way = route.open();
-        while (way == null || !deliver(way, element)) {
-            switch (route.await(way, element)) {
-                case WAITS -> {
+        var destination = route.destination();
+        while (destination == null || !deliver(destination, element)) {
+            switch (route.buffer(destination, element)) {
+                case BUFFERED -> {
                     return;
                 }
-                case FULL -> awaitRoom();
-                case NEEDLESS -> {}
+                case FULL -> awaitCapacity();
+                case ROUTE_OPEN -> {}
             }
-            way = route.open();
+            destination = route.destination();
         }
-        route.sent(way);
+        route.sent(destination);
     }
 
     /** Returns false if the destination is no longer usable. */
-    private boolean deliver(Object way, Object element) {
-        if (way instanceof PeerLink link) {
+    private boolean deliver(Object destination, Object element) {
+        if (destination instanceof PeerLink link) {
             // An ask that times out during backpressure need not be sent.
             return !(element instanceof ActorCommand) && !link.backpressure().await(address, this, element)
                     || send(link, element);
         }
-        if (!(way instanceof HostedActor cell) || cell.endsSoon()) {
+        if (!(destination instanceof HostedActor cell) || cell.isTerminating()) {
             return false;
         }
         if (element instanceof ActorCommand command) {
-            command.here(cell);
+            command.executeLocally(cell);
         } else {
             cell.deliver(element);
         }
         return true;
     }
 
-    private void awaitRoom() {
+    private void awaitCapacity() {
         if (context.loop().isCurrent() || Thread.currentThread().isInterrupted()) {
             throw new MailboxFullException(path() + " can't accept more messages: " + Route.MAX_WAITING
                     + " are already waiting for its node to be located");
         }
-        context.local().park(ROOM_CHECK_NANOS);
+        context.local().park(CAPACITY_POLL_NANOS);
     }
 
     /** Sends an element to the actor's node. Returns false if that node has been declared dead. */
     boolean send(PeerLink link, Object element) {
         return switch (element) {
-            case ActorCommand command -> command.there(link, address);
+            case ActorCommand command -> command.sendRemote(link, address);
             case Barrier barrier -> context.barriers().send(link, address, barrier);
             case PendingAsk ask -> context.outbound().ask(link, address, table, ask);
             default -> context.outbound().tell(link, address, table, element);
@@ -164,9 +164,9 @@ public final class NamedTarget implements Target, Participant, Watchable, Forwar
     }
 
     @Override
-    public void passOn(Object element) {
+    public void forwardInbound(Object element) {
         if (!route.passOn(element)) {
-            refuse(
+            reject(
                     element,
                     () -> new MailboxFullException(
                             path() + " is moving to another node, and too many messages are waiting"));
@@ -176,11 +176,11 @@ public final class NamedTarget implements Target, Participant, Watchable, Forwar
     /** Forwards a message that the actor left unprocessed in its previous cell. */
     @Override
     public void forward(Object element) {
-        route.leftBehind(element);
+        route.takeBack(element);
     }
 
     /** Returns the exception for a message that can't be sent because this node is closed. */
-    ActorStoppedException closed() {
+    ActorStoppedException closedException() {
         return new ActorStoppedException(
                 path() + " was not reached: " + context.self().address() + " is closed", null);
     }
@@ -188,14 +188,14 @@ public final class NamedTarget implements Target, Participant, Watchable, Forwar
     // ---- location lookup: on the loop unless noted otherwise
 
     /** Requests that the actor be created if it doesn't exist. The first spec wins. Thread-safe. */
-    public void make(ActorSpec<?> given) {
+    public void requestSpawn(ActorSpec<?> given) {
         spawnedHere = true;
         pinned = EncodedSpec.isPinned(given);
-        if (!hasPassedSpawn && given.durable() && route.place() != null) {
+        if (!hasPassedSpawn && given.durable() && route.location() != null) {
             // A message has opened the route, so the actor may be a tombstone, or run with its stored arguments.
             spec = spec == null ? given : spec;
             route.confirm();
-        } else if (!(route.open() instanceof PeerLink)) {
+        } else if (!(route.destination() instanceof PeerLink)) {
             spec = spec == null ? given : spec;
             if (!route.locate()) {
                 spec = null;
@@ -214,128 +214,128 @@ public final class NamedTarget implements Target, Participant, Watchable, Forwar
     }
 
     void locate() {
-        context.search().locate(this);
+        context.locator().locate(this);
     }
 
     /** Returns the spec of a pending spawn, or null. */
     @Nullable
-    public ActorSpec<?> wanted() {
+    public ActorSpec<?> pendingSpec() {
         var given = spec;
-        return given == null ? unheard : given;
+        return given == null ? unreportedSpec : given;
     }
 
     /** Returns the spec for a search that starts now, or null if only an existing actor is wanted. */
     @Nullable
-    ActorSpec<?> beginSearch() {
-        var given = wanted();
+    ActorSpec<?> startSearch() {
+        var given = pendingSpec();
         isSearchForSpawn = given != null;
         return given;
     }
 
     /** Reports the actor's location: a local {@link HostedActor}, or a {@link PeerLink} to another node. */
-    public void found(Object place) {
+    public void found(Object location) {
         if (!isSearchForSpawn && spec != null && type.durable()) {
             locate(); // The actor was spawned while the search was in progress.
             return;
         }
         hasPassedSpawn = isSearchForSpawn;
         spec = null;
-        unheard = null;
-        route.found(place, true);
+        unreportedSpec = null;
+        route.found(location, true);
     }
 
     /** Reports that the actor has started on this node. A spawn that is in progress here still has to reach it. */
-    void began(HostedActor cell) {
+    void started(HostedActor cell) {
         hasPassedSpawn = false;
         if (!route.isLocating()) {
             spec = null;
-            unheard = null;
+            unreportedSpec = null;
         }
         route.found(cell, false);
     }
 
     /** Reports that the actor can't be found or created, and fails the waiting messages. */
-    public void lost(Supplier<AskException> why) {
-        unheard = route.hasMail() ? null : wanted();
+    public void lookupFailed(Supplier<AskException> error) {
+        unreportedSpec = route.hasMessages() ? null : pendingSpec();
         spec = null;
-        notFound(why);
+        notFound(error);
     }
 
     /** Fails the waiting messages because the lookup has timed out. A pending spawn is kept for the next message. */
-    public void notFound(Supplier<AskException> why) {
-        route.notFound(why);
+    public void notFound(Supplier<AskException> error) {
+        route.notFound(error);
     }
 
     /** Fails an element that can't be delivered. */
-    void refuse(Object element, Supplier<? extends AskException> why) {
+    void reject(Object element, Supplier<? extends AskException> error) {
         switch (element) {
-            case ActorCommand command -> command.nowhere();
+            case ActorCommand command -> command.onNotFound();
             case Barrier barrier -> barrier.reach();
-            case PendingAsk ask -> ask.fail(why::get);
-            default -> deadLetter(element, String.valueOf(why.get().getMessage()));
+            case PendingAsk ask -> ask.fail(error::get);
+            default -> deadLetter(element, String.valueOf(error.get().getMessage()));
         }
     }
 
     /** Passes the actor's location, if known, to the matching callback. */
-    void probe(Consumer<HostedActor> here, BiConsumer<PeerLink, ActorAddress> there) {
-        switch (route.place()) {
-            case HostedActor cell -> here.accept(cell);
-            case PeerLink link -> there.accept(link, address);
+    void probe(Consumer<HostedActor> local, BiConsumer<PeerLink, ActorAddress> remote) {
+        switch (route.location()) {
+            case HostedActor cell -> local.accept(cell);
+            case PeerLink link -> remote.accept(link, address);
             case null, default -> {}
         }
     }
 
     /** Reports that the actor is now on the given process, or on none if it is null. */
     public void moved(@Nullable Peer host) {
-        var known = route.place();
+        var known = route.location();
         if (known instanceof PeerLink link && !link.peer().equals(host)
                 || known instanceof HostedActor && !context.self().equals(host)) {
-            route.forget(known);
+            route.invalidate(known);
         }
     }
 
     /** Discards the cached location if it is the given one. */
-    public void forget(Object where) {
-        route.forget(where);
+    public void invalidate(Object location) {
+        route.invalidate(location);
     }
 
     /** Returns whether older messages are still being forwarded to the cell. */
-    boolean hasOlderMail(HostedActor cell) {
-        return route.isBehindOlder(cell);
+    boolean hasOlderMessages(HostedActor cell) {
+        return route.hasOlderMessages(cell);
     }
 
     /** Returns whether a spawn or a message is still waiting for the lookup. */
     public boolean isAwaited() {
-        return spec != null || route.hasMail();
+        return spec != null || route.hasMessages();
     }
 
     // ---- Participant and Watchable
 
     @Override
     public void deadLetter(Object message, String reason) {
-        context.local().publish(new SystemEvent.DeadLetter(path(), ObservedMessage.plain(message), reason));
+        context.local().publish(new SystemEvent.DeadLetter(path(), ObservedMessage.unwrap(message), reason));
     }
 
     @Override
-    public @Nullable PendingAsk waitsIn() {
+    public @Nullable PendingAsk blockingAsk() {
         var cell = route.cell();
-        return cell == null ? null : cell.waitsIn();
+        return cell == null ? null : cell.blockingAsk();
     }
 
     @Override
-    public void whenSafe(Effect effect) {
+    public void whenDurable(DeferredEffect effect) {
         var cell = route.cell();
         if (cell != null && !cell.hasPassivated()) {
-            cell.whenSafe(effect);
+            cell.whenDurable(effect);
         } else {
             effect.release();
         }
     }
 
     @Override
-    public boolean awaitShortly(BooleanSupplier done) {
+    public boolean awaitBriefly(BooleanSupplier done) {
         var cell = route.cell();
-        return cell != null ? cell.awaitShortly(done) : done.getAsBoolean();
+        return cell != null ? cell.awaitBriefly(done) : done.getAsBoolean();
     }
 
     @Override

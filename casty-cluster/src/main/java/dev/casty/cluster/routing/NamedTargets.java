@@ -6,7 +6,7 @@ import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.link.ActorAddress;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
-import dev.casty.cluster.replication.ReplicaName;
+import dev.casty.cluster.quorum.ReplicatedName;
 import dev.casty.cluster.wire.Primitives;
 import dev.casty.spi.ActorType;
 import io.netty.buffer.ByteBuf;
@@ -25,11 +25,11 @@ import org.jspecify.annotations.Nullable;
 public final class NamedTargets {
     private final TargetContext context;
     private final boolean sharesJournal;
-    private final Map<String, Named> targets = new ConcurrentHashMap<>();
+    private final Map<String, TargetReference> targets = new ConcurrentHashMap<>();
     /** The entries whose targets have been garbage-collected. */
-    private final ReferenceQueue<NamedTarget> unused = new ReferenceQueue<>();
+    private final ReferenceQueue<NamedTarget> collected = new ReferenceQueue<>();
 
-    private volatile @Nullable Queue<NamedTarget> kept;
+    private volatile @Nullable Queue<NamedTarget> retained;
 
     /**
      * Creates the cache of one node.
@@ -42,11 +42,11 @@ public final class NamedTargets {
     }
 
     /** A weak reference that keeps its key, so that the entry can be removed after collection. */
-    private static final class Named extends WeakReference<NamedTarget> {
+    private static final class TargetReference extends WeakReference<NamedTarget> {
         private final String name;
 
-        Named(String name, NamedTarget target, ReferenceQueue<NamedTarget> unused) {
-            super(target, unused);
+        TargetReference(String name, NamedTarget target, ReferenceQueue<NamedTarget> collected) {
+            super(target, collected);
             this.name = name;
         }
     }
@@ -61,7 +61,7 @@ public final class NamedTargets {
     public <R extends ActorRef> R actor(String name, ActorSpec<R> spec) {
         var type = spec.type();
         var target = target(wireName(name, spec), type);
-        target.make(spec);
+        target.requestSpawn(spec);
         return type.ref(target);
     }
 
@@ -70,34 +70,34 @@ public final class NamedTargets {
             return name;
         }
         if (sharesJournal && scope.isSingleton()) {
-            return ReplicaName.ofSharedSingleton(name).key();
+            return ReplicatedName.ofSharedSingleton(name).key();
         }
         if (sharesJournal && spec.durable()) {
-            return ReplicaName.ofShared(name).key();
+            return ReplicatedName.ofShared(name).key();
         }
         if (scope.replicas() == 1) {
             return name;
         }
         return scope.isSingleton()
-                ? ReplicaName.ofSingleton(scope.consistency(), scope.replicas(), name)
+                ? ReplicatedName.ofSingleton(scope.consistency(), scope.replicas(), name)
                         .key()
-                : new ReplicaName(scope.consistency(), scope.replicas(), name).key();
+                : new ReplicatedName(scope.consistency(), scope.replicas(), name).key();
     }
 
     /**
      * Translates a stored actor name for this cluster. The name may be in a state that was copied from another kind of
      * journal, together with the actor's own state. A standalone system stores a path instead of a name.
      */
-    String nameHere(String written, ActorType<?, ?> type) {
-        if (ReplicaName.isKey(written)) {
-            var name = ReplicaName.parse(written);
+    String translateName(String written, ActorType<?, ?> type) {
+        if (ReplicatedName.isKey(written)) {
+            var name = ReplicatedName.parse(written);
             return sharesJournal
-                    ? ReplicaName.ofShared(name.name()).key()
+                    ? ReplicatedName.ofShared(name.name()).key()
                     : name.isShared() ? name.userName() : written;
         }
         var known = existingTarget(written);
         return sharesJournal && type.durable() && (known == null || !known.isSpawnedHere())
-                ? ReplicaName.ofShared(written.startsWith("/") ? written.substring(1) : written)
+                ? ReplicatedName.ofShared(written.startsWith("/") ? written.substring(1) : written)
                         .key()
                 : written;
     }
@@ -108,17 +108,17 @@ public final class NamedTargets {
             var known = targets.get(name);
             var target = known == null ? null : known.get();
             if (target == null) {
-                dropUnused();
-                var made = new NamedTarget(context, name, type);
-                var reference = new Named(name, made, unused);
+                expungeCollected();
+                var created = new NamedTarget(context, name, type);
+                var reference = new TargetReference(name, created, collected);
                 if (known == null
                         ? targets.putIfAbsent(name, reference) == null
                         : targets.replace(name, known, reference)) {
-                    var keeping = kept;
-                    if (keeping != null) {
-                        keeping.add(made);
+                    var retaining = retained;
+                    if (retaining != null) {
+                        retaining.add(created);
                     }
-                    return made;
+                    return created;
                 }
             } else if (target.type() == type) {
                 return target;
@@ -142,13 +142,13 @@ public final class NamedTargets {
 
     /** Keeps the targets created from now on from being garbage-collected, so that simulations are deterministic. */
     public void keepTargets() {
-        kept = new ConcurrentLinkedQueue<>();
+        retained = new ConcurrentLinkedQueue<>();
     }
 
     /** Removes the entries whose targets have been garbage-collected. */
-    public void dropUnused() {
-        for (var each = unused.poll(); each != null; each = unused.poll()) {
-            if (each instanceof Named named) {
+    public void expungeCollected() {
+        for (var each = collected.poll(); each != null; each = collected.poll()) {
+            if (each instanceof TargetReference named) {
                 targets.remove(named.name, named);
             }
         }
@@ -157,40 +157,40 @@ public final class NamedTargets {
     // ---- location updates: on the loop
 
     /** Notifies a node that an actor exists on no node. Earlier versions ignore the flag after the name. */
-    public static void sayNowhere(PeerLink to, String name) {
-        to.say(out -> {
-            Primitives.writeText(out.writeByte(ItemKind.NOT_HERE), name);
+    public static void sendNotFound(PeerLink to, String name) {
+        to.send(out -> {
+            Primitives.writeString(out.writeByte(ItemKind.NOT_HERE), name);
             out.writeBoolean(true);
         });
     }
 
-    /** Handles a node's notice that it doesn't host an actor, or that {@linkplain #sayNowhere no node does}. */
-    public void notHere(PeerLink from, ByteBuf item) {
-        var target = existingTarget(Primitives.readText(item, ActorAddress.MAX_NAME_BYTES));
+    /** Handles a node's notice that it doesn't host an actor, or that {@linkplain #sendNotFound no node does}. */
+    public void onNotHere(PeerLink from, ByteBuf item) {
+        var target = existingTarget(Primitives.readString(item, ActorAddress.MAX_NAME_BYTES));
         if (target != null && item.isReadable() && item.readBoolean()) {
             target.moved(null);
         } else if (target != null) {
-            target.forget(from);
+            target.invalidate(from);
         }
     }
 
     /** Discards all cached locations on the given node. */
-    public void forget(PeerLink link) {
-        dropUnused();
+    public void invalidate(PeerLink link) {
+        expungeCollected();
         targets.values().forEach(each -> {
             var target = each.get();
             if (target != null) {
-                target.forget(link);
+                target.invalidate(link);
             }
         });
     }
 
     /** Fails all waiting messages, because this node has shut down. */
-    public void end() {
+    public void close() {
         for (var each : targets.values()) {
             var target = each.get();
             if (target != null) {
-                target.lost(target::closed);
+                target.lookupFailed(target::closedException);
             }
         }
     }

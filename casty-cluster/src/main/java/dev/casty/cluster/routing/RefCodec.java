@@ -8,7 +8,7 @@ import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.messaging.ExportTable;
 import dev.casty.cluster.messaging.MessageTable;
 import dev.casty.cluster.messaging.RemoteAsker;
-import dev.casty.cluster.replication.ReplicaName;
+import dev.casty.cluster.quorum.ReplicatedName;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
@@ -16,7 +16,7 @@ import dev.casty.codec.ValueType;
 import dev.casty.runtime.host.HostedActor;
 import dev.casty.runtime.host.HostedPath;
 import dev.casty.runtime.host.PendingAsk;
-import dev.casty.runtime.host.TypeIndex;
+import dev.casty.runtime.spec.TypeIndex;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Addresses;
 import dev.casty.spi.GeneratedRef;
@@ -67,12 +67,12 @@ public final class RefCodec implements Addresses {
             case NamedTarget named -> out.packString(named.name());
             case HostedActor cell when ActorPaths.isClustered(cell) -> out.packString(ActorPaths.nameOf(cell));
             case HostedActor cell
-            when isOfThisNode(cell.path()) && cell.hasLastingPath() -> out.packString(cell.path());
+            when isNodeLocal(cell.path()) && cell.hasLastingPath() -> out.packString(cell.path());
             case HostedActor cell -> packActor(out, self, exports.export(cell), cell.path());
             case RemoteTarget remote ->
                 packActor(out, remote.link().peer(), remote.address().number(), remote.path());
-            case HostedPath kept when isOfThisNode(kept.path()) -> out.packString(kept.path());
-            case HostedPath kept -> packActor(out, self, exports.export(kept), kept.path());
+            case HostedPath byPath when isNodeLocal(byPath.path()) -> out.packString(byPath.path());
+            case HostedPath byPath -> packActor(out, self, exports.export(byPath), byPath.path());
             default -> throw new AssertionError(actor);
         }
     }
@@ -118,14 +118,14 @@ public final class RefCodec implements Addresses {
         var known = context.local().byPath(path, type);
         // Resolve by path if the ref is from an earlier run of this node, or to a child of a clustered actor that now
         // runs here.
-        return peer.address().equals(self.address()) || isInState() && ActorPaths.isOfCluster(path) && known.hasTop()
+        return peer.address().equals(self.address()) || isInState() && ActorPaths.isClusterPath(path) && known.isTopLevelRunning()
                 ? known
                 : new RemoteTarget(context, context.links().to(peer), number, path, MessageTable.of(type));
     }
 
     /** Returns whether the path alone identifies the actor, because only this node will read it. */
-    private boolean isOfThisNode(String path) {
-        return use == Use.OWN_STATES && !ActorPaths.isOfCluster(path);
+    private boolean isNodeLocal(String path) {
+        return use == Use.OWN_STATES && !ActorPaths.isClusterPath(path);
     }
 
     private boolean isInState() {
@@ -134,9 +134,9 @@ public final class RefCodec implements Addresses {
 
     /** Resolves a cluster-wide name or, in a state, the path of a local actor. */
     private Target named(String written, ActorType<?, ?> type) {
-        var name = use == Use.MESSAGES ? written : targets.get().nameHere(written, type);
+        var name = use == Use.MESSAGES ? written : targets.get().translateName(written, type);
         boolean isPath = name.startsWith("/")
-                || ReplicaName.isKey(name) && ReplicaName.parse(name).isChild();
+                || ReplicatedName.isKey(name) && ReplicatedName.parse(name).isChild();
         return isInState() && isPath ? byPath(name, type) : targets.get().target(name, type);
     }
 
@@ -176,7 +176,7 @@ public final class RefCodec implements Addresses {
             case PendingAsk ask -> packAsker(out, self, exports.export(new ExportTable.Asker(ask, protocol)));
             case RemoteAsker asker -> packAsker(out, asker.link().peer(), asker.number());
             // The message was sent without an ask, so there is no reply address.
-            case ReplyTo<?> nobody -> out.packBoolean(false);
+            case ReplyTo<?> unasked -> out.packBoolean(false);
             default ->
                 throw new CodecException(
                         "a recipient of class " + recipient.getClass().getName()
@@ -196,11 +196,11 @@ public final class RefCodec implements Addresses {
         var context = targets.get().context();
         if (in.nextType() == ValueType.BOOLEAN) {
             in.unpackBoolean();
-            return context.local().nobody();
+            return context.local().deadLetterReplyTo();
         }
         if (in.nextType() == ValueType.INTEGER && isInState()) {
             in.unpackLong(); // An ask from an earlier run as a standalone system.
-            return context.local().nobody();
+            return context.local().deadLetterReplyTo();
         }
         int parts = in.unpackArrayHeader();
         if (parts == 2) {
@@ -216,6 +216,6 @@ public final class RefCodec implements Addresses {
             return new RemoteAsker(context.replies(), context.links().to(peer), number, MessageTable.of(protocol));
         }
         var asker = exports.asker(number);
-        return asker == null ? context.local().nobody() : asker.ask();
+        return asker == null ? context.local().deadLetterReplyTo() : asker.ask();
     }
 }

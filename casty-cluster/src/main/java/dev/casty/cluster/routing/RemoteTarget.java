@@ -7,11 +7,11 @@ import dev.casty.cluster.link.ActorAddress;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.messaging.MessageTable;
-import dev.casty.runtime.host.Participant;
+import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.PendingAsk;
 import dev.casty.runtime.host.Watchable;
 import dev.casty.runtime.host.Watcher;
-import dev.casty.runtime.host.Wording;
+import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.telemetry.ObservedMessage;
 import dev.casty.spi.Target;
 import java.time.Duration;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The local proxy for one incarnation of a non-clustered actor on another node, addressed by its export number there.
  */
-public final class RemoteTarget implements Target, Participant, Watchable {
+public final class RemoteTarget implements Target, ActorEndpoint, Watchable {
     private final TargetContext context;
     private final PeerLink link;
     private final ActorAddress.Exported address;
@@ -38,7 +38,7 @@ public final class RemoteTarget implements Target, Participant, Watchable {
 
     /** Stops the actor. Thread-safe. */
     public void stop() {
-        link.say(out -> address.write(out.writeByte(ItemKind.STOP)));
+        link.send(out -> address.write(out.writeByte(ItemKind.STOP)));
     }
 
     PeerLink link() {
@@ -71,21 +71,21 @@ public final class RemoteTarget implements Target, Participant, Watchable {
         }
         if (element instanceof PendingAsk ask) {
             if (!context.outbound().ask(link, address, table, ask)) {
-                var text = path + " did not receive " + Wording.name(ask.message()) + ": " + gone();
+                var text = path + " did not receive " + Descriptions.name(ask.message()) + ": " + deadNodeReason();
                 ask.fail(() -> new NodeUnreachableException(text));
             }
         } else if (!context.outbound().tell(link, address, table, element)) {
-            deadLetter(element, gone());
+            deadLetter(element, deadNodeReason());
         }
     }
 
-    private String gone() {
+    private String deadNodeReason() {
         return link + " has been declared dead";
     }
 
     @Override
     public void deadLetter(Object message, String reason) {
-        context.local().publish(new SystemEvent.DeadLetter(path, ObservedMessage.plain(message), reason));
+        context.local().publish(new SystemEvent.DeadLetter(path, ObservedMessage.unwrap(message), reason));
     }
 
     @Override
@@ -95,13 +95,13 @@ public final class RemoteTarget implements Target, Participant, Watchable {
 
     @Override
     public boolean hasLastingPath() {
-        int belowScope = ActorPaths.isOfCluster(path) ? path.indexOf('/') + 1 : 0;
+        int belowScope = ActorPaths.isClusterPath(path) ? path.indexOf('/') + 1 : 0;
         return path.indexOf("/$", belowScope) < 0;
     }
 
     @Override
     public String location() {
-        return ActorPaths.isOfCluster(path) ? path : link.peer().address() + path;
+        return ActorPaths.isClusterPath(path) ? path : link.peer().address() + path;
     }
 
     @Override
@@ -110,7 +110,7 @@ public final class RemoteTarget implements Target, Participant, Watchable {
     }
 
     @Override
-    public @Nullable PendingAsk waitsIn() {
+    public @Nullable PendingAsk blockingAsk() {
         return null;
     }
 

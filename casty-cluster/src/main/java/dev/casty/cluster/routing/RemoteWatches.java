@@ -23,7 +23,7 @@ public final class RemoteWatches {
     private final Map<Long, Watch> byNumber = new ConcurrentHashMap<>();
 
     /** A local watcher of a remote actor. */
-    private record Watch(Peer peer, Watchable watched, Watcher watcher) {}
+    private record Watch(Peer peer, Watchable onWatch, Watcher watcher) {}
 
     // ---- local watchers
 
@@ -32,8 +32,8 @@ public final class RemoteWatches {
         long number = lastNumber.incrementAndGet();
         numbers.put(watch, number);
         byNumber.put(number, watch);
-        if (!say(ItemKind.WATCH, link, number, address)) {
-            end(number, watch);
+        if (!send(ItemKind.WATCH, link, number, address)) {
+            complete(number, watch);
         }
     }
 
@@ -41,21 +41,21 @@ public final class RemoteWatches {
         var number = numbers.remove(new Watch(link.peer(), watched, watcher));
         if (number != null) {
             byNumber.remove(number);
-            say(ItemKind.UNWATCH, link, number, address);
+            send(ItemKind.UNWATCH, link, number, address);
         }
     }
 
-    private boolean say(int kind, PeerLink link, long number, ActorAddress address) {
-        return link.say(out -> {
-            Primitives.writeNumber(out.writeByte(kind), number);
+    private boolean send(int kind, PeerLink link, long number, ActorAddress address) {
+        return link.send(out -> {
+            Primitives.writeVarint(out.writeByte(kind), number);
             address.write(out);
         });
     }
 
-    private void end(long number, Watch watch) {
+    private void complete(long number, Watch watch) {
         if (byNumber.remove(number, watch)) {
             numbers.remove(watch, number);
-            watch.watcher().watchedStopped(watch.watched());
+            watch.watcher().watchedStopped(watch.onWatch());
         }
     }
 
@@ -63,7 +63,7 @@ public final class RemoteWatches {
     public void stopped(PeerLink from, long number) {
         var watch = byNumber.get(number);
         if (watch != null && watch.peer().equals(from.peer())) {
-            end(number, watch);
+            complete(number, watch);
         }
     }
 
@@ -72,7 +72,7 @@ public final class RemoteWatches {
         new ArrayList<>(byNumber.entrySet())
                 .stream()
                         .filter(each -> each.getValue().peer().equals(peer))
-                        .forEach(each -> end(each.getKey(), each.getValue()));
+                        .forEach(each -> complete(each.getKey(), each.getValue()));
     }
 
     // ---- remote watchers
@@ -81,34 +81,34 @@ public final class RemoteWatches {
      * Registers a remote watcher of a local actor.
      *
      * @param actor the actor, or null if it is not running
-     * @param asleep the actor's target if it is passivated, otherwise null
+     * @param passivated the actor's target if it is passivated, otherwise null
      */
-    public void watched(PeerLink from, long number, @Nullable Watchable actor, @Nullable NamedTarget asleep) {
-        var watcher = new Elsewhere(from, number);
+    public void onWatch(PeerLink from, long number, @Nullable Watchable actor, @Nullable NamedTarget passivated) {
+        var watcher = new RemoteWatcher(from, number);
         if (actor != null) {
             actor.addWatcher(watcher);
-        } else if (asleep != null) {
-            asleep.deliver(new ActorCommand.WatchHere(asleep, watcher));
+        } else if (passivated != null) {
+            passivated.deliver(new ActorCommand.WatchLocal(passivated, watcher));
         } else {
-            watcher.tell();
+            watcher.notifyStopped();
         }
     }
 
-    public void unwatched(PeerLink from, long number, @Nullable Watchable actor) {
+    public void onUnwatch(PeerLink from, long number, @Nullable Watchable actor) {
         if (actor != null) {
-            actor.removeWatcher(new Elsewhere(from, number));
+            actor.removeWatcher(new RemoteWatcher(from, number));
         }
     }
 
     /** A watcher on another node. */
-    private record Elsewhere(PeerLink link, long number) implements Watcher {
+    private record RemoteWatcher(PeerLink link, long number) implements Watcher {
         @Override
         public void watchedStopped(Watchable watched) {
-            tell();
+            notifyStopped();
         }
 
-        void tell() {
-            link.say(out -> Primitives.writeNumber(out.writeByte(ItemKind.STOPPED), number));
+        void notifyStopped() {
+            link.send(out -> Primitives.writeVarint(out.writeByte(ItemKind.STOPPED), number));
         }
     }
 }

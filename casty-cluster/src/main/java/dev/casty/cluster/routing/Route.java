@@ -34,30 +34,30 @@ final class Route {
     private final TargetContext context;
     private final NamedTarget target;
     /** Where to send directly: a local {@link HostedActor}, a {@link PeerLink}, or null if messages must wait. */
-    private volatile @Nullable Object open;
+    private volatile @Nullable Object destination;
 
     /** The actor's last known location. Leftover messages may go there before the route opens. */
-    private @Nullable Object place;
+    private @Nullable Object location;
     /** The actor's cell, if it was last found on this node. */
     private volatile @Nullable HostedActor cell;
     /** Messages left over from the actor's previous mailbox, which are older than the waiting ones. */
-    private final Deque<Object> left = new ArrayDeque<>();
+    private final Deque<Object> leftover = new ArrayDeque<>();
     /** Messages that bounce during a flush because the actor is being passivated; null outside a flush. */
-    private @Nullable Deque<Object> returned;
+    private @Nullable Deque<Object> bounced;
 
-    /** Newer messages, either plain or wrapped in {@link Passed}. */
+    /** Newer messages, either plain or wrapped in {@link Forwarded}. */
     private final Deque<Object> waiting = new ArrayDeque<>();
     /** The number of outstanding barriers. */
     private int barriers;
     /** The number of those barriers that were sent to local cells. */
-    private int barriersHere;
+    private int localBarriers;
 
     private boolean locating;
     /** Whether messages wait for the search in progress, although the actor's location is known. */
     private boolean confirming;
 
-    private boolean forwarding;
-    private boolean refusing;
+    private boolean flushScheduled;
+    private boolean expiryScheduled;
 
     Route(TargetContext context, NamedTarget target) {
         this.context = context;
@@ -65,9 +65,9 @@ final class Route {
     }
 
     /** The barrier that follows the last message to the actor's old location. */
-    private final class Last extends Barrier {
-        Last(Object behind) {
-            super(() -> context.loop().execute(() -> reached(behind)));
+    private final class FlushBarrier extends Barrier {
+        FlushBarrier(Object behind) {
+            super(() -> context.loop().execute(() -> onBarrierReached(behind)));
         }
 
         boolean isOf(Route route) {
@@ -80,16 +80,16 @@ final class Route {
      *
      * @param deadline the time until which it may wait for a barrier
      */
-    private record Passed(Object element, long deadline) {}
+    private record Forwarded(Object element, long deadline) {}
 
-    private static Object contentOf(Object mail) {
-        return mail instanceof Passed passed ? passed.element() : mail;
+    private static Object contentOf(Object pending) {
+        return pending instanceof Forwarded forwarded ? forwarded.element() : pending;
     }
 
     /** Returns the destination for direct sends, or null. Thread-safe. */
     @Nullable
-    Object open() {
-        return open;
+    Object destination() {
+        return destination;
     }
 
     /** Returns the actor's cell if it was last found on this node. Thread-safe. */
@@ -101,63 +101,63 @@ final class Route {
     // ---- sending: any thread
 
     /** The result of trying to buffer an element. */
-    enum Wait {
-        WAITS,
+    enum BufferResult {
+        BUFFERED,
         /** The route has opened in the meantime, so the caller should send directly. */
-        NEEDLESS,
+        ROUTE_OPEN,
         FULL
     }
 
     /** Buffers an element until the route opens. {@code tried} is the destination that proved unusable, if any. */
-    synchronized Wait await(@Nullable Object tried, Object element) {
-        if (context.links().hasEnded()) {
-            target.refuse(element, target::closed);
-            return Wait.WAITS;
+    synchronized BufferResult buffer(@Nullable Object tried, Object element) {
+        if (context.links().isClosed()) {
+            target.reject(element, target::closedException);
+            return BufferResult.BUFFERED;
         }
-        if (open != null && open != tried) {
-            return Wait.NEEDLESS;
+        if (destination != null && destination != tried) {
+            return BufferResult.ROUTE_OPEN;
         }
-        if (tried != null && open == tried) {
-            leave(tried);
+        if (tried != null && destination == tried) {
+            closeLocation(tried);
         }
         if (waiting.size() >= MAX_WAITING) {
-            return Wait.FULL;
+            return BufferResult.FULL;
         }
         waiting.add(element);
-        goOn();
-        return Wait.WAITS;
+        scheduleFlush();
+        return BufferResult.BUFFERED;
     }
 
-    /** Like {@link #await}, but called on the loop, so it flushes immediately. Returns false if the buffer is full. */
+    /** Like {@link #buffer}, but called on the loop, so it flushes immediately. Returns false if the buffer is full. */
     synchronized boolean passOn(Object element) {
         if (waiting.size() >= MAX_WAITING) {
             return false;
         }
-        waiting.add(new Passed(element, context.loop().nanoTime() + context.handoverNanos()));
-        forward();
+        waiting.add(new Forwarded(element, context.loop().nanoTime() + context.handoverNanos()));
+        flush();
         if (!waiting.isEmpty()) {
-            refuseAfter(context.handoverNanos());
+            scheduleExpiry(context.handoverNanos());
         }
         return true;
     }
 
-    private void refuseAfter(long nanos) {
-        if (!refusing) {
-            refusing = true;
-            context.loop().schedule(nanos, this::refuseOverdue);
+    private void scheduleExpiry(long nanos) {
+        if (!expiryScheduled) {
+            expiryScheduled = true;
+            context.loop().schedule(nanos, this::rejectOverdue);
         }
     }
 
-    private synchronized void refuseOverdue() {
-        refusing = false;
+    private synchronized void rejectOverdue() {
+        expiryScheduled = false;
         long now = context.loop().nanoTime();
         var overdue = new ArrayList<Object>();
-        waiting.removeIf(mail -> barriers > 0
-                && mail instanceof Passed passed
-                && passed.deadline() - now <= 0
-                && overdue.add(passed.element()));
+        waiting.removeIf(pending -> barriers > 0
+                && pending instanceof Forwarded forwarded
+                && forwarded.deadline() - now <= 0
+                && overdue.add(forwarded.element()));
         for (var element : overdue) {
-            target.refuse(
+            target.reject(
                     element,
                     () -> new OwnerUnavailableException(
                             target.path() + " is moving, and earlier messages have not reached it yet."
@@ -165,105 +165,105 @@ final class Route {
         }
         // A message that is overdue, but not behind a barrier, is checked again after a full period.
         waiting.stream()
-                .filter(Passed.class::isInstance)
-                .mapToLong(mail -> ((Passed) mail).deadline() - now)
+                .filter(Forwarded.class::isInstance)
+                .mapToLong(pending -> ((Forwarded) pending).deadline() - now)
                 .map(nanosLeft -> nanosLeft > 0 ? nanosLeft : context.handoverNanos())
                 .min()
-                .ifPresent(this::refuseAfter);
+                .ifPresent(this::scheduleExpiry);
     }
 
     /** Called after a direct send. If the route has closed since, the sender's next message must not overtake it. */
-    void sent(Object way) {
-        if (open != way) {
-            sentLate(way);
+    void sent(Object used) {
+        if (destination != used) {
+            sentLate(used);
         }
     }
 
-    private synchronized void sentLate(Object way) {
-        if (place != way) {
-            leave(way);
-            goOn();
+    private synchronized void sentLate(Object used) {
+        if (location != used) {
+            closeLocation(used);
+            scheduleFlush();
         }
     }
 
     /** Takes back a message that the actor's old cell did not process. Called in mailbox order. */
-    synchronized void leftBehind(Object element) {
-        if (element instanceof Last last && last.isOf(this)) {
-            last.reach();
+    synchronized void takeBack(Object element) {
+        if (element instanceof FlushBarrier barrier && barrier.isOf(this)) {
+            barrier.reach();
             return;
         }
-        if (context.links().hasEnded()) {
-            target.refuse(element, target::closed);
+        if (context.links().isClosed()) {
+            target.reject(element, target::closedException);
             return;
         }
-        if (place instanceof HostedActor old && old.endsSoon()) {
-            leave(old);
+        if (location instanceof HostedActor old && old.isTerminating()) {
+            closeLocation(old);
         }
-        if (returned == null) {
-            left.add(element);
-            goOn();
+        if (bounced == null) {
+            leftover.add(element);
+            scheduleFlush();
         } else {
-            returned.add(element);
+            bounced.add(element);
         }
     }
 
     /** Closes the route to a location that is no longer valid. */
-    private void leave(Object old) {
-        if (place == old) {
-            place = null;
+    private void closeLocation(Object old) {
+        if (location == old) {
+            location = null;
         }
-        open = null;
+        destination = null;
         // A node forwards messages only for replicated actors and rejects the rest, which therefore need no barrier.
         if (old instanceof HostedActor || target.isReplicated()) {
             barriers++;
-            barriersHere += old instanceof HostedActor ? 1 : 0;
-            context.loop().execute(() -> follow(old, new Last(old)));
+            localBarriers += old instanceof HostedActor ? 1 : 0;
+            context.loop().execute(() -> sendBarrier(old, new FlushBarrier(old)));
         }
     }
 
-    private void follow(Object old, Barrier last) {
-        if (old instanceof HostedActor cellThere) {
-            cellThere.deliverBehind(last);
-        } else if (!(old instanceof PeerLink link) || !context.barriers().send(link, target.address(), last)) {
-            last.reach();
+    private void sendBarrier(Object old, Barrier barrier) {
+        if (old instanceof HostedActor oldCell) {
+            oldCell.enqueueBarrier(barrier);
+        } else if (!(old instanceof PeerLink link) || !context.barriers().send(link, target.address(), barrier)) {
+            barrier.reach();
         }
     }
 
-    private synchronized void reached(Object old) {
+    private synchronized void onBarrierReached(Object old) {
         barriers--;
-        barriersHere -= old instanceof HostedActor ? 1 : 0;
-        forward();
+        localBarriers -= old instanceof HostedActor ? 1 : 0;
+        flush();
     }
 
-    private synchronized void goOn() {
-        if (!forwarding) {
-            forwarding = true;
-            context.loop().execute(this::forwardNow);
+    private synchronized void scheduleFlush() {
+        if (!flushScheduled) {
+            flushScheduled = true;
+            context.loop().execute(this::runScheduledFlush);
         }
     }
 
-    private synchronized void forwardNow() {
-        forwarding = false;
-        forward();
+    private synchronized void runScheduledFlush() {
+        flushScheduled = false;
+        flush();
     }
 
     // ---- location lookup: on the loop unless noted otherwise
 
     /** Starts a lookup unless the location is known, and returns whether it is unknown. Thread-safe. */
     synchronized boolean locate() {
-        if (place instanceof HostedActor old && old.endsSoon()) {
-            leave(old);
+        if (location instanceof HostedActor old && old.isTerminating()) {
+            closeLocation(old);
         }
-        if (place == null && !locating) {
+        if (location == null && !locating) {
             locating = true;
             context.loop().execute(target::locate);
         }
-        return place == null;
+        return location == null;
     }
 
     /** Repeats the search, and holds back new messages until it has ended. Thread-safe. */
     synchronized void confirm() {
-        open = null;
+        destination = null;
         confirming = true;
         if (!locating) {
             locating = true;
@@ -276,92 +276,92 @@ final class Route {
     }
 
     /** Sets the actor's location: a local {@link HostedActor} or a {@link PeerLink}. */
-    synchronized void found(Object there, boolean endsSearch) {
+    synchronized void found(Object current, boolean endsSearch) {
         locating = false;
         confirming &= !endsSearch;
-        if (place instanceof HostedActor here && !here.endsSoon() && there != here) {
-            forward();
+        if (location instanceof HostedActor localCell && !localCell.isTerminating() && current != localCell) {
+            flush();
             return; // The lookup started before the actor arrived here, so its result is stale.
         }
-        if (place != null && place != there) {
-            leave(place);
+        if (location != null && location != current) {
+            closeLocation(location);
         }
-        place = there;
-        cell = there instanceof HostedActor here ? here : null;
-        forward();
+        location = current;
+        cell = current instanceof HostedActor localCell ? localCell : null;
+        flush();
     }
 
     /** Sends as many buffered messages as ordering allows, and opens the route if none remain. */
-    private void forward() {
-        var there = place;
-        if (there instanceof HostedActor old && old.endsSoon()) {
-            leave(old);
-            there = null;
+    private void flush() {
+        var current = location;
+        if (current instanceof HostedActor old && old.isTerminating()) {
+            closeLocation(old);
+            current = null;
         }
-        boolean isFree =
-                there != null && forward(left, there) && barriers == 0 && !confirming && forward(waiting, there);
-        open = isFree ? there : null;
-        if (place == null && !(left.isEmpty() && waiting.isEmpty())) {
+        boolean isOpen =
+                current != null && flush(leftover, current) && barriers == 0 && !confirming && flush(waiting, current);
+        destination = isOpen ? current : null;
+        if (location == null && !(leftover.isEmpty() && waiting.isEmpty())) {
             locate();
         }
     }
 
     /** Returns false if messages remain, for example because the actor's node is dead or its mailbox is full. */
-    private boolean forward(Deque<Object> mail, Object there) {
-        for (var first = mail.peek(); first != null; first = mail.peek()) {
-            var back = new ArrayDeque<>();
-            returned = back;
-            boolean isGone = isSettled(first) || forward(contentOf(first), there);
-            returned = null;
-            if (isGone) {
-                mail.remove();
+    private boolean flush(Deque<Object> pending, Object current) {
+        for (var first = pending.peek(); first != null; first = pending.peek()) {
+            var returnedNow = new ArrayDeque<>();
+            bounced = returnedNow;
+            boolean isSent = isCompletedAsk(first) || flush(contentOf(first), current);
+            bounced = null;
+            if (isSent) {
+                pending.remove();
             }
-            if (!back.isEmpty()) {
+            if (!returnedNow.isEmpty()) {
                 // These are older than everything that is still buffered.
-                back.descendingIterator().forEachRemaining(left::addFirst);
-                goOn();
+                returnedNow.descendingIterator().forEachRemaining(leftover::addFirst);
+                scheduleFlush();
             }
-            if (!isGone || !back.isEmpty()) {
+            if (!isSent || !returnedNow.isEmpty()) {
                 return false;
             }
         }
         return true;
     }
 
-    private boolean forward(Object element, Object there) {
+    private boolean flush(Object element, Object current) {
         try {
-            if (there instanceof HostedActor here) {
-                return give(element, here);
+            if (current instanceof HostedActor localCell) {
+                return deliverLocally(element, localCell);
             }
-            if (!target.send((PeerLink) there, element)) {
-                place = null;
+            if (!target.send((PeerLink) current, element)) {
+                location = null;
                 return false;
             }
         } catch (MailboxFullException e) {
-            target.refuse(element, () -> e);
+            target.reject(element, () -> e);
         } catch (CodecException e) {
-            target.refuse(element, () -> new NotSentException(String.valueOf(e.getMessage()), e));
+            target.reject(element, () -> new NotSentException(String.valueOf(e.getMessage()), e));
         }
         return true;
     }
 
-    private boolean give(Object element, HostedActor here) {
+    private boolean deliverLocally(Object element, HostedActor localCell) {
         switch (element) {
-            case ActorCommand command -> command.here(here);
-            case Barrier barrier -> here.deliverBehind(barrier);
+            case ActorCommand command -> command.executeLocally(localCell);
+            case Barrier barrier -> localCell.enqueueBarrier(barrier);
             default -> {
-                return here.deliverOrWait(element, this::goOn);
+                return localCell.deliverOrWait(element, this::scheduleFlush);
             }
         }
         return true;
     }
 
     /** Fails all buffered messages, because the lookup has failed. */
-    synchronized void notFound(Supplier<AskException> why) {
+    synchronized void notFound(Supplier<AskException> error) {
         locating = false;
         confirming = false;
-        for (var mail = left.isEmpty() ? waiting : left; !mail.isEmpty(); mail = left.isEmpty() ? waiting : left) {
-            target.refuse(contentOf(mail.remove()), why);
+        for (var pending = leftover.isEmpty() ? waiting : leftover; !pending.isEmpty(); pending = leftover.isEmpty() ? waiting : leftover) {
+            target.reject(contentOf(pending.remove()), error);
         }
     }
 
@@ -369,31 +369,31 @@ final class Route {
      * Returns whether messages from other nodes must queue behind those of the actor's previous cell and those
      * forwarded since. They need not wait for barriers to other nodes, which only order the messages of local senders.
      */
-    synchronized boolean isBehindOlder(HostedActor there) {
-        return open != there && (!target.isReplicated() || barriersHere > 0 || !left.isEmpty());
+    synchronized boolean hasOlderMessages(HostedActor current) {
+        return destination != current && (!target.isReplicated() || localBarriers > 0 || !leftover.isEmpty());
     }
 
     /** Discards the cached location if it is the given one. */
-    synchronized void forget(Object where) {
-        if (where.equals(place)) {
-            leave(where);
+    synchronized void invalidate(Object stale) {
+        if (stale.equals(location)) {
+            closeLocation(stale);
         }
     }
 
     /** Returns the actor's last known location, or null. */
-    synchronized @Nullable Object place() {
-        return place;
+    synchronized @Nullable Object location() {
+        return location;
     }
 
     /** Discards completed asks, and returns whether any messages remain buffered. */
-    synchronized boolean hasMail() {
-        waiting.removeIf(Route::isSettled);
-        left.removeIf(Route::isSettled);
-        return !(waiting.isEmpty() && left.isEmpty());
+    synchronized boolean hasMessages() {
+        waiting.removeIf(Route::isCompletedAsk);
+        leftover.removeIf(Route::isCompletedAsk);
+        return !(waiting.isEmpty() && leftover.isEmpty());
     }
 
     /** Returns whether the message is an ask that has already completed, for example by timing out. */
-    private static boolean isSettled(Object mail) {
-        return contentOf(mail) instanceof PendingAsk ask && ask.isDone();
+    private static boolean isCompletedAsk(Object pending) {
+        return contentOf(pending) instanceof PendingAsk ask && ask.isDone();
     }
 }

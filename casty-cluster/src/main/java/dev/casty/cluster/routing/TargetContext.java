@@ -3,7 +3,7 @@ package dev.casty.cluster.routing;
 import dev.casty.ActorSystem;
 import dev.casty.cluster.link.PeerLinks;
 import dev.casty.cluster.membership.Peer;
-import dev.casty.cluster.messaging.Barriers;
+import dev.casty.cluster.messaging.RemoteBarriers;
 import dev.casty.cluster.messaging.OutboundMessages;
 import dev.casty.cluster.messaging.OutboundReplies;
 import dev.casty.cluster.transport.Loop;
@@ -21,7 +21,7 @@ import dev.casty.runtime.host.HostedSystem;
  * @param replies sends replies
  * @param barriers sends the barriers that preserve order when an actor moves
  * @param watches implements death watch across nodes
- * @param search locates clustered actors
+ * @param locator locates clustered actors
  * @param handoverNanos a time that is sufficient for another node to take over an actor
  */
 public record TargetContext(
@@ -32,7 +32,7 @@ public record TargetContext(
         PeerLinks links,
         OutboundMessages outbound,
         OutboundReplies replies,
-        Barriers barriers,
+        RemoteBarriers barriers,
         RemoteWatches watches,
-        ActorSearch search,
+        ActorLocator locator,
         long handoverNanos) {}

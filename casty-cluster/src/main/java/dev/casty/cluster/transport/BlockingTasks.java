@@ -12,36 +12,36 @@ import java.util.concurrent.TimeUnit;
  * A small thread pool for blocking work that must stay off the event loop. It uses platform threads, because a DNS
  * lookup would pin one of the carrier threads that the actors run on.
  */
-final class BlockingTasks implements Executor {
-    private static final int KEEP_SECONDS = 5;
+public final class BlockingTasks implements Executor {
+    private static final int KEEP_ALIVE_SECONDS = 5;
 
     private final ThreadPoolExecutor threads;
 
-    private BlockingTasks(String name, int size, BlockingQueue<Runnable> waiting, RejectedExecutionHandler rest) {
+    private BlockingTasks(String name, int size, BlockingQueue<Runnable> queue, RejectedExecutionHandler onRejection) {
         threads = new ThreadPoolExecutor(
                 size,
                 size,
-                KEEP_SECONDS,
+                KEEP_ALIVE_SECONDS,
                 TimeUnit.SECONDS,
-                waiting,
+                queue,
                 task -> {
                     var thread = new Thread(task, name);
                     thread.setDaemon(true);
                     return thread;
                 },
-                rest);
+                onRejection);
         threads.allowCoreThreadTimeOut(true);
     }
 
     /** Creates a pool with an unbounded queue, for callers that each submit one task at a time. */
-    static BlockingTasks of(String name, int threads) {
+    public static BlockingTasks of(String name, int threads) {
         return new BlockingTasks(name, threads, new LinkedBlockingQueue<>(), new ThreadPoolExecutor.DiscardPolicy());
     }
 
     /** Creates a pool that throws when a task is submitted while its queue is full. */
-    static BlockingTasks atMost(String name, int threads, int waiting) {
+    public static BlockingTasks bounded(String name, int threads, int queue) {
         return new BlockingTasks(
-                name, threads, new ArrayBlockingQueue<>(waiting), new ThreadPoolExecutor.AbortPolicy());
+                name, threads, new ArrayBlockingQueue<>(queue), new ThreadPoolExecutor.AbortPolicy());
     }
 
     @Override
@@ -49,7 +49,7 @@ final class BlockingTasks implements Executor {
         threads.execute(task);
     }
 
-    void close() {
+    public void close() {
         threads.shutdownNow();
     }
 }

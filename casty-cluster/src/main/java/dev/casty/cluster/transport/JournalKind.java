@@ -20,15 +20,15 @@ public enum JournalKind {
         this.code = code;
     }
 
-    boolean fits(JournalKind other) {
+    public boolean isCompatibleWith(JournalKind other) {
         return this == other || this == UNKNOWN || other == UNKNOWN;
     }
 
-    void write(ByteBuf out) {
+    public void write(ByteBuf out) {
         out.writeByte(code);
     }
 
-    static JournalKind read(ByteBuf in) {
+    public static JournalKind read(ByteBuf in) {
         int code = in.isReadable() ? in.readByte() : UNKNOWN.code;
         return code == OWN.code ? OWN : code == SHARED.code ? SHARED : UNKNOWN;
     }

@@ -26,7 +26,7 @@ public interface Loop {
     long nanoTime();
 
     /** Returns how long the machine is known to have been suspended, which {@link #nanoTime} may not include. */
-    default long sleptNanos() {
+    default long suspendedNanos() {
         return 0;
     }
 }

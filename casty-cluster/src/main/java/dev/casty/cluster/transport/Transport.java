@@ -21,12 +21,12 @@ public interface Transport extends AutoCloseable {
     NodeAddress address();
 
     /** Returns whether an address refers to this node, under any alias of its host. Blocks for DNS lookups. */
-    default boolean isHere(NodeAddress other) {
+    default boolean isLocal(NodeAddress other) {
         return other.equals(address());
     }
 
     /** Returns the identity that new connections must match. Open ones stay until {@linkplain #reject rejected}. */
-    Origin origin();
+    ClusterIdentity identity();
 
     /** Starts accepting connections and delivering frames. Call it once, before sending. */
     void start(Peer self, Receiver receiver);
@@ -68,6 +68,6 @@ public interface Transport extends AutoCloseable {
         void refused(NodeAddress address);
 
         /** Called when connecting fails for any other reason. The next send retries. */
-        default void unreached(NodeAddress address, Unreached why) {}
+        default void connectFailed(NodeAddress address, ConnectFailure failure) {}
     }
 }

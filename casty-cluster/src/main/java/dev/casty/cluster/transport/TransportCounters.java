@@ -19,7 +19,7 @@ public record TransportCounters(
         long open,
         long accepted,
         long dialed,
-        Map<Refusal, Long> refused,
+        Map<RefusalReason, Long> refused,
         long malformed,
         long truncated,
         Map<Lane, Long> dropped,
@@ -30,7 +30,7 @@ public record TransportCounters(
         dropped = Map.copyOf(dropped);
     }
 
-    public long refused(Refusal reason) {
+    public long refused(RefusalReason reason) {
         return refused.getOrDefault(reason, 0L);
     }
 

@@ -3,8 +3,8 @@ package dev.casty.cluster.view;
 import dev.casty.Cancellable;
 import dev.casty.cluster.HashRing;
 import dev.casty.cluster.NodeAddress;
-import dev.casty.cluster.membership.Change;
-import dev.casty.cluster.membership.Effects;
+import dev.casty.cluster.membership.MembershipChange;
+import dev.casty.cluster.membership.SwimEffects;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.membership.Swim;
 import dev.casty.cluster.membership.SwimMessage;
@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** This node's view of the cluster's members and their hash ring, maintained by running {@link Swim} on the loop. */
-public final class MembershipView implements Effects {
+public final class MembershipView implements SwimEffects {
     private final Transport transport;
     private final Loop loop;
     private final Peer self;
@@ -38,13 +38,13 @@ public final class MembershipView implements Effects {
 
     private @Nullable Cancellable timer;
     private long timerAt = Long.MAX_VALUE;
-    private boolean ended;
+    private boolean left;
 
     /** A callback for membership events. It runs on the event loop. */
     public interface Listener {
         void suspected(Peer peer);
 
-        void changed(Change change);
+        void changed(MembershipChange change);
     }
 
     @SuppressWarnings("this-escape") // Swim makes no calls before join
@@ -75,34 +75,34 @@ public final class MembershipView implements Effects {
 
     public void join(List<NodeAddress> seeds) {
         swim.join(seeds);
-        arm();
+        scheduleTick();
     }
 
     public void leave() {
         swim.leave(loop.nanoTime());
-        ended = true;
-        arm();
+        left = true;
+        scheduleTick();
     }
 
     public void received(Peer from, ByteBuf frame) {
         swim.receive(SwimCodec.read(frame, from), loop.nanoTime());
-        arm();
+        scheduleTick();
     }
 
     public void refused(NodeAddress address) {
         swim.refused(address, loop.nanoTime());
-        arm();
+        scheduleTick();
     }
 
     private void tick() {
         timer = null;
         timerAt = Long.MAX_VALUE;
         swim.tick(loop.nanoTime());
-        arm();
+        scheduleTick();
     }
 
-    private void arm() {
-        long deadline = ended ? Long.MAX_VALUE : swim.nextDeadline();
+    private void scheduleTick() {
+        long deadline = left ? Long.MAX_VALUE : swim.nextDeadline();
         if (deadline >= timerAt) {
             return;
         }
@@ -126,16 +126,16 @@ public final class MembershipView implements Effects {
     }
 
     @Override
-    public void changed(Change change) {
+    public void changed(MembershipChange change) {
         // Deferred, because Swim is not reentrant.
         loop.execute(() -> apply(change));
     }
 
-    private void apply(Change change) {
-        var now = swim.members();
-        members = now;
-        live = Set.copyOf(now);
-        byId = byId(now);
+    private void apply(MembershipChange change) {
+        var current = swim.members();
+        members = current;
+        live = Set.copyOf(current);
+        byId = byId(current);
         var id = idOf(change.peer());
         if (byId.containsKey(id)) {
             ring.addNode(id);

@@ -1,8 +1,8 @@
 package dev.casty.cluster.wire;
 
 import static dev.casty.cluster.wire.Primitives.readByte;
-import static dev.casty.cluster.wire.Primitives.readText;
-import static dev.casty.cluster.wire.Primitives.writeText;
+import static dev.casty.cluster.wire.Primitives.readString;
+import static dev.casty.cluster.wire.Primitives.writeString;
 
 import dev.casty.ActorFailedException;
 import dev.casty.ActorStoppedException;
@@ -16,8 +16,8 @@ import dev.casty.cluster.OwnerUnavailableException;
 import dev.casty.cluster.QuorumUnavailableException;
 import dev.casty.cluster.RemoteFailure;
 import dev.casty.cluster.UnknownTypeException;
-import dev.casty.runtime.host.Failure;
-import dev.casty.runtime.host.Wording;
+import dev.casty.runtime.host.AskFailure;
+import dev.casty.runtime.host.Descriptions;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
@@ -46,22 +46,22 @@ public final class FailureCodec {
 
     public static void write(ByteBuf out, AskException failure) {
         int kind = kindOf(failure);
-        writeText(out.writeByte(kind), cut(String.valueOf(failure.getMessage())));
+        writeString(out.writeByte(kind), truncate(String.valueOf(failure.getMessage())));
         if (kind == FAILED || kind == STOPPED_BY_FAILURE) {
             var cause = failure.getCause() == null ? failure : failure.getCause();
-            writeText(
+            writeString(
                     out,
-                    cut(
+                    truncate(
                             cause instanceof RemoteFailure named
                                     ? named.className()
                                     : cause.getClass().getName()));
-            writeText(out, textOf(cause));
+            writeString(out, textOf(cause));
         }
     }
 
     /** Returns the message of the {@link RemoteFailure} that represents this exception. */
     public static String textOf(Throwable cause) {
-        return cut(cause instanceof RemoteFailure ? String.valueOf(cause.getMessage()) : Wording.describe(cause));
+        return truncate(cause instanceof RemoteFailure ? String.valueOf(cause.getMessage()) : Descriptions.describe(cause));
     }
 
     private static int kindOf(AskException failure) {
@@ -79,13 +79,13 @@ public final class FailureCodec {
         };
     }
 
-    private static String cut(String text) {
+    private static String truncate(String text) {
         return text.length() <= MAX_TEXT_CHARS ? text : text.substring(0, MAX_TEXT_CHARS) + "...";
     }
 
-    public static Failure read(ByteBuf in) {
+    public static AskFailure read(ByteBuf in) {
         int kind = readByte(in);
-        var text = readText(in, MAX_TEXT_BYTES);
+        var text = readString(in, MAX_TEXT_BYTES);
         return switch (kind) {
             case FAILED -> failed(text, readCause(in));
             case STOPPED -> stopped(text, null);
@@ -103,14 +103,14 @@ public final class FailureCodec {
     }
 
     private static RemoteFailure readCause(ByteBuf in) {
-        return new RemoteFailure(readText(in, MAX_TEXT_BYTES), readText(in, MAX_TEXT_BYTES));
+        return new RemoteFailure(readString(in, MAX_TEXT_BYTES), readString(in, MAX_TEXT_BYTES));
     }
 
-    private static Failure failed(String text, RemoteFailure cause) {
+    private static AskFailure failed(String text, RemoteFailure cause) {
         return () -> new ActorFailedException(text, cause);
     }
 
-    private static Failure stopped(String text, @Nullable RemoteFailure cause) {
+    private static AskFailure stopped(String text, @Nullable RemoteFailure cause) {
         return () -> new ActorStoppedException(text, cause);
     }
 }

@@ -14,12 +14,12 @@ public final class PayloadCodec {
     private PayloadCodec() {}
 
     public static void writeBytes(ByteBuf out, byte[] bytes) {
-        Primitives.writeNumber(out, bytes.length);
+        Primitives.writeVarint(out, bytes.length);
         out.writeBytes(bytes);
     }
 
     public static byte[] readBytes(ByteBuf in, int maxLength) {
-        int length = Primitives.readNumber(in, maxLength);
+        int length = Primitives.readVarint(in, maxLength);
         if (length > in.readableBytes()) {
             throw new MalformedException("expected " + length + " bytes, but found " + in.readableBytes());
         }
@@ -41,12 +41,12 @@ public final class PayloadCodec {
     }
 
     public static void writeEntries(ByteBuf out, List<Entry> entries) {
-        Primitives.writeNumber(out, entries.size());
+        Primitives.writeVarint(out, entries.size());
         entries.forEach(each -> writeEntry(out, each));
     }
 
     public static List<Entry> readEntries(ByteBuf in) {
-        int count = Primitives.readNumber(in, in.readableBytes());
+        int count = Primitives.readVarint(in, in.readableBytes());
         var entries = new ArrayList<Entry>(Math.min(count, 1024));
         for (int i = 0; i < count; i++) {
             entries.add(readEntry(in));

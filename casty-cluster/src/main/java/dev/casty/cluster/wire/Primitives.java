@@ -15,7 +15,7 @@ public final class Primitives {
     private Primitives() {}
 
     /** Writes a non-negative number as a varint, seven bits per byte. */
-    public static void writeNumber(ByteBuf out, long number) {
+    public static void writeVarint(ByteBuf out, long number) {
         long left = number;
         while (left > SEVEN_BITS) {
             out.writeByte((int) (left & SEVEN_BITS) | MORE);
@@ -24,7 +24,7 @@ public final class Primitives {
         out.writeByte((int) left);
     }
 
-    public static long readNumber(ByteBuf in) {
+    public static long readVarint(ByteBuf in) {
         long number = 0;
         for (int at = 0; at < MAX_VARINT_BYTES && in.isReadable(); at++) {
             int next = in.readByte();
@@ -39,22 +39,22 @@ public final class Primitives {
         throw new MalformedException("expected a number of up to 63 bits");
     }
 
-    public static int readNumber(ByteBuf in, int most) {
-        long number = readNumber(in);
-        if (number > most) {
-            throw new MalformedException("expected a number up to " + most + ", found " + number);
+    public static int readVarint(ByteBuf in, int max) {
+        long number = readVarint(in);
+        if (number > max) {
+            throw new MalformedException("expected a number up to " + max + ", found " + number);
         }
         return (int) number;
     }
 
-    public static void writeText(ByteBuf out, String text) {
+    public static void writeString(ByteBuf out, String text) {
         int bytes = ByteBufUtil.utf8Bytes(text);
-        writeNumber(out, bytes);
+        writeVarint(out, bytes);
         ByteBufUtil.reserveAndWriteUtf8(out, text, bytes);
     }
 
-    public static String readText(ByteBuf in, int most) {
-        int length = readNumber(in, most);
+    public static String readString(ByteBuf in, int max) {
+        int length = readVarint(in, max);
         if (length > in.readableBytes()) {
             throw new MalformedException("expected a string of " + length + " bytes, found " + in.readableBytes());
         }
@@ -76,13 +76,13 @@ public final class Primitives {
     }
 
     public static void writePeer(ByteBuf out, Peer peer) {
-        writeText(out, peer.address().host());
+        writeString(out, peer.address().host());
         out.writeShort(peer.address().port());
         out.writeLong(peer.uid());
     }
 
     public static Peer readPeer(ByteBuf in) {
-        var host = readText(in, NodeAddress.MAX_HOST_BYTES);
+        var host = readString(in, NodeAddress.MAX_HOST_BYTES);
         if (host.isBlank() || in.readableBytes() < Short.BYTES + Long.BYTES) {
             throw new MalformedException("expected a node's host, port and uid");
         }

@@ -2,19 +2,19 @@ package dev.casty.cluster.wire;
 
 import static dev.casty.cluster.wire.Primitives.readByte;
 import static dev.casty.cluster.wire.Primitives.readLong;
-import static dev.casty.cluster.wire.Primitives.readNumber;
+import static dev.casty.cluster.wire.Primitives.readVarint;
 import static dev.casty.cluster.wire.Primitives.readPeer;
-import static dev.casty.cluster.wire.Primitives.writeNumber;
+import static dev.casty.cluster.wire.Primitives.writeVarint;
 import static dev.casty.cluster.wire.Primitives.writePeer;
 
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.membership.Rumor;
-import dev.casty.cluster.membership.Status;
+import dev.casty.cluster.membership.MemberStatus;
 import dev.casty.cluster.membership.SwimMessage;
 import dev.casty.cluster.membership.SwimMessage.Ack;
 import dev.casty.cluster.membership.SwimMessage.Compare;
 import dev.casty.cluster.membership.SwimMessage.Gossip;
-import dev.casty.cluster.membership.SwimMessage.Mistaken;
+import dev.casty.cluster.membership.SwimMessage.WrongPeer;
 import dev.casty.cluster.membership.SwimMessage.Nack;
 import dev.casty.cluster.membership.SwimMessage.Ping;
 import dev.casty.cluster.membership.SwimMessage.PingRequest;
@@ -32,33 +32,33 @@ public final class SwimCodec {
     private static final int ACK = 2;
     private static final int PING_REQUEST = 3;
     private static final int NACK = 4;
-    private static final int MISTAKEN = 5;
+    private static final int WRONG_PEER = 5;
     private static final int GOSSIP = 6;
     private static final int COMPARE = 7;
     private static final int STATE = 8;
 
     private static final int MAX_RUMORS = 4096;
     private static final int MAX_DIGESTS = 64;
-    private static final List<Status> STATUSES = List.of(Status.ALIVE, Status.SUSPECT, Status.FAILED, Status.LEFT);
+    private static final List<MemberStatus> STATUSES = List.of(MemberStatus.ALIVE, MemberStatus.SUSPECT, MemberStatus.FAILED, MemberStatus.LEFT);
 
     private SwimCodec() {}
 
     public static void write(ByteBuf out, SwimMessage message) {
         switch (message) {
             case Ping ping -> {
-                writeNumber(out.writeByte(PING), ping.number());
+                writeVarint(out.writeByte(PING), ping.number());
                 writePeer(out, ping.to());
             }
-            case Ack ack -> writeNumber(out.writeByte(ACK), ack.number());
+            case Ack ack -> writeVarint(out.writeByte(ACK), ack.number());
             case PingRequest request -> {
-                writeNumber(out.writeByte(PING_REQUEST), request.number());
+                writeVarint(out.writeByte(PING_REQUEST), request.number());
                 writePeer(out, request.target());
             }
-            case Nack nack -> writeNumber(out.writeByte(NACK), nack.number());
-            case Mistaken mistaken -> writePeer(out.writeByte(MISTAKEN), mistaken.meant());
+            case Nack nack -> writeVarint(out.writeByte(NACK), nack.number());
+            case WrongPeer wrongPeer -> writePeer(out.writeByte(WRONG_PEER), wrongPeer.intended());
             case Gossip gossip -> out.writeByte(GOSSIP);
             case Compare compare -> {
-                writeNumber(out.writeByte(COMPARE), compare.digests().size());
+                writeVarint(out.writeByte(COMPARE), compare.digests().size());
                 compare.digests().forEach(out::writeLong);
             }
             case State state -> out.writeByte(STATE).writeLong(state.wanted());
@@ -67,18 +67,18 @@ public final class SwimCodec {
     }
 
     private static void writeRumors(ByteBuf out, List<Rumor> rumors) {
-        writeNumber(out, rumors.size());
+        writeVarint(out, rumors.size());
         for (var each : rumors) {
             writePeer(out, each.peer());
             out.writeByte(STATUSES.indexOf(each.status()));
-            writeNumber(out, each.incarnation());
+            writeVarint(out, each.incarnation());
             out.writeLong(each.accuser());
         }
     }
 
     /** Reads a message that must fill the buffer, so that garbage with a valid prefix is rejected. */
     public static SwimMessage read(ByteBuf in, Peer from) {
-        var message = readBegin(in, from);
+        var message = readMessage(in, from);
         if (in.isReadable()) {
             throw new MalformedException(
                     "expected the end of a membership message, found " + in.readableBytes() + " more bytes");
@@ -86,20 +86,20 @@ public final class SwimCodec {
         return message;
     }
 
-    private static SwimMessage readBegin(ByteBuf in, Peer from) {
+    private static SwimMessage readMessage(ByteBuf in, Peer from) {
         int kind = readByte(in);
         return switch (kind) {
             case PING -> {
-                long number = readNumber(in);
+                long number = readVarint(in);
                 yield new Ping(from, readPeer(in), number, readRumors(in));
             }
-            case ACK -> new Ack(from, readNumber(in), readRumors(in));
+            case ACK -> new Ack(from, readVarint(in), readRumors(in));
             case PING_REQUEST -> {
-                long number = readNumber(in);
+                long number = readVarint(in);
                 yield new PingRequest(from, readPeer(in), number, readRumors(in));
             }
-            case NACK -> new Nack(from, readNumber(in), readRumors(in));
-            case MISTAKEN -> new Mistaken(from, readPeer(in), readRumors(in));
+            case NACK -> new Nack(from, readVarint(in), readRumors(in));
+            case WRONG_PEER -> new WrongPeer(from, readPeer(in), readRumors(in));
             case GOSSIP -> new Gossip(from, readRumors(in));
             case COMPARE -> new Compare(from, readDigests(in), readRumors(in));
             case STATE -> new State(from, readLong(in), readRumors(in));
@@ -109,7 +109,7 @@ public final class SwimCodec {
 
     private static List<Long> readDigests(ByteBuf in) {
         var digests = new ArrayList<Long>();
-        for (int left = readNumber(in, MAX_DIGESTS); left > 0; left--) {
+        for (int left = readVarint(in, MAX_DIGESTS); left > 0; left--) {
             digests.add(readLong(in));
         }
         return List.copyOf(digests);
@@ -117,13 +117,13 @@ public final class SwimCodec {
 
     private static List<Rumor> readRumors(ByteBuf in) {
         var rumors = new ArrayList<Rumor>();
-        for (int left = readNumber(in, MAX_RUMORS); left > 0; left--) {
+        for (int left = readVarint(in, MAX_RUMORS); left > 0; left--) {
             var peer = readPeer(in);
             int status = readByte(in);
             if (status >= STATUSES.size()) {
                 throw new MalformedException("unknown member status " + status);
             }
-            rumors.add(new Rumor(peer, STATUSES.get(status), readNumber(in, Integer.MAX_VALUE - 1), readLong(in)));
+            rumors.add(new Rumor(peer, STATUSES.get(status), readVarint(in, Integer.MAX_VALUE - 1), readLong(in)));
         }
         return List.copyOf(rumors);
     }

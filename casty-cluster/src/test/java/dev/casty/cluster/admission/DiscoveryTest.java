@@ -7,9 +7,9 @@ import dev.casty.cluster.authority.Authority;
 import dev.casty.cluster.authority.Register;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.ownership.AddressBook.Listing;
-import dev.casty.cluster.ownership.Lease;
-import dev.casty.cluster.ownership.Registers;
-import dev.casty.cluster.simulated.Agenda;
+import dev.casty.cluster.lease.Lease;
+import dev.casty.cluster.lease.RegisterClient;
+import dev.casty.cluster.simulated.VirtualScheduler;
 import dev.casty.cluster.simulated.SimulatedTransport;
 import dev.casty.cluster.transport.Lane;
 import dev.casty.cluster.transport.Transport;
@@ -28,7 +28,7 @@ class DiscoveryTest {
     private static final long PERIOD = 1_000_000_000;
     private static final long LEASE = 3 * PERIOD;
 
-    private final Agenda agenda = new Agenda();
+    private final VirtualScheduler agenda = new VirtualScheduler();
     private final SimulatedTransport network = SimulatedTransport.first(agenda);
     private final Database original = new Database();
     private long lastUid;
@@ -67,7 +67,7 @@ class DiscoveryTest {
 
         TestNode(Database database, boolean isEarlierVersion, long nanosUntilListed) {
             this.database = database;
-            var markers = new ProcessMarkers(self.uid(), new Registers(database, transport.loop()), () -> 0);
+            var markers = new ProcessMarkers(self.uid(), new RegisterClient(database, transport.loop()), () -> 0);
             discovery = isEarlierVersion ? null : new Discovery(self, transport, markers, this, PERIOD, LEASE);
             transport.start(self, this);
             if (nanosUntilListed == 0) {
@@ -92,7 +92,7 @@ class DiscoveryTest {
 
         @Override
         public void received(Peer from, Lane lane, ByteBuf frame) {
-            if (discovery == null || discovery.lets(from, lane, frame)) {
+            if (discovery == null || discovery.accepts(from, lane, frame)) {
                 heard.add(from);
             }
         }

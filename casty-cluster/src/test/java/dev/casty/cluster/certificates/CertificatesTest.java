@@ -34,13 +34,13 @@ class CertificatesTest {
     private Path folder;
 
     private X509Certificate authority(String... options) throws Exception {
-        Run.ca(folder, options);
-        return Made.in(folder, "authority").certificate();
+        ToolRun.ca(folder, options);
+        return IssuedFiles.in(folder, "authority").certificate();
     }
 
     private X509Certificate node(String hosts, String... options) throws Exception {
-        Run.node(folder, "node-1", hosts, options);
-        return Made.in(folder, "node-1").certificate();
+        ToolRun.node(folder, "node-1", hosts, options);
+        return IssuedFiles.in(folder, "node-1").certificate();
     }
 
     private static List<Integer> usages(X509Certificate certificate) {
@@ -172,11 +172,11 @@ class CertificatesTest {
     @Test
     void aNodeCannotActAsACa() throws Exception {
         authority();
-        Run.node(folder, "node-1", "h1");
-        var node = Made.in(folder, "node-1");
-        var signed = new Draft(
+        ToolRun.node(folder, "node-1", "h1");
+        var node = IssuedFiles.in(folder, "node-1");
+        var signed = new UnsignedCertificate(
                         node.certificate().getSubjectX500Principal(),
-                        Draft.named("x"),
+                        UnsignedCertificate.named("x"),
                         node.certificate().getPublicKey(),
                         Validity.of(node.certificate()),
                         List.of())
@@ -184,7 +184,7 @@ class CertificatesTest {
 
         assertThatThrownBy(() -> validate(
                         List.of(signed, node.certificate()),
-                        Made.in(folder, "authority").certificate()))
+                        IssuedFiles.in(folder, "authority").certificate()))
                 .isInstanceOf(CertPathValidatorException.class)
                 .hasMessageContaining("keyCertSign");
     }
@@ -203,8 +203,8 @@ class CertificatesTest {
     @Test
     void theCredentialsSurviveAKeyStoreRoundTrip() throws Exception {
         var authority = authority();
-        Run.node(folder, "node-1", "h1");
-        var node = Made.in(folder, "node-1");
+        ToolRun.node(folder, "node-1", "h1");
+        var node = IssuedFiles.in(folder, "node-1");
         var password = "secret".toCharArray();
         var store = KeyStore.getInstance("PKCS12");
         store.load(null, null);

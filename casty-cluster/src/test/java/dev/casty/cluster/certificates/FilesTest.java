@@ -30,8 +30,8 @@ class FilesTest {
     @Test
     void filesAreNamedAfterTheNode() {
         var certs = folder.resolve("a/b");
-        Run.ca(certs);
-        Run.node(certs, "node-1", "h1");
+        ToolRun.ca(certs);
+        ToolRun.node(certs, "node-1", "h1");
 
         assertThat(certs.toFile().list())
                 .containsExactlyInAnyOrder("authority.pem", "authority.key", "node-1.pem", "node-1.key");
@@ -40,8 +40,8 @@ class FilesTest {
     @Test
     void keysCanBeReadByTheirOwnerOnly() throws IOException {
         assumeTrue(FileSystems.getDefault().supportedFileAttributeViews().contains("posix"));
-        Run.ca(folder);
-        Run.node(folder, "node-1", "h1");
+        ToolRun.ca(folder);
+        ToolRun.node(folder, "node-1", "h1");
 
         for (var key : List.of("authority.key", "node-1.key")) {
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve(key))))
@@ -54,7 +54,7 @@ class FilesTest {
     void anAclRestrictsAKeyToItsOwner() throws IOException {
         var list = new AccessList();
 
-        NewFile.leaveToOwner(list);
+        NewFile.restrictToOwner(list);
 
         assertThat(list.entries).singleElement().satisfies(each -> {
             assertThat(each.principal()).isEqualTo(list.getOwner());
@@ -106,19 +106,19 @@ class FilesTest {
 
     private static String warning(Path into) throws IOException {
         var out = new ByteArrayOutputStream();
-        new CaCommand(new Folder(into), "a", Duration.ofDays(1))
+        new CaCommand(new CertificateFolder(into), "a", Duration.ofDays(1))
                 .run(new PrintStream(out, true, StandardCharsets.UTF_8));
         return out.toString(StandardCharsets.UTF_8);
     }
 
     @Test
     void nothingIsOverwritten() throws IOException {
-        Run.ca(folder);
-        Run.node(folder, "node-1", "h1");
+        ToolRun.ca(folder);
+        ToolRun.node(folder, "node-1", "h1");
         var before = contents();
 
-        Run.of(folder, "ca", "--folder", folder.toString()).expect("ca-again");
-        Run.of(folder, "node", "--folder", folder.toString(), "--name", "node-1", "--host", "h2")
+        ToolRun.of(folder, "ca", "--folder", folder.toString()).expect("ca-again");
+        ToolRun.of(folder, "node", "--folder", folder.toString(), "--name", "node-1", "--host", "h2")
                 .expect("node-again");
 
         assertThat(contents()).isEqualTo(before);
@@ -139,7 +139,7 @@ class FilesTest {
     void bothFilesAreCreatedOrNeither() throws IOException {
         Files.writeString(folder.resolve("authority.pem"), "mine");
 
-        assertThat(Run.of(folder, "ca", "--folder", folder.toString()).status()).isEqualTo(Main.FAILED);
+        assertThat(ToolRun.of(folder, "ca", "--folder", folder.toString()).status()).isEqualTo(Main.FAILED);
 
         assertThat(contents()).isEqualTo(Map.of("authority.pem", "mine"));
     }
@@ -150,7 +150,7 @@ class FilesTest {
         var certs = Files.createDirectory(folder.resolve("certs"));
         Files.createSymbolicLink(certs.resolve("authority.key"), elsewhere);
 
-        assertThat(Run.of(certs, "ca", "--folder", certs.toString()).status()).isEqualTo(Main.FAILED);
+        assertThat(ToolRun.of(certs, "ca", "--folder", certs.toString()).status()).isEqualTo(Main.FAILED);
 
         assertThat(elsewhere).doesNotExist();
     }

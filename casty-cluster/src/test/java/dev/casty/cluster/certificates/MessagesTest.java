@@ -21,7 +21,7 @@ class MessagesTest {
     private Path folder;
 
     private void assertRefused(String message, String... args) {
-        assertThat(Run.of(folder, args)).isEqualTo(new Run(2, "", "casty-certificates: " + message + "\n"));
+        assertThat(ToolRun.of(folder, args)).isEqualTo(new ToolRun(2, "", "casty-certificates: " + message + "\n"));
     }
 
     private void assertNodeRefused(String message, String name, String host, String... more) {
@@ -32,17 +32,17 @@ class MessagesTest {
 
     @Test
     void theCreatedFilesAreReported() {
-        Run.of(folder, "help").expect("help");
-        assertThat(Run.of(folder, "node", "--help")).isEqualTo(Run.of(folder, "help"));
-        Run.of(folder, "ca", "--folder", folder.toString()).expect("ca");
-        Run.of(folder, "node", "--folder", folder.toString(), "--name", "node-1", "--host", "h1,10.0.0.1,::1")
+        ToolRun.of(folder, "help").expect("help");
+        assertThat(ToolRun.of(folder, "node", "--help")).isEqualTo(ToolRun.of(folder, "help"));
+        ToolRun.of(folder, "ca", "--folder", folder.toString()).expect("ca");
+        ToolRun.of(folder, "node", "--folder", folder.toString(), "--name", "node-1", "--host", "h1,10.0.0.1,::1")
                 .expect("node");
     }
 
     @Test
     void keysAreNeverPrinted() throws Exception {
-        Run.ca(folder);
-        var run = Run.of(folder, "node", "--folder", folder.toString(), "--name", "n", "--host", "h1");
+        ToolRun.ca(folder);
+        var run = ToolRun.of(folder, "node", "--folder", folder.toString(), "--name", "n", "--host", "h1");
 
         for (var key : List.of("authority.key", "n.key")) {
             Files.readAllLines(folder.resolve(key)).stream()
@@ -50,8 +50,8 @@ class MessagesTest {
                     .forEach(each -> assertThat(run.out()).doesNotContain(each));
         }
         assertThat(new Credentials(
-                                Made.in(folder, "n").certificate(),
-                                Made.in(folder, "n").key())
+                                IssuedFiles.in(folder, "n").certificate(),
+                                IssuedFiles.in(folder, "n").key())
                         .toString())
                 .isEqualTo("the credentials of CN=n");
     }
@@ -135,8 +135,8 @@ class MessagesTest {
     @Test
     void invalidCaFilesAreRejected() throws IOException {
         var refused = "DIR/authority.pem and DIR/authority.key were not created by `casty-certificates ca`: ";
-        Run.ca(folder);
-        Run.node(folder, "n", "h1");
+        ToolRun.ca(folder);
+        ToolRun.node(folder, "n", "h1");
 
         copy("n.key", "authority.key");
         assertNodeRefused(refused + "the key does not match the certificate", "m", "h1");
@@ -156,7 +156,7 @@ class MessagesTest {
         var now = Instant.now();
         var over = CertificateAuthority.create(
                 "a", new Validity(now.minus(Duration.ofDays(2)), now.minus(Duration.ofDays(1))));
-        new Folder(folder).write(Folder.AUTHORITY, over.credentials());
+        new CertificateFolder(folder).write(CertificateFolder.AUTHORITY, over.credentials());
 
         assertNodeRefused(
                 "the CA in DIR/authority.pem expired on DAY: create a new one in another folder, and let"
@@ -176,7 +176,7 @@ class MessagesTest {
     void aFolderThatCannotBeCreatedIsReported() throws IOException {
         var file = Files.writeString(folder.resolve("file"), "");
 
-        assertThat(Run.of(folder, "ca", "--folder", file.resolve("certs").toString())
+        assertThat(ToolRun.of(folder, "ca", "--folder", file.resolve("certs").toString())
                         .err())
                 .startsWith("casty-certificates: the files can't be created: ")
                 .contains("DIR/file");

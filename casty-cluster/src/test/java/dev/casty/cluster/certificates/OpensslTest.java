@@ -20,8 +20,8 @@ class OpensslTest {
     @BeforeEach
     void make() {
         openssl("version");
-        Run.ca(folder);
-        Run.node(folder, "node-1", "h1,10.0.0.1,::1");
+        ToolRun.ca(folder);
+        ToolRun.node(folder, "node-1", "h1,10.0.0.1,::1");
     }
 
     private String openssl(String... args) {
@@ -64,7 +64,7 @@ class OpensslTest {
 
     @Test
     void opensslDoesNotTrustANodeFromAnotherCa() {
-        Run.ca(folder.resolve("other"));
+        ToolRun.ca(folder.resolve("other"));
 
         assertThat(openssl("verify", "-CAfile", "other/authority.pem", "node-1.pem"))
                 .contains("verification failed")

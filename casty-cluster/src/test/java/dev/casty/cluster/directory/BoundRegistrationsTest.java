@@ -6,7 +6,7 @@ import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.directory.Registration.State;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.routing.EncodedSpec;
-import dev.casty.cluster.simulated.Agenda;
+import dev.casty.cluster.simulated.VirtualScheduler;
 import dev.casty.cluster.simulated.CrashJournal;
 import dev.casty.cluster.simulated.SimulatedLoop;
 import dev.casty.depth.Depth;
@@ -21,7 +21,7 @@ class BoundRegistrationsTest {
     private static final Peer SELF = new Peer(new NodeAddress("self", 1), 1);
     private static final Peer OTHER = new Peer(new NodeAddress("other", 1), 2);
 
-    private final Agenda agenda = new Agenda();
+    private final VirtualScheduler agenda = new VirtualScheduler();
     private final SimulatedLoop loop = new SimulatedLoop(agenda);
 
     private BoundRegistrations open(OpenJournal journal, Peer self) {
@@ -43,7 +43,7 @@ class BoundRegistrationsTest {
                 journal.refuse(random.nextInt(3) == 0 ? 0.3 : 0);
                 var name = "safe-" + random.nextInt(20);
                 var next = registration(name, random.nextBoolean() ? SELF : OTHER, version, State.ACTIVE);
-                bindings.remember(next);
+                bindings.persist(next);
                 expected.put(name, next);
                 agenda.runUntil(agenda.now() + random.nextLong(SECOND / 10));
             }
@@ -61,8 +61,8 @@ class BoundRegistrationsTest {
         var journal = new CrashJournal(agenda, new SplittableRandom(1));
         var bindings = open(journal, SELF);
         for (long version = 1; version < 100_000; version += 2) {
-            bindings.remember(registration("safe-" + version, SELF, version, State.ACTIVE));
-            bindings.remember(registration("safe-" + version, SELF, version + 1, State.GONE));
+            bindings.persist(registration("safe-" + version, SELF, version, State.ACTIVE));
+            bindings.persist(registration("safe-" + version, SELF, version + 1, State.GONE));
         }
         int bytes = journal.keys().stream()
                 .flatMap(each -> journal.read(each).entries().stream())
@@ -75,8 +75,8 @@ class BoundRegistrationsTest {
     void localActorsFollowTheJournalToANewAddress() {
         var journal = new CrashJournal(agenda, new SplittableRandom(1));
         var bindings = open(journal, SELF);
-        bindings.remember(registration("here", SELF, 1, State.STOPPED));
-        bindings.remember(registration("there", OTHER, 1, State.ACTIVE));
+        bindings.persist(registration("here", SELF, 1, State.STOPPED));
+        bindings.persist(registration("there", OTHER, 1, State.ACTIVE));
         var moved = new Peer(new NodeAddress("moved", 1), 3);
         for (int start = 0; start < 2; start++) {
             assertThat(open(journal, moved).all())

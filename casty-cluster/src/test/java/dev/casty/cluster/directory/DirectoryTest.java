@@ -26,9 +26,9 @@ class DirectoryTest {
         directory.merge(registration("stops", 3, State.GONE), MINUTE);
         directory.merge(registration("waits", 4, State.STOPPED), 0);
 
-        directory.forget(MINUTE, 2 * MINUTE);
+        directory.expireTombstones(MINUTE, 2 * MINUTE);
         assertThat(directory.find("stops")).isPresent();
-        directory.forget(MINUTE, 2 * MINUTE + 1);
+        directory.expireTombstones(MINUTE, 2 * MINUTE + 1);
         assertThat(directory.find("stops")).isEmpty();
         assertThat(directory.size()).isEqualTo(2);
     }
@@ -44,11 +44,11 @@ class DirectoryTest {
 
     @Test
     void tombstonesAreBounded() {
-        for (int i = 1; i <= 2 * Directory.MAX_GONE; i++) {
+        for (int i = 1; i <= 2 * Directory.MAX_TOMBSTONES; i++) {
             directory.merge(registration("stops-" + i, i, State.GONE), 0);
-            directory.forget(MINUTE, 0);
+            directory.expireTombstones(MINUTE, 0);
         }
-        assertThat(directory.size()).isEqualTo(Directory.MAX_GONE);
+        assertThat(directory.size()).isEqualTo(Directory.MAX_TOMBSTONES);
     }
 
     @Test
@@ -56,7 +56,7 @@ class DirectoryTest {
         var other = new Directory();
         directory.merge(registration("stops", 7, State.GONE), 0);
         other.merge(registration("stops", 7, State.GONE), 0);
-        other.forget(MINUTE, 2 * MINUTE);
+        other.expireTombstones(MINUTE, 2 * MINUTE);
 
         assertThat(other.sums(true)).isEqualTo(directory.sums(true));
         assertThat(other.merge(registration("stops", 7, State.GONE), 0)).isFalse();

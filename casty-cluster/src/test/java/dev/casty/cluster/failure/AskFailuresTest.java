@@ -13,7 +13,7 @@ import dev.casty.codec.Surroundings;
 import dev.casty.codec.Unpacker;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
-import dev.casty.runtime.host.TypeIndex;
+import dev.casty.runtime.spec.TypeIndex;
 import dev.casty.spi.ExceptionType;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
@@ -48,16 +48,16 @@ class AskFailuresTest {
             new URISyntaxException("a b", "a space", 1));
 
     /** Has no codec, because no actor throws it. */
-    private static final class Unheard extends RuntimeException {
+    private static final class UnknownException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        Unheard(String message, Throwable cause) {
+        UnknownException(String message, Throwable cause) {
             super(message, cause);
         }
     }
 
     private static Throwable seenHere(Throwable thrown) {
-        return cause(FAILURES.asSeenAnywhere(new ActorFailedException("/cart failed", thrown)));
+        return cause(FAILURES.toPortable(new ActorFailedException("/cart failed", thrown)));
     }
 
     private static Throwable seenElsewhere(Throwable thrown) {
@@ -71,7 +71,7 @@ class AskFailuresTest {
 
     private static AskException travelled(AskException failure) {
         var bytes = Unpooled.buffer();
-        FAILURES.write(bytes, FAILURES.asSeenAnywhere(failure));
+        FAILURES.write(bytes, FAILURES.toPortable(failure));
         return FAILURES.read(bytes).toException();
     }
 
@@ -93,7 +93,7 @@ class AskFailuresTest {
     }
 
     private static boolean hasMessageAlone(ExceptionType<?> type) {
-        return type.codec() instanceof PartsCodec<?> codec
+        return type.codec() instanceof ConstructorArgsCodec<?> codec
                 && codec.count() == 1
                 && type.type() != UncheckedIOException.class;
     }
@@ -123,12 +123,12 @@ class AskFailuresTest {
 
     @Test
     void anUnserializableExceptionBecomesARemoteFailureOnEveryNode() {
-        var thrown = new Unheard("odd", new IOException("disk"));
+        var thrown = new UnknownException("odd", new IOException("disk"));
         assertThat(Stream.of(seenHere(thrown), seenElsewhere(thrown)))
                 .allSatisfy(seen -> assertThat(seen)
                         .isInstanceOfSatisfying(
                                 RemoteFailure.class,
-                                named -> assertThat(named.className()).isEqualTo(Unheard.class.getName()))
+                                named -> assertThat(named.className()).isEqualTo(UnknownException.class.getName()))
                         .hasMessage(thrown.toString())
                         .hasNoCause());
         assertThat(seenHere(thrown).getStackTrace()).isEqualTo(thrown.getStackTrace());
@@ -136,7 +136,7 @@ class AskFailuresTest {
 
     @Test
     void aChainOfCausesIsTheSameOnEachNode() {
-        var thrown = new IllegalStateException("first", new IOException("second", new Unheard("third", null)));
+        var thrown = new IllegalStateException("first", new IOException("second", new UnknownException("third", null)));
         var here = seenHere(thrown);
         assertThat(here).isExactlyInstanceOf(IllegalStateException.class).hasRootCauseInstanceOf(RemoteFailure.class);
         assertThat(here.getStackTrace()).isEqualTo(thrown.getStackTrace());
@@ -151,7 +151,7 @@ class AskFailuresTest {
 
     @Test
     void aDeserializedFailureCanBeSentAgain() {
-        for (var thrown : List.of(new IllegalStateException("declined"), new Unheard("odd", null))) {
+        for (var thrown : List.of(new IllegalStateException("declined"), new UnknownException("odd", null))) {
             var once = travelled(new ActorStoppedException("stopped", thrown));
             assertThat(once).isExactlyInstanceOf(ActorStoppedException.class);
             assertSame(travelled(once), once);

@@ -6,7 +6,7 @@ import dev.casty.ActorFailedException;
 import dev.casty.cluster.FailureDescriber;
 import dev.casty.cluster.RemoteFailure;
 import dev.casty.codec.Surroundings;
-import dev.casty.runtime.host.TypeIndex;
+import dev.casty.runtime.spec.TypeIndex;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.List;
@@ -29,7 +29,7 @@ class FailureAttributesTest {
 
     private static ByteBuf written(AskFailures failures, Throwable thrown) {
         var bytes = Unpooled.buffer();
-        failures.write(bytes, failures.asSeenAnywhere(new ActorFailedException("/cart failed", thrown)));
+        failures.write(bytes, failures.toPortable(new ActorFailedException("/cart failed", thrown)));
         return bytes;
     }
 
@@ -54,7 +54,7 @@ class FailureAttributesTest {
 
         for (var thrown : List.of(new NotSerializable(), new IllegalStateException("serializable"))) {
             assertThat(attributesOf(
-                            failures.readNamed(written(failures, thrown)).toException()))
+                            failures.readAsRemoteFailure(written(failures, thrown)).toException()))
                     .isEqualTo(STATUS);
         }
     }

@@ -24,33 +24,33 @@ class TypeExchangeTest {
 
     private final TypeExchange here = new TypeExchange();
     private final TypeExchange there = new TypeExchange();
-    private final List<ByteBuf> said = new ArrayList<>();
+    private final List<ByteBuf> sent = new ArrayList<>();
 
     private boolean link(Consumer<ByteBuf> writing) {
         var item = Unpooled.buffer();
         writing.accept(item);
-        said.add(item);
+        sent.add(item);
         return true;
     }
 
-    private void say(SentType type, int value) {
-        here.say(type, Map.of(), out -> new Packer(out).packInt(value), this::link);
+    private void send(SentType type, int value) {
+        here.send(type, Map.of(), out -> new Packer(out).packInt(value), this::link);
     }
 
     @Test
     void aSignatureFollowsOnlyTheFirstValueOfItsType() {
-        say(INSTANT, 7);
-        say(INSTANT, 7);
+        send(INSTANT, 7);
+        send(INSTANT, 7);
 
-        assertThat(new Unpacker(said.getFirst()).unpackInt()).isEqualTo(7);
-        assertThat(said.getFirst().readableBytes()).isEqualTo(5);
-        assertThat(said.getLast().readableBytes()).isEqualTo(1);
+        assertThat(new Unpacker(sent.getFirst()).unpackInt()).isEqualTo(7);
+        assertThat(sent.getFirst().readableBytes()).isEqualTo(5);
+        assertThat(sent.getLast().readableBytes()).isEqualTo(1);
     }
 
     @Test
     void anIncompatibleTypeIsRejectedEveryTimeWithoutAffectingOthers() {
-        say(INSTANT, 7);
-        there.hear(said.getFirst());
+        send(INSTANT, 7);
+        there.readSignature(sent.getFirst());
 
         for (int time = 0; time < 2; time++) {
             assertThatThrownBy(() -> there.requireReadable(LOCAL))
@@ -63,36 +63,36 @@ class TypeExchangeTest {
 
     @Test
     void aTypeIsAnnouncedAgainAfterARestart() {
-        say(INSTANT, 7);
+        send(INSTANT, 7);
         here.restart();
-        say(INSTANT, 7);
+        send(INSTANT, 7);
 
-        assertThat(said).allSatisfy(each -> assertThat(each.readableBytes()).isEqualTo(5));
+        assertThat(sent).allSatisfy(each -> assertThat(each.readableBytes()).isEqualTo(5));
     }
 
     @Test
     void aFailedSendDoesNotCountAsAnAnnouncement() {
-        here.say(INSTANT, Map.of(), out -> {}, any -> false);
-        say(INSTANT, 7);
+        here.send(INSTANT, Map.of(), out -> {}, any -> false);
+        send(INSTANT, 7);
 
-        assertThat(said.getFirst().readableBytes()).isEqualTo(5);
+        assertThat(sent.getFirst().readableBytes()).isEqualTo(5);
     }
 
     @Test
     void headersFollowAValueWithOrWithoutASignature() {
         var texts = Map.of("traceparent", "00-1-2-01");
-        here.say(INSTANT, texts, out -> new Packer(out).packInt(7), this::link);
-        here.say(INSTANT, texts, out -> new Packer(out).packInt(7), this::link);
-        say(INSTANT, 7);
+        here.send(INSTANT, texts, out -> new Packer(out).packInt(7), this::link);
+        here.send(INSTANT, texts, out -> new Packer(out).packInt(7), this::link);
+        send(INSTANT, 7);
         here.restart();
-        say(INSTANT, 7);
+        send(INSTANT, 7);
 
-        assertThat(said).extracting(TypeExchange::texts).containsExactly(texts, texts, Map.of(), Map.of());
-        assertThat(said)
+        assertThat(sent).extracting(TypeExchange::headers).containsExactly(texts, texts, Map.of(), Map.of());
+        assertThat(sent)
                 .allSatisfy(each -> assertThat(new Unpacker(each).unpackInt()).isEqualTo(7));
-        there.hear(said.get(1));
+        there.readSignature(sent.get(1));
         assertThatCode(() -> there.requireReadable(LOCAL)).doesNotThrowAnyException();
-        there.hear(said.getFirst());
+        there.readSignature(sent.getFirst());
         assertThatThrownBy(() -> there.requireReadable(LOCAL)).isInstanceOf(CodecException.class);
     }
 
@@ -100,7 +100,7 @@ class TypeExchangeTest {
     @ParameterizedTest
     @ValueSource(strings = {"07dfffffffffc1", "0781dbffffffffc1", "0781a161dbffffffffc1", "0792a161a162c1", "07dfffc1"})
     void malformedHeadersAreIgnored(String hex) {
-        assertThat(TypeExchange.texts(Unpooled.wrappedBuffer(HexFormat.of().parseHex(hex))))
+        assertThat(TypeExchange.headers(Unpooled.wrappedBuffer(HexFormat.of().parseHex(hex))))
                 .isEmpty();
     }
 
@@ -108,7 +108,7 @@ class TypeExchangeTest {
     @ParameterizedTest
     @ValueSource(strings = {"c401c1", "07c1", "0707c1", "0701c1", "0701a169", "92c1", "c1", ""})
     void aMalformedTrailerIsIgnored(String hex) {
-        there.hear(Unpooled.wrappedBuffer(HexFormat.of().parseHex(hex)));
+        there.readSignature(Unpooled.wrappedBuffer(HexFormat.of().parseHex(hex)));
 
         assertThatCode(() -> there.requireReadable(LOCAL)).doesNotThrowAnyException();
     }

@@ -53,12 +53,12 @@ class AgreementTest {
     private static int play(long seed) {
         var cluster = new SimulatedCluster(seed, settings(seed));
         int nodes = 2 + cluster.random().nextInt(seed % 20 == 0 ? 30 : 9);
-        var trouble = new Trouble(cluster, nodes);
+        var trouble = new FaultInjector(cluster, nodes);
         try {
             for (int number = 0; number < nodes; number++) {
                 cluster.start(number, 0);
             }
-            trouble.make();
+            trouble.inject();
             int periods = untilTheyAgree(cluster, bound(nodes));
             cluster.check();
             return periods;

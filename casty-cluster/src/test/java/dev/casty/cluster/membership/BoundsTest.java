@@ -39,23 +39,23 @@ class BoundsTest {
 
     @Test
     void theNumberOfRememberedDeadMembersIsBounded() {
-        var recorder = new Recorder();
+        var recorder = new RecordingEffects();
         var self = new Peer(SimulatedCluster.address(0), 1);
         var friend = new Peer(SimulatedCluster.address(1), 2);
         var swim = new Swim(self, SimulatedCluster.SETTINGS, new SplittableRandom(1), recorder, 0);
-        for (int uid = 10; uid < 10 + 2 * Members.MAX_GONE; uid++) {
+        for (int uid = 10; uid < 10 + 2 * MembershipList.MAX_GONE; uid++) {
             var peer = new Peer(SimulatedCluster.address(2), uid);
             var news =
-                    List.of(new Rumor(peer, Status.ALIVE, 0, peer.uid()), new Rumor(peer, Status.LEFT, 0, peer.uid()));
+                    List.of(new Rumor(peer, MemberStatus.ALIVE, 0, peer.uid()), new Rumor(peer, MemberStatus.LEFT, 0, peer.uid()));
             swim.receive(new SwimMessage.Gossip(friend, news), 0);
         }
         swim.tick(swim.nextDeadline());
         recorder.sent();
-        swim.receive(new State(friend, Digests.ALL, List.of()), SECOND);
+        swim.receive(new State(friend, MembershipDigest.ALL, List.of()), SECOND);
         long told = recorder.sent(State.class, friend).stream()
                 .mapToLong(each -> each.rumors().size())
                 .sum();
-        assertThat(told).isEqualTo(Members.MAX_GONE + 2);
+        assertThat(told).isEqualTo(MembershipList.MAX_GONE + 2);
     }
 
     @Test
@@ -63,8 +63,8 @@ class BoundsTest {
     void rumorsPerMessageAreBounded() {
         var cluster = SimulatedCluster.seeded(1);
         cluster.onSend((node, message) -> assertThat(message.rumors())
-                .hasSizeLessThanOrEqualTo(message instanceof State ? AntiEntropy.MAX_STATE : Rumors.MOST + 1));
-        for (int number = 0; number < AntiEntropy.MAX_STATE + 20; number++) {
+                .hasSizeLessThanOrEqualTo(message instanceof State ? AntiEntropy.MAX_RUMORS_PER_MESSAGE : DisseminationBuffer.MAX_PER_MESSAGE + 1));
+        for (int number = 0; number < AntiEntropy.MAX_RUMORS_PER_MESSAGE + 20; number++) {
             cluster.start(number, 0);
         }
         cluster.run(40);
@@ -75,8 +75,8 @@ class BoundsTest {
     void aStateFitsIntoAFrameEvenWithTheLongestHostNames() {
         var host = "n".repeat(255);
         var peer = new Peer(new NodeAddress(host, 65_535), Long.MAX_VALUE);
-        var rumor = new Rumor(peer, Status.LEFT, Integer.MAX_VALUE, Long.MAX_VALUE);
-        var state = new State(peer, Digests.ALL, java.util.Collections.nCopies(AntiEntropy.MAX_STATE, rumor));
+        var rumor = new Rumor(peer, MemberStatus.LEFT, Integer.MAX_VALUE, Long.MAX_VALUE);
+        var state = new State(peer, MembershipDigest.ALL, java.util.Collections.nCopies(AntiEntropy.MAX_RUMORS_PER_MESSAGE, rumor));
         assertThat(MessageSize.of(state)).isBetween(Transport.MAX_FRAME / 2, Transport.MAX_FRAME * 2 / 3);
     }
 }

@@ -2,7 +2,7 @@ package dev.casty.cluster.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.casty.cluster.membership.Change.Kind;
+import dev.casty.cluster.membership.MembershipChange.Kind;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import java.util.concurrent.atomic.LongAdder;
@@ -26,7 +26,7 @@ class LossTest {
         var cluster = SimulatedCluster.seeded(seed).startAll(nodes);
         cluster.wire().loss = 0.05;
         cluster.wire().duplication = 0.05;
-        cluster.wire().maxDelay = 100 * Wire.MILLI;
+        cluster.wire().maxDelay = 100 * FaultyNetwork.MILLI;
         cluster.run(seconds);
         assertThat(cluster.count(Kind.FAILED))
                 .as("seed " + seed + ", " + nodes + " nodes")

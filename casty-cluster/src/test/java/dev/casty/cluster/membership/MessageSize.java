@@ -3,7 +3,7 @@ package dev.casty.cluster.membership;
 import dev.casty.cluster.membership.SwimMessage.Ack;
 import dev.casty.cluster.membership.SwimMessage.Compare;
 import dev.casty.cluster.membership.SwimMessage.Gossip;
-import dev.casty.cluster.membership.SwimMessage.Mistaken;
+import dev.casty.cluster.membership.SwimMessage.WrongPeer;
 import dev.casty.cluster.membership.SwimMessage.Nack;
 import dev.casty.cluster.membership.SwimMessage.Ping;
 import dev.casty.cluster.membership.SwimMessage.PingRequest;
@@ -29,7 +29,7 @@ final class MessageSize {
             case Ack ack -> number(ack.number());
             case PingRequest request -> number(request.number()) + peer(request.target());
             case Nack nack -> number(nack.number());
-            case Mistaken mistaken -> peer(mistaken.meant());
+            case WrongPeer mistaken -> peer(mistaken.intended());
             case Gossip gossip -> 0;
             case Compare compare -> 1 + Long.BYTES * compare.digests().size();
             case State state -> Long.BYTES;

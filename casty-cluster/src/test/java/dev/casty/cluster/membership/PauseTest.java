@@ -3,7 +3,7 @@ package dev.casty.cluster.membership;
 import static dev.casty.cluster.membership.SimulatedCluster.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.casty.cluster.membership.Change.Kind;
+import dev.casty.cluster.membership.MembershipChange.Kind;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import org.junit.jupiter.api.Test;
@@ -43,7 +43,7 @@ class PauseTest {
             var cluster = cluster(seed);
             pause(cluster, cluster.random().nextLong(120 * SECOND));
             cluster.run(60);
-            assertThat(cluster.node(1).story().count(Kind.FAILED))
+            assertThat(cluster.node(1).history().count(Kind.FAILED))
                     .as("seed " + seed)
                     .isZero();
         });

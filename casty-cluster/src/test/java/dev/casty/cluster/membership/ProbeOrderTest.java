@@ -80,18 +80,18 @@ class ProbeOrderTest {
         }
         var met = new HashSet<Peer>();
         for (int i = 0; i < 1_000; i++) {
-            var some = order.some(3, each -> each.uid() % 2 == 0);
+            var some = order.sample(3, each -> each.uid() % 2 == 0);
             assertThat(some).hasSize(3).doesNotHaveDuplicates().allMatch(each -> each.uid() % 2 == 0);
             met.addAll(some);
         }
         assertThat(met).hasSize(15);
-        assertThat(order.some(100, each -> true)).hasSize(30);
+        assertThat(order.sample(100, each -> true)).hasSize(30);
     }
 
     @Test
     void anEmptyOrderHasNoNextPeer() {
         assertThat(order.next()).isEmpty();
-        assertThat(order.some(3, each -> true)).isEmpty();
+        assertThat(order.sample(3, each -> true)).isEmpty();
         order.add(peer(1));
         order.remove(peer(1));
         assertThat(order.next()).isEmpty();

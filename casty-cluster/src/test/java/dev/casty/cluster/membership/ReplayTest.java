@@ -26,7 +26,7 @@ class ReplayTest {
         for (int number = 0; number < 5; number++) {
             cluster.start(number, 0);
         }
-        new Trouble(cluster, 5).make();
+        new FaultInjector(cluster, 5).inject();
         return trace;
     }
 }

@@ -14,7 +14,7 @@ import java.util.function.ToDoubleFunction;
  * @param quiet bytes per node and second when idle
  * @param churn the same while one node is replaced every five seconds
  */
-record Scale(int nodes, List<Downfall> cutOff, List<Downfall> killed, double quiet, double churn) {
+record Scale(int nodes, List<DetectionTimes> cutOff, List<DetectionTimes> killed, double quiet, double churn) {
     private static final int SECONDS = 120;
     private static final int SECONDS_BETWEEN_CHANGES = 5;
 
@@ -38,13 +38,13 @@ record Scale(int nodes, List<Downfall> cutOff, List<Downfall> killed, double qui
         return traffic.bytesPerNodeAndSecond();
     }
 
-    private static List<Downfall> downfalls(SimulatedCluster cluster, int nodes, int times, boolean refuses) {
+    private static List<DetectionTimes> downfalls(SimulatedCluster cluster, int nodes, int times, boolean refuses) {
         cluster.wire().refuses = refuses;
-        var downfalls = new ArrayList<Downfall>();
+        var downfalls = new ArrayList<DetectionTimes>();
         for (int i = 0; i < times; i++) {
             // Never kill the seed.
             int number = 1 + cluster.random().nextInt(nodes - 1);
-            downfalls.add(Downfall.of(cluster, number));
+            downfalls.add(DetectionTimes.of(cluster, number));
             cluster.start(number, 0);
             cluster.run(20 + cluster.random().nextDouble());
         }
@@ -64,11 +64,11 @@ record Scale(int nodes, List<Downfall> cutOff, List<Downfall> killed, double qui
         return traffic.bytesPerNodeAndSecond();
     }
 
-    static double mean(Collection<Downfall> downfalls, ToDoubleFunction<Downfall> what) {
+    static double mean(Collection<DetectionTimes> downfalls, ToDoubleFunction<DetectionTimes> what) {
         return downfalls.stream().mapToDouble(what).average().orElseThrow();
     }
 
-    static double most(Collection<Downfall> downfalls, ToDoubleFunction<Downfall> what) {
+    static double most(Collection<DetectionTimes> downfalls, ToDoubleFunction<DetectionTimes> what) {
         return downfalls.stream().mapToDouble(what).max().orElseThrow();
     }
 
@@ -90,14 +90,14 @@ record Scale(int nodes, List<Downfall> cutOff, List<Downfall> killed, double qui
                 Locale.ROOT,
                 "| %,d | %.2f | %.2f | %.1f | %.1f (%.1f) | %.1f | %.1f (%.1f) | %.1f | %.0f | %.0f |",
                 nodes,
-                mean(cutOff, Downfall::periodOfFirstPing),
-                mean(cutOff, Downfall::untilSuspected),
-                mean(cutOff, Downfall::untilFailed),
-                mean(cutOff, Downfall::untilAllKnow),
-                most(cutOff, Downfall::untilAllKnow),
-                mean(killed, Downfall::untilFailed),
-                mean(killed, Downfall::untilAllKnow),
-                most(killed, Downfall::untilAllKnow),
+                mean(cutOff, DetectionTimes::periodOfFirstPing),
+                mean(cutOff, DetectionTimes::untilSuspected),
+                mean(cutOff, DetectionTimes::untilFailed),
+                mean(cutOff, DetectionTimes::untilAllKnow),
+                most(cutOff, DetectionTimes::untilAllKnow),
+                mean(killed, DetectionTimes::untilFailed),
+                mean(killed, DetectionTimes::untilAllKnow),
+                most(killed, DetectionTimes::untilAllKnow),
                 aim(),
                 quiet,
                 churn);

@@ -32,20 +32,20 @@ class ScaleRun {
         Files.writeString(Path.of("../docs/swim-scale.svg"), draw(scales));
         assertThat(scales).allSatisfy(each -> {
             assertThat(each.churn()).isLessThan(MAX_BYTES);
-            assertThat(Scale.most(each.cutOff(), Downfall::untilAllKnow)).isLessThan(each.aim());
-            assertThat(Scale.most(each.killed(), Downfall::untilAllKnow)).isLessThan(each.aim());
+            assertThat(Scale.most(each.cutOff(), DetectionTimes::untilAllKnow)).isLessThan(each.aim());
+            assertThat(Scale.most(each.killed(), DetectionTimes::untilAllKnow)).isLessThan(each.aim());
         });
     }
 
     private static String draw(List<Scale> scales) {
         var detection = new Plot("Detection: periods after its end", NODES, 25);
-        detection.line("first ping without answer", cutOff(scales, Downfall::periodOfFirstPing));
-        detection.line("first suspicion", cutOff(scales, Downfall::untilSuspected));
-        detection.line("declared dead: silent", cutOff(scales, Downfall::untilFailed));
-        detection.line("declared dead: refuses", killed(scales, Downfall::untilFailed));
+        detection.line("first ping without answer", cutOff(scales, DetectionTimes::periodOfFirstPing));
+        detection.line("first suspicion", cutOff(scales, DetectionTimes::untilSuspected));
+        detection.line("declared dead: silent", cutOff(scales, DetectionTimes::untilFailed));
+        detection.line("declared dead: refuses", killed(scales, DetectionTimes::untilFailed));
         var dissemination = new Plot("Dissemination: periods until all know", NODES, 30);
-        dissemination.line("machine silent", cutOff(scales, Downfall::untilAllKnow));
-        dissemination.line("machine refuses", killed(scales, Downfall::untilAllKnow));
+        dissemination.line("machine silent", cutOff(scales, DetectionTimes::untilAllKnow));
+        dissemination.line("machine refuses", killed(scales, DetectionTimes::untilAllKnow));
         dissemination.line("3 x log2(N)", values(scales, Scale::aim));
         var bytes = new Plot("Bytes a node sends a second", NODES, MAX_BYTES);
         bytes.line("quiet", values(scales, Scale::quiet));
@@ -54,11 +54,11 @@ class ScaleRun {
         return Plot.beside(List.of(detection, dissemination, bytes));
     }
 
-    private static List<Double> cutOff(List<Scale> scales, ToDoubleFunction<Downfall> what) {
+    private static List<Double> cutOff(List<Scale> scales, ToDoubleFunction<DetectionTimes> what) {
         return values(scales, each -> Scale.mean(each.cutOff(), what));
     }
 
-    private static List<Double> killed(List<Scale> scales, ToDoubleFunction<Downfall> what) {
+    private static List<Double> killed(List<Scale> scales, ToDoubleFunction<DetectionTimes> what) {
         return values(scales, each -> Scale.mean(each.killed(), what));
     }
 

@@ -1,8 +1,8 @@
 package dev.casty.cluster.membership;
 
 import dev.casty.cluster.NodeAddress;
-import dev.casty.cluster.membership.Change.Kind;
-import dev.casty.cluster.simulated.Agenda;
+import dev.casty.cluster.membership.MembershipChange.Kind;
+import dev.casty.cluster.simulated.VirtualScheduler;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,30 +22,30 @@ final class SimulatedCluster {
 
     private final SplittableRandom random;
     private final SwimSettings settings;
-    private final Agenda agenda = new Agenda();
-    private final Wire wire;
+    private final VirtualScheduler agenda = new VirtualScheduler();
+    private final FaultyNetwork wire;
     /** The running processes by address. */
     private final Map<NodeAddress, SimulatedNode> processes = new HashMap<>();
 
     private final List<SimulatedNode> started = new ArrayList<>();
-    private BiConsumer<SimulatedNode, Change> onChange = (node, change) -> {};
+    private BiConsumer<SimulatedNode, MembershipChange> onChange = (node, change) -> {};
     private BiConsumer<SimulatedNode, SwimMessage> onSend = (node, message) -> {};
 
     SimulatedCluster(long seed, SwimSettings settings) {
         random = new SplittableRandom(seed);
         this.settings = settings;
-        wire = new Wire(random.split());
+        wire = new FaultyNetwork(random.split());
     }
 
     static SimulatedCluster seeded(long seed) {
         return new SimulatedCluster(seed, SETTINGS);
     }
 
-    Agenda agenda() {
+    VirtualScheduler agenda() {
         return agenda;
     }
 
-    Wire wire() {
+    FaultyNetwork wire() {
         return wire;
     }
 
@@ -53,7 +53,7 @@ final class SimulatedCluster {
         return random;
     }
 
-    void onChange(BiConsumer<SimulatedNode, Change> listener) {
+    void onChange(BiConsumer<SimulatedNode, MembershipChange> listener) {
         onChange = listener;
     }
 
@@ -155,7 +155,7 @@ final class SimulatedCluster {
         agenda.runUntil(agenda.now() + (long) (seconds * SECOND));
     }
 
-    void told(SimulatedNode node, Change change) {
+    void told(SimulatedNode node, MembershipChange change) {
         onChange.accept(node, change);
     }
 
@@ -172,7 +172,7 @@ final class SimulatedCluster {
 
     /** Counts the events of a kind across all nodes. */
     long count(Kind kind) {
-        return started.stream().mapToLong(each -> each.story().count(kind)).sum();
+        return started.stream().mapToLong(each -> each.history().count(kind)).sum();
     }
 
     /** Checks that each node's member list matches its events. */

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /** One process of a {@link SimulatedCluster}, which drives a {@link Swim} instance. */
-final class SimulatedNode implements Effects {
+final class SimulatedNode implements SwimEffects {
     private final SimulatedCluster cluster;
     private final SplittableRandom random;
     private final Peer peer;
-    private final Story story;
+    private final MembershipHistory history;
     /** Machines have unrelated clocks. */
     private final long clockOffset;
 
@@ -32,7 +32,7 @@ final class SimulatedNode implements Effects {
         this.cluster = cluster;
         this.peer = peer;
         this.random = random;
-        story = new Story(settings.forgetNanos());
+        history = new MembershipHistory(settings.forgetNanos());
         clockOffset = random.nextLong(-1_000_000_000_000L, 1_000_000_000_000L);
         swim = new Swim(peer, settings, random.split(), this, clock());
         wakeLater();
@@ -46,8 +46,8 @@ final class SimulatedNode implements Effects {
         return swim;
     }
 
-    Story story() {
-        return story;
+    MembershipHistory history() {
+        return history;
     }
 
     /** Returns whether it has neither been killed nor left. It may be paused. */
@@ -133,7 +133,7 @@ final class SimulatedNode implements Effects {
 
     private void wakeLater() {
         long number = ++wakeUps;
-        long late = random.nextLong(Wire.MILLI);
+        long late = random.nextLong(FaultyNetwork.MILLI);
         cluster.agenda().after(Math.max(0, swim.nextDeadline() - clock()) + late, () -> {
             if (!dead && !paused && number == wakeUps) {
                 tick();
@@ -163,8 +163,8 @@ final class SimulatedNode implements Effects {
     }
 
     @Override
-    public void changed(Change change) {
-        story.add(cluster.agenda().now(), change);
+    public void changed(MembershipChange change) {
+        history.add(cluster.agenda().now(), change);
         cluster.told(this, change);
     }
 
@@ -172,6 +172,6 @@ final class SimulatedNode implements Effects {
     void check() {
         var members = new HashSet<>(swim.members());
         members.remove(peer);
-        assertThat(members).as("members of " + peer).isEqualTo(story.members());
+        assertThat(members).as("members of " + peer).isEqualTo(history.members());
     }
 }

@@ -10,7 +10,7 @@ class SuspicionTest {
     private static final Peer PEER = new Peer(SimulatedCluster.address(1), 1);
 
     private static Suspicion suspicion(int others, int patience) {
-        return new Suspicion(new Rumor(PEER, Status.SUSPECT, 0, 100), SETTINGS, others, patience, -SECOND);
+        return new Suspicion(new Rumor(PEER, MemberStatus.SUSPECT, 0, 100), SETTINGS, others, patience, -SECOND);
     }
 
     private static double seconds(Suspicion suspicion) {
@@ -54,20 +54,20 @@ class SuspicionTest {
     @Test
     void aSuspectHasHadItsChanceAfterHalfTheMinimumTimeout() {
         var suspicion = suspicion(98, 0);
-        suspicion.ask(0);
-        assertThat(suspicion.isRipe(4 * SECOND - 1)).isFalse();
-        assertThat(suspicion.isRipe(4 * SECOND)).isTrue();
-        suspicion.shift(SECOND);
-        assertThat(suspicion.isRipe(4 * SECOND)).isFalse();
+        suspicion.markPinged(0);
+        assertThat(suspicion.hadChanceToRefute(4 * SECOND - 1)).isFalse();
+        assertThat(suspicion.hadChanceToRefute(4 * SECOND)).isTrue();
+        suspicion.postpone(SECOND);
+        assertThat(suspicion.hadChanceToRefute(4 * SECOND)).isFalse();
     }
 
     @Test
     void aSuspectHasNotHadItsChanceBeforeThePingTimesOut() {
         var suspicion = suspicion(98, 0);
-        assertThat(suspicion.isRipe(7 * SECOND)).isFalse();
-        assertThat(suspicion.ask(7 * SECOND)).isTrue();
-        assertThat(suspicion.isRipe(7 * SECOND + SECOND / 2 - 1)).isFalse();
-        assertThat(suspicion.isRipe(7 * SECOND + SECOND / 2)).isTrue();
-        assertThat(suspicion.ask(8 * SECOND)).isFalse();
+        assertThat(suspicion.hadChanceToRefute(7 * SECOND)).isFalse();
+        assertThat(suspicion.markPinged(7 * SECOND)).isTrue();
+        assertThat(suspicion.hadChanceToRefute(7 * SECOND + SECOND / 2 - 1)).isFalse();
+        assertThat(suspicion.hadChanceToRefute(7 * SECOND + SECOND / 2)).isTrue();
+        assertThat(suspicion.markPinged(8 * SECOND)).isFalse();
     }
 }

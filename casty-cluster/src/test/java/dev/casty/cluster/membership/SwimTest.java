@@ -4,11 +4,11 @@ import static dev.casty.cluster.membership.SimulatedCluster.SECOND;
 import static dev.casty.cluster.membership.SimulatedCluster.SETTINGS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.casty.cluster.membership.Change.Kind;
+import dev.casty.cluster.membership.MembershipChange.Kind;
 import dev.casty.cluster.membership.SwimMessage.Ack;
 import dev.casty.cluster.membership.SwimMessage.Compare;
 import dev.casty.cluster.membership.SwimMessage.Gossip;
-import dev.casty.cluster.membership.SwimMessage.Mistaken;
+import dev.casty.cluster.membership.SwimMessage.WrongPeer;
 import dev.casty.cluster.membership.SwimMessage.Nack;
 import dev.casty.cluster.membership.SwimMessage.Ping;
 import dev.casty.cluster.membership.SwimMessage.PingRequest;
@@ -24,14 +24,14 @@ class SwimTest {
     private static final Peer OTHER = peer(2);
     private static final Peer THIRD = peer(3);
 
-    private final Recorder recorder = new Recorder();
+    private final RecordingEffects recorder = new RecordingEffects();
     private final Swim swim = new Swim(SELF, SETTINGS, new SplittableRandom(1), recorder, 0);
 
     private static Peer peer(int number) {
         return new Peer(SimulatedCluster.address(number), 100 + number);
     }
 
-    private static Rumor rumor(Peer peer, Status status, int incarnation) {
+    private static Rumor rumor(Peer peer, MemberStatus status, int incarnation) {
         return new Rumor(peer, status, incarnation, FRIEND.uid());
     }
 
@@ -47,14 +47,14 @@ class SwimTest {
     }
 
     private void fail(Peer peer) {
-        hear(1, rumor(peer, Status.SUSPECT, 0));
+        hear(1, rumor(peer, MemberStatus.SUSPECT, 0));
         pass(3 * SECOND);
-        hear(3 * SECOND, rumor(peer, Status.FAILED, 0));
-        hear(3 * SECOND + SETTINGS.pingTimeoutNanos(), rumor(peer, Status.FAILED, 0));
+        hear(3 * SECOND, rumor(peer, MemberStatus.FAILED, 0));
+        hear(3 * SECOND + SETTINGS.pingTimeoutNanos(), rumor(peer, MemberStatus.FAILED, 0));
     }
 
     private void meetAll() {
-        hear(0, rumor(OTHER, Status.ALIVE, 0), rumor(THIRD, Status.ALIVE, 0));
+        hear(0, rumor(OTHER, MemberStatus.ALIVE, 0), rumor(THIRD, MemberStatus.ALIVE, 0));
         recorder.changes();
     }
 
@@ -67,35 +67,35 @@ class SwimTest {
     @Test
     void theSenderOfAMessageBecomesAMember() {
         hear(0);
-        assertThat(recorder.changes()).containsExactly(new Change(Kind.JOINED, FRIEND));
+        assertThat(recorder.changes()).containsExactly(new MembershipChange(Kind.JOINED, FRIEND));
         assertThat(members()).containsExactlyInAnyOrder(SELF, FRIEND);
     }
 
     @Test
     void aSuspectIsAMember() {
-        hear(0, rumor(OTHER, Status.SUSPECT, 3));
-        assertThat(recorder.changes()).contains(new Change(Kind.JOINED, OTHER));
+        hear(0, rumor(OTHER, MemberStatus.SUSPECT, 3));
+        assertThat(recorder.changes()).contains(new MembershipChange(Kind.JOINED, OTHER));
     }
 
     @Test
     void anUnknownPeerIsNotReportedAsDead() {
-        hear(0, rumor(OTHER, Status.FAILED, 0), rumor(THIRD, Status.LEFT, 0));
-        assertThat(recorder.changes()).containsExactly(new Change(Kind.JOINED, FRIEND));
+        hear(0, rumor(OTHER, MemberStatus.FAILED, 0), rumor(THIRD, MemberStatus.LEFT, 0));
+        assertThat(recorder.changes()).containsExactly(new MembershipChange(Kind.JOINED, FRIEND));
     }
 
     @Test
     void rumorsAboutAnEarlierIncarnationAreIgnored() {
-        hear(0, rumor(OTHER, Status.ALIVE, 5), rumor(THIRD, Status.ALIVE, 0));
-        hear(1, rumor(OTHER, Status.LEFT, 4));
+        hear(0, rumor(OTHER, MemberStatus.ALIVE, 5), rumor(THIRD, MemberStatus.ALIVE, 0));
+        hear(1, rumor(OTHER, MemberStatus.LEFT, 4));
         assertThat(members()).contains(OTHER);
     }
 
     @Test
     void leavingIsFinal() {
         meetAll();
-        hear(1, rumor(OTHER, Status.LEFT, 0));
-        hear(2, rumor(OTHER, Status.ALIVE, 7), rumor(OTHER, Status.FAILED, 8));
-        assertThat(recorder.changes()).containsExactly(new Change(Kind.LEFT, OTHER));
+        hear(1, rumor(OTHER, MemberStatus.LEFT, 0));
+        hear(2, rumor(OTHER, MemberStatus.ALIVE, 7), rumor(OTHER, MemberStatus.FAILED, 8));
+        assertThat(recorder.changes()).containsExactly(new MembershipChange(Kind.LEFT, OTHER));
     }
 
     @Test
@@ -110,60 +110,60 @@ class SwimTest {
 
     @Test
     void aNodeRefutesASuspicion() {
-        swim.receive(new Ping(FRIEND, SELF, 1, List.of(rumor(SELF, Status.SUSPECT, 0))), 0);
+        swim.receive(new Ping(FRIEND, SELF, 1, List.of(rumor(SELF, MemberStatus.SUSPECT, 0))), 0);
         assertThat(recorder.sent(Ack.class, FRIEND).getFirst().rumors())
-                .contains(new Rumor(SELF, Status.ALIVE, 1, SELF.uid()));
+                .contains(new Rumor(SELF, MemberStatus.ALIVE, 1, SELF.uid()));
     }
 
     @Test
     void aRefutationIsRepeatedForAPeerThatMissedIt() {
-        swim.receive(new Ping(FRIEND, SELF, 1, List.of(rumor(SELF, Status.SUSPECT, 0))), 0);
+        swim.receive(new Ping(FRIEND, SELF, 1, List.of(rumor(SELF, MemberStatus.SUSPECT, 0))), 0);
         for (int i = 0; i < 50; i++) {
             swim.receive(new Ping(FRIEND, SELF, 2 + i, List.of()), 1);
         }
         recorder.sent();
-        swim.receive(new Ping(FRIEND, SELF, 99, List.of(rumor(SELF, Status.SUSPECT, 0))), 2);
+        swim.receive(new Ping(FRIEND, SELF, 99, List.of(rumor(SELF, MemberStatus.SUSPECT, 0))), 2);
         assertThat(recorder.sent(Ack.class, FRIEND).getFirst().rumors())
-                .containsExactly(new Rumor(SELF, Status.ALIVE, 1, SELF.uid()));
+                .containsExactly(new Rumor(SELF, MemberStatus.ALIVE, 1, SELF.uid()));
     }
 
     @Test
     void aMessageToASuspectCarriesTheSuspicionFirst() {
         meetAll();
-        hear(0, rumor(OTHER, Status.SUSPECT, 0));
+        hear(0, rumor(OTHER, MemberStatus.SUSPECT, 0));
         for (int i = 4; i < 40; i++) {
-            hear(0, rumor(peer(i), Status.ALIVE, 0));
+            hear(0, rumor(peer(i), MemberStatus.ALIVE, 0));
         }
         recorder.sent();
         swim.receive(new Ping(OTHER, SELF, 1, List.of()), 1);
         var rumors = recorder.sent(Ack.class, OTHER).getFirst().rumors();
-        assertThat(rumors.getFirst()).isEqualTo(rumor(OTHER, Status.SUSPECT, 0));
-        assertThat(rumors).hasSize(Rumors.MOST + 1).doesNotHaveDuplicates();
+        assertThat(rumors.getFirst()).isEqualTo(rumor(OTHER, MemberStatus.SUSPECT, 0));
+        assertThat(rumors).hasSize(DisseminationBuffer.MAX_PER_MESSAGE + 1).doesNotHaveDuplicates();
     }
 
     @Test
     void anUnexpectedDeathBecomesASuspicionAndTriggersOnePing() {
         meetAll();
         recorder.sent();
-        hear(1, rumor(OTHER, Status.FAILED, 0));
-        hear(2, rumor(OTHER, Status.FAILED, 0));
+        hear(1, rumor(OTHER, MemberStatus.FAILED, 0));
+        hear(2, rumor(OTHER, MemberStatus.FAILED, 0));
         assertThat(recorder.sent(Ping.class, OTHER))
                 .singleElement()
-                .satisfies(ping -> assertThat(ping.rumors()).contains(rumor(OTHER, Status.SUSPECT, 0)));
+                .satisfies(ping -> assertThat(ping.rumors()).contains(rumor(OTHER, MemberStatus.SUSPECT, 0)));
         assertThat(recorder.changes()).isEmpty();
-        hear(3, rumor(OTHER, Status.ALIVE, 1));
+        hear(3, rumor(OTHER, MemberStatus.ALIVE, 1));
         pass(59 * SECOND / 10);
-        assertThat(recorder.changes()).doesNotContain(new Change(Kind.FAILED, OTHER));
+        assertThat(recorder.changes()).doesNotContain(new MembershipChange(Kind.FAILED, OTHER));
     }
 
     @Test
     void aDeathIsNotAcceptedBeforeThePingTimesOut() {
         meetAll();
-        hear(1, rumor(OTHER, Status.SUSPECT, 0));
+        hear(1, rumor(OTHER, MemberStatus.SUSPECT, 0));
         pass(3 * SECOND);
         recorder.sent();
-        hear(3 * SECOND, rumor(OTHER, Status.FAILED, 0));
-        hear(3 * SECOND + 1, rumor(OTHER, Status.FAILED, 0));
+        hear(3 * SECOND, rumor(OTHER, MemberStatus.FAILED, 0));
+        hear(3 * SECOND + 1, rumor(OTHER, MemberStatus.FAILED, 0));
         assertThat(recorder.sent(Ping.class, OTHER)).hasSize(1);
         assertThat(recorder.changes()).isEmpty();
     }
@@ -172,18 +172,18 @@ class SwimTest {
     void aDeathIsAcceptedOnceTheSuspectCouldHaveRefutedIt() {
         meetAll();
         fail(OTHER);
-        assertThat(recorder.changes()).containsExactly(new Change(Kind.FAILED, OTHER));
+        assertThat(recorder.changes()).containsExactly(new MembershipChange(Kind.FAILED, OTHER));
     }
 
     @Test
     void aDeadPeerRecoversWithANewIncarnation() {
         meetAll();
         fail(OTHER);
-        hear(4 * SECOND, rumor(OTHER, Status.ALIVE, 0));
+        hear(4 * SECOND, rumor(OTHER, MemberStatus.ALIVE, 0));
         assertThat(members()).doesNotContain(OTHER);
-        hear(5 * SECOND, rumor(OTHER, Status.ALIVE, 1));
+        hear(5 * SECOND, rumor(OTHER, MemberStatus.ALIVE, 1));
         assertThat(recorder.changes())
-                .containsExactly(new Change(Kind.FAILED, OTHER), new Change(Kind.RECOVERED, OTHER));
+                .containsExactly(new MembershipChange(Kind.FAILED, OTHER), new MembershipChange(Kind.RECOVERED, OTHER));
     }
 
     // ---- refused connections
@@ -193,17 +193,17 @@ class SwimTest {
         meetAll();
         swim.refused(OTHER.address(), 1);
         assertThat(recorder.changes()).isEmpty();
-        hear(2, rumor(OTHER, Status.SUSPECT, 0));
+        hear(2, rumor(OTHER, MemberStatus.SUSPECT, 0));
         swim.refused(OTHER.address(), 3);
-        assertThat(recorder.changes()).containsExactly(new Change(Kind.FAILED, OTHER));
+        assertThat(recorder.changes()).containsExactly(new MembershipChange(Kind.FAILED, OTHER));
     }
 
     /** Poor local health multiplies timeouts by up to nine, but a refused connection is a definite answer. */
     @Test
     void aRefusingPeerIsDeclaredDeadQuicklyDespitePoorLocalHealth() {
-        hear(0, rumor(OTHER, Status.ALIVE, 0));
+        hear(0, rumor(OTHER, MemberStatus.ALIVE, 0));
         for (int incarnation = 0; incarnation < 8; incarnation++) {
-            hear(0, rumor(SELF, Status.SUSPECT, incarnation));
+            hear(0, rumor(SELF, MemberStatus.SUSPECT, incarnation));
         }
         pass(SECOND);
         recorder.sent().forEach(each -> answer(each, SECOND));
@@ -217,7 +217,7 @@ class SwimTest {
         }
     }
 
-    private void answer(Recorder.Sent sent, long now) {
+    private void answer(RecordingEffects.Sent sent, long now) {
         if (sent.message() instanceof Ping ping && ping.to().equals(FRIEND)) {
             swim.receive(new Ack(FRIEND, ping.number(), List.of()), now);
         } else if (now > SECOND && sent.to().equals(OTHER.address())) {
@@ -229,10 +229,10 @@ class SwimTest {
     void aSuccessorAtTheSameAddressProvesThatAPeerIsDead() {
         meetAll();
         var successor = new Peer(OTHER.address(), 77);
-        swim.receive(new Mistaken(successor, OTHER, List.of()), 1);
+        swim.receive(new WrongPeer(successor, OTHER, List.of()), 1);
         assertThat(recorder.changes())
-                .containsExactly(new Change(Kind.JOINED, successor), new Change(Kind.FAILED, OTHER));
-        swim.receive(new Mistaken(successor, THIRD, List.of()), 2);
+                .containsExactly(new MembershipChange(Kind.JOINED, successor), new MembershipChange(Kind.FAILED, OTHER));
+        swim.receive(new WrongPeer(successor, THIRD, List.of()), 2);
         assertThat(members()).contains(THIRD);
     }
 
@@ -240,9 +240,9 @@ class SwimTest {
     void aPingForAPredecessorIsAnsweredWithWrongPeer() {
         var predecessor = new Peer(SELF.address(), 66);
         swim.receive(new Ping(FRIEND, predecessor, 1, List.of()), 0);
-        assertThat(recorder.sent(Mistaken.class, FRIEND))
+        assertThat(recorder.sent(WrongPeer.class, FRIEND))
                 .singleElement()
-                .extracting(Mistaken::meant)
+                .extracting(WrongPeer::intended)
                 .isEqualTo(predecessor);
     }
 
@@ -288,9 +288,9 @@ class SwimTest {
     // ---- anti-entropy
 
     private static List<Long> digestsOf(Peer... peers) {
-        var digests = new Digests();
+        var digests = new MembershipDigest();
         for (var each : peers) {
-            digests.add(rumor(each, Status.ALIVE, 0));
+            digests.add(rumor(each, MemberStatus.ALIVE, 0));
         }
         return digests.toCompare();
     }
@@ -309,25 +309,25 @@ class SwimTest {
         recorder.sent();
         swim.receive(new Compare(FRIEND, digestsOf(SELF, FRIEND, THIRD), List.of()), 1);
         assertThat(recorder.sent(State.class, FRIEND)).singleElement().satisfies(state -> {
-            assertThat(state.wanted()).isEqualTo(Digests.ALL);
+            assertThat(state.wanted()).isEqualTo(MembershipDigest.ALL);
             assertThat(state.rumors()).extracting(Rumor::peer).containsExactlyInAnyOrder(SELF, FRIEND);
         });
     }
 
     @Test
     void onlyDifferingBucketsAreExchanged() {
-        var digests = new Digests();
-        digests.add(rumor(SELF, Status.ALIVE, 0));
-        digests.add(rumor(FRIEND, Status.ALIVE, 0));
+        var digests = new MembershipDigest();
+        digests.add(rumor(SELF, MemberStatus.ALIVE, 0));
+        digests.add(rumor(FRIEND, MemberStatus.ALIVE, 0));
         for (int i = 4; i < 500; i++) {
-            hear(0, rumor(peer(i), Status.ALIVE, 0));
-            digests.add(rumor(peer(i), Status.ALIVE, 0));
+            hear(0, rumor(peer(i), MemberStatus.ALIVE, 0));
+            digests.add(rumor(peer(i), MemberStatus.ALIVE, 0));
         }
-        digests.add(rumor(OTHER, Status.ALIVE, 0));
+        digests.add(rumor(OTHER, MemberStatus.ALIVE, 0));
         recorder.sent();
         swim.receive(new Compare(FRIEND, digests.toCompare(), List.of()), 1);
         assertThat(recorder.sent(State.class, FRIEND)).singleElement().satisfies(state -> {
-            assertThat(state.wanted()).isEqualTo(1L << Digests.partOf(OTHER));
+            assertThat(state.wanted()).isEqualTo(1L << MembershipDigest.bucketOf(OTHER));
             assertThat(state.rumors()).hasSizeBetween(1, 30);
         });
     }
@@ -338,6 +338,6 @@ class SwimTest {
         fail(OTHER);
         recorder.sent();
         swim.receive(new Compare(OTHER, digestsOf(SELF, FRIEND, THIRD), List.of()), 4 * SECOND);
-        assertThat(recorder.sent(State.class, OTHER).getFirst().rumors()).contains(rumor(OTHER, Status.FAILED, 0));
+        assertThat(recorder.sent(State.class, OTHER).getFirst().rumors()).contains(rumor(OTHER, MemberStatus.FAILED, 0));
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.cluster.link.ActorAddress;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
-import dev.casty.cluster.simulated.Agenda;
+import dev.casty.cluster.simulated.VirtualScheduler;
 import dev.casty.cluster.simulated.LinkedNode;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ class OverflowQueueTest {
     private static final ActorAddress ACTOR = new ActorAddress.Named("cart");
     private static final long SECOND = 1_000_000_000;
 
-    private final Agenda agenda = new Agenda();
+    private final VirtualScheduler agenda = new VirtualScheduler();
     private final LinkedNode here = LinkedNode.first(agenda);
     private final LinkedNode sender = here.another();
     private final List<Integer> told = new ArrayList<>();
@@ -28,7 +28,7 @@ class OverflowQueueTest {
             return false;
         }
         room--;
-        return delivered.add(mail.message());
+        return delivered.add(mail.messageId());
     });
 
     private InboundMessage message(PeerLink from, long number) {
@@ -46,21 +46,21 @@ class OverflowQueueTest {
 
     @Test
     void theSenderIsPausedOnce() {
-        assertThat(told).containsExactly(ItemKind.HOLD);
-        assertThat(overflow.isBefore(ACTOR)).isTrue();
+        assertThat(told).containsExactly(ItemKind.PAUSE);
+        assertThat(overflow.hasBacklog(ACTOR)).isTrue();
     }
 
     @Test
     void bufferedMessagesAreDeliveredInOrderBeforeTheSenderResumes() {
         room = 2;
-        overflow.hasRoom(ACTOR);
+        overflow.onCapacity(ACTOR);
         assertThat(delivered).containsExactly(1L, 2L);
-        assertThat(overflow.isBefore(ACTOR)).isTrue();
+        assertThat(overflow.hasBacklog(ACTOR)).isTrue();
 
         room = 1;
-        overflow.hasRoom(ACTOR);
+        overflow.onCapacity(ACTOR);
         agenda.runUntil(SECOND);
         assertThat(delivered).containsExactly(1L, 2L, 3L);
-        assertThat(told).containsExactly(ItemKind.HOLD, ItemKind.GO_ON);
+        assertThat(told).containsExactly(ItemKind.PAUSE, ItemKind.RESUME);
     }
 }

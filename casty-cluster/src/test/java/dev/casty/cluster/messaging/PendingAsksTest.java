@@ -10,7 +10,7 @@ import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.runtime.ask.Ask;
 import dev.casty.runtime.event.EventBus;
-import dev.casty.runtime.host.Participant;
+import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.PendingAsk;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,8 +32,8 @@ class PendingAsksTest {
 
     private final PendingAsks pending = new PendingAsks();
 
-    private static class Question extends Ask {
-        Question() {
+    private static class TestAsk extends Ask {
+        TestAsk() {
             super("?", new Asked());
         }
 
@@ -48,17 +48,17 @@ class PendingAsksTest {
         }
 
         @Override
-        protected void concluded(@Nullable Listener listener) {}
+        protected void onOutcome(@Nullable Listener listener) {}
     }
 
-    private static final class BlockingQuestion extends Question {
+    private static final class BlockingTestAsk extends TestAsk {
         @Override
         public boolean isBlocking() {
             return true;
         }
     }
 
-    private static final class Asked implements Participant {
+    private static final class Asked implements ActorEndpoint {
         @Override
         public String path() {
             return "/asked";
@@ -71,7 +71,7 @@ class PendingAsksTest {
         public void deadLetter(Object message, String reason) {}
 
         @Override
-        public @Nullable PendingAsk waitsIn() {
+        public @Nullable PendingAsk blockingAsk() {
             return null;
         }
     }
@@ -94,7 +94,7 @@ class PendingAsksTest {
 
     @Test
     void anAskIsRemovedOnceAndOnlyByItsPeer() {
-        var ask = new Question();
+        var ask = new TestAsk();
         long number = add(ask, PEER);
         assertThat(pending.ask(number)).isSameAs(ask);
         assertThat(pending.remove(number, OTHER)).isNull();
@@ -111,7 +111,7 @@ class PendingAsksTest {
         var waiting = new HashMap<Long, Ask>();
         var numbers = new ArrayList<Long>();
         for (int i = 0; i < 10_000; i++) {
-            var ask = new Question();
+            var ask = new TestAsk();
             long number = add(ask, PEER);
             assertThat(waiting.put(number, ask)).isNull();
             numbers.add(number);
@@ -132,11 +132,11 @@ class PendingAsksTest {
 
     @Test
     void theSlotOfACompletedAskIsReused() {
-        var first = new Question();
+        var first = new TestAsk();
         long number = add(first, PEER);
         first.complete("!");
         for (int i = 0; i < 2_000; i++) {
-            var ask = new Question();
+            var ask = new TestAsk();
             add(ask, PEER);
             ask.complete("!");
         }
@@ -146,32 +146,32 @@ class PendingAsksTest {
 
     @Test
     void aLongPendingAskIsReportedOnce() {
-        long number = add(new Question(), PEER);
-        assertThat(pending.grow()).isEmpty();
-        assertThat(pending.grow()).containsOnlyKeys(number);
-        assertThat(pending.grow()).isEmpty();
+        long number = add(new TestAsk(), PEER);
+        assertThat(pending.advanceEpoch()).isEmpty();
+        assertThat(pending.advanceEpoch()).containsOnlyKeys(number);
+        assertThat(pending.advanceEpoch()).isEmpty();
     }
 
     @Test
     void theCallbackRunsOnlyForBlockingAsks() {
         var called = new AtomicInteger();
         pending.whenAnyBlocks(called::incrementAndGet);
-        add(new Question(), PEER);
+        add(new TestAsk(), PEER);
         assertThat(called).hasValue(0);
-        long number = add(new BlockingQuestion(), PEER);
-        add(new BlockingQuestion(), PEER);
+        long number = add(new BlockingTestAsk(), PEER);
+        add(new BlockingTestAsk(), PEER);
         assertThat(called).as("once").hasValue(1);
-        pending.grow();
+        pending.advanceEpoch();
         pending.whenAnyBlocks(called::incrementAndGet);
         assertThat(called).as("for those who wait already").hasValue(2);
-        assertThat(pending.grow()).containsKey(number);
+        assertThat(pending.advanceEpoch()).containsKey(number);
         pending.whenAnyBlocks(called::incrementAndGet);
         assertThat(called).as("not for those who were returned").hasValue(2);
     }
 
     @Test
     void aForgottenAskIsRemoved() {
-        long number = add(new Question(), PEER);
+        long number = add(new TestAsk(), PEER);
         pending.forget(number);
         pending.forget(number);
         assertThat(pending.entry(number)).isNull();
@@ -186,7 +186,7 @@ class PendingAsksTest {
         for (int i = 0; i < 2; i++) {
             threads.add(Thread.ofPlatform().start(() -> {
                 for (int n = 0; n < each; n++) {
-                    added.add(add(new Question(), PEER));
+                    added.add(add(new TestAsk(), PEER));
                 }
             }));
             threads.add(Thread.ofPlatform().start(() -> {

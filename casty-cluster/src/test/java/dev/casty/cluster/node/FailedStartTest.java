@@ -29,7 +29,7 @@ class FailedStartTest {
         return ClusterConfig.local().port(port);
     }
 
-    private void nothingIsLeft() {
+    private void assertNothingLeaked() {
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(() -> assertThat(Thread.getAllStackTraces().keySet())
                         .filteredOn(each -> each.getName().startsWith("127.0.0.1:" + port))
@@ -45,7 +45,7 @@ class FailedStartTest {
                             () -> ClusterSystem.start(config().journal(journal).build()))
                     .isInstanceOf(JournalException.class);
 
-            nothingIsLeft();
+            assertNothingLeaked();
             assertThat(user.keys()).isEmpty();
         }
     }
@@ -57,7 +57,7 @@ class FailedStartTest {
                 .isInstanceOf(JournalException.class)
                 .hasMessage("unreadable");
 
-        nothingIsLeft();
+        assertNothingLeaked();
         assertThat(journal.closed).isTrue();
     }
 
@@ -68,7 +68,7 @@ class FailedStartTest {
                         .build()))
                 .isInstanceOf(JoinTimeoutException.class);
 
-        nothingIsLeft();
+        assertNothingLeaked();
     }
 
     @Test
@@ -84,7 +84,7 @@ class FailedStartTest {
                     .hasMessageContaining(other.address() + ": other cluster")
                     .hasMessageContaining("nodes of one cluster need the same cluster id");
         }
-        nothingIsLeft();
+        assertNothingLeaked();
     }
 
     private static final class Unreadable implements Journal, OpenJournal {

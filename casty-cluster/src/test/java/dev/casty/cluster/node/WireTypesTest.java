@@ -23,12 +23,12 @@ class WireTypesTest {
                 protocol(Buy.class, "buy"),
                 protocol(Buy.class, "buy").and(Sell.class, "sell", MessageCodecs.ACKNOWLEDGEMENT));
 
-        assertThatCode(() -> WireTypes.requireClearNumbers(buys)).doesNotThrowAnyException();
+        assertThatCode(() -> WireTypes.requireUniqueMessageIds(buys)).doesNotThrowAnyException();
     }
 
     @Test
     void twoMessagesWithTheSameStableNameAreReported() {
-        assertThatThrownBy(() -> WireTypes.requireClearNumbers(
+        assertThatThrownBy(() -> WireTypes.requireUniqueMessageIds(
                         List.of(protocol(Buy.class, "order"), protocol(Sell.class, "order"))))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageStartingWith("the messages " + Buy.class.getName() + ", called \"order\", and "
@@ -39,7 +39,7 @@ class WireTypesTest {
     /** The two names have the same FNV-1a hash. */
     @Test
     void twoMessagesWithTheSameIdAreReported() {
-        assertThatThrownBy(() -> WireTypes.requireClearNumbers(List.of(
+        assertThatThrownBy(() -> WireTypes.requireUniqueMessageIds(List.of(
                         protocol(Buy.class, "8yn0iYCKYHlIj4-BwPqk"), protocol(Sell.class, "GReLUrM4wMqfg9yzV3KQ"))))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining(Buy.class.getName() + ", called \"8yn0iYCKYHlIj4-BwPqk\",")

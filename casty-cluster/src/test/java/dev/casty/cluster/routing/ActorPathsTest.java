@@ -12,7 +12,7 @@ class ActorPathsTest {
     void aClusteredActorHasAPathThatLeadsBackToItsName(String name) {
         var path = ActorPaths.pathOf(name);
 
-        assertThat(ActorPaths.isOfCluster(path)).isTrue();
+        assertThat(ActorPaths.isClusterPath(path)).isTrue();
         assertThat(ActorPaths.nameOfPath(path)).isEqualTo(name);
     }
 
@@ -21,13 +21,13 @@ class ActorPathsTest {
     void aChildHasNoClusterWideName(String parent) {
         var path = ActorPaths.pathOf(parent) + "/validator";
 
-        assertThat(ActorPaths.isOfCluster(path)).isTrue();
+        assertThat(ActorPaths.isClusterPath(path)).isTrue();
         assertThat(ActorPaths.nameOfPath(path)).isNull();
     }
 
     @Test
     void aLocalActorHasNoClusterPath() {
-        assertThat(ActorPaths.isOfCluster("/cart")).isFalse();
+        assertThat(ActorPaths.isClusterPath("/cart")).isFalse();
         assertThat(ActorPaths.nameOfPath("/cart")).isNull();
     }
 }

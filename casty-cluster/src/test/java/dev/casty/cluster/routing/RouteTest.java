@@ -2,7 +2,7 @@ package dev.casty.cluster.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.casty.cluster.simulated.Agenda;
+import dev.casty.cluster.simulated.VirtualScheduler;
 import dev.casty.cluster.simulated.LinkedNode;
 import dev.casty.runtime.host.Barrier;
 import dev.casty.runtime.host.HostedActor;
@@ -16,7 +16,7 @@ class RouteTest {
     private static final long SECOND = 1_000_000_000;
     private static final long HANDOVER = 10 * SECOND;
 
-    private final Agenda agenda = new Agenda();
+    private final VirtualScheduler agenda = new VirtualScheduler();
     private final LinkedNode here = LinkedNode.first(agenda);
     private final TargetContext context = new TargetContext(
             here.self(),
@@ -78,11 +78,11 @@ class RouteTest {
     @Test
     void aCycleOfBarriersIsBrokenAtItsDeadlineAlthoughAnEarlierTimerIsRunning() {
         var place = withoutProgress();
-        target.passOn(new Barrier(() -> {}));
+        target.forwardInbound(new Barrier(() -> {}));
         target.found(place);
         agenda.runUntil(SECOND);
-        target.forget(place);
-        target.passOn(new Barrier(() -> handled.add("released")));
+        target.invalidate(place);
+        target.forwardInbound(new Barrier(() -> handled.add("released")));
 
         agenda.runUntil(HANDOVER + SECOND / 2);
         assertThat(handled).isEmpty();

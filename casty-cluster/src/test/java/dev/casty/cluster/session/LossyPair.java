@@ -24,22 +24,22 @@ final class LossyPair {
 
     private record Due(long time, long order, Runnable task) {}
 
-    final class End implements Session.Effects {
+    final class End implements ReliableSession.Effects {
         final int index;
         final List<Long> received = new ArrayList<>();
         final List<Long> lost = new ArrayList<>();
         int restarts;
         int forgotten;
         long acknowledged;
-        private Session session;
+        private ReliableSession session;
 
         @SuppressWarnings("this-escape")
         End(int index) {
             this.index = index;
-            session = Session.first(1 - index, ++sessions, this);
+            session = ReliableSession.first(1 - index, ++sessions, this);
         }
 
-        void say(long number) {
+        void sendNumber(long number) {
             // Uses a non-zero reader index, like a chunk sliced from a larger buffer.
             session.send(Unpooled.buffer().writeByte(9).writeLong(number).skipBytes(1), true, now);
             arm();
@@ -56,7 +56,7 @@ final class LossyPair {
 
         /** Simulates a process that declared its peer dead long ago and has discarded its state. */
         void forget() {
-            session = Session.first(1 - index, ++sessions, this);
+            session = ReliableSession.first(1 - index, ++sessions, this);
         }
 
         void reconnect() {
@@ -77,7 +77,7 @@ final class LossyPair {
         }
 
         @Override
-        public void send(ByteBuf frame) {
+        public void sendFrame(ByteBuf frame) {
             var bytes = frame.copy();
             frame.release();
             int copies = cut || random.nextDouble() < loss ? 0 : random.nextInt(10) == 0 ? 2 : 1;

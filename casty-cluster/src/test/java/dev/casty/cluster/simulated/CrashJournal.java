@@ -19,43 +19,43 @@ import java.util.stream.Collectors;
 public final class CrashJournal implements OpenJournal {
     private static final long MAX_SYNC_NANOS = 3_000_000;
 
-    private final Agenda agenda;
+    private final VirtualScheduler scheduler;
     private final SplittableRandom random;
     private final List<Written> log = new ArrayList<>();
-    private final Map<String, Kept> state = new HashMap<>();
+    private final Map<String, KeyState> state = new HashMap<>();
     private int synced;
-    private int power;
+    private int crashes;
     private boolean syncing;
-    private double refusals;
+    private double rejectionRate;
 
     private record Written(String key, long sequence, Entry entry, Receipt receipt) {}
 
-    private static final class Kept {
+    private static final class KeyState {
         private long sequence;
         private final List<Entry> entries = new ArrayList<>();
     }
 
     /** Creates an empty journal. */
-    public CrashJournal(Agenda agenda, SplittableRandom random) {
-        this.agenda = agenda;
+    public CrashJournal(VirtualScheduler scheduler, SplittableRandom random) {
+        this.scheduler = scheduler;
         this.random = random;
     }
 
     /** Rejects this fraction of entries from now on. */
     public void refuse(double share) {
-        refusals = share;
+        rejectionRate = share;
     }
 
     /** Simulates a power failure, which discards unsynced entries without completing their receipts. */
     public void crash() {
-        power++;
+        crashes++;
         syncing = false;
         log.subList(synced, log.size()).clear();
         state.clear();
     }
 
     /** Returns the state of each key, and rebuilds it from the log after a crash. */
-    private Map<String, Kept> state() {
+    private Map<String, KeyState> state() {
         if (state.isEmpty()) {
             log.forEach(this::keep);
         }
@@ -63,29 +63,29 @@ public final class CrashJournal implements OpenJournal {
     }
 
     private void keep(Written written) {
-        var kept = state.computeIfAbsent(written.key(), any -> new Kept());
-        kept.sequence = written.sequence();
+        var keyState = state.computeIfAbsent(written.key(), any -> new KeyState());
+        keyState.sequence = written.sequence();
         if (written.entry().kind() != Entry.Kind.CHANGE) {
-            kept.entries.clear();
+            keyState.entries.clear();
         }
         if (written.entry().kind() != Entry.Kind.DELETION) {
-            kept.entries.add(written.entry());
+            keyState.entries.add(written.entry());
         }
     }
 
     @Override
     public CompletableFuture<Stored> readAsync(String key) {
-        var kept = state().getOrDefault(key, new Kept());
-        return CompletableFuture.completedFuture(new Stored(kept.sequence, kept.entries));
+        var keyState = state().getOrDefault(key, new KeyState());
+        return CompletableFuture.completedFuture(new Stored(keyState.sequence, keyState.entries));
     }
 
     @Override
     public void append(String key, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
-        var known = state().getOrDefault(key, new Kept());
+        var known = state().getOrDefault(key, new KeyState());
         long last = sequence == 1 && known.entries.isEmpty() ? 0 : known.sequence;
         if (sequence != last + 1) {
             receipt.failed(new JournalException(key + ": " + sequence + " after " + last));
-        } else if (random.nextDouble() < refusals) {
+        } else if (random.nextDouble() < rejectionRate) {
             receipt.failed(new JournalFullException("refused", null));
         } else {
             var written = new Written(key, sequence, new Entry(kind, payload), receipt);
@@ -98,10 +98,10 @@ public final class CrashJournal implements OpenJournal {
     private void sync() {
         if (!syncing) {
             syncing = true;
-            int now = power;
+            int now = crashes;
             int upTo = log.size();
-            agenda.after(random.nextLong(MAX_SYNC_NANOS), () -> {
-                if (power == now) {
+            scheduler.after(random.nextLong(MAX_SYNC_NANOS), () -> {
+                if (crashes == now) {
                     synced(upTo);
                 }
             });

@@ -1,7 +1,7 @@
 package dev.casty.cluster.simulated;
 
 import dev.casty.cluster.NodeAddress;
-import dev.casty.cluster.link.Detours;
+import dev.casty.cluster.link.Relays;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.link.PeerLinks;
 import dev.casty.cluster.membership.Peer;
@@ -35,7 +35,7 @@ public final class LinkedNode implements Transport.Receiver, PeerLinks.Listener 
         var view = new MembershipView(transport, self, SWIM, new SplittableRandom(uid), null);
         links = new PeerLinks(
                 transport,
-                new Detours(transport, view),
+                new Relays(transport, view),
                 self,
                 SimulatedThreads.thatWaitFor(() -> {}),
                 MAX_ITEM_BYTES,
@@ -44,8 +44,8 @@ public final class LinkedNode implements Transport.Receiver, PeerLinks.Listener 
     }
 
     /** Creates the first node of a new network. */
-    public static LinkedNode first(Agenda agenda) {
-        return new LinkedNode(SimulatedTransport.first(agenda), 1);
+    public static LinkedNode first(VirtualScheduler scheduler) {
+        return new LinkedNode(SimulatedTransport.first(scheduler), 1);
     }
 
     /** Adds another node to this node's network. */

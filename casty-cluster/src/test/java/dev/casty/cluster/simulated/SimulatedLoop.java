@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /** A node's event loop in virtual time, which can be paused or terminated. */
 public final class SimulatedLoop implements Loop {
-    private final Agenda agenda;
+    private final VirtualScheduler scheduler;
     private long slept;
     private final Deque<Runnable> tasks = new ArrayDeque<>();
     private boolean running;
@@ -16,8 +16,8 @@ public final class SimulatedLoop implements Loop {
     private boolean ended;
 
     /** Creates a running loop. */
-    public SimulatedLoop(Agenda agenda) {
-        this.agenda = agenda;
+    public SimulatedLoop(VirtualScheduler scheduler) {
+        this.scheduler = scheduler;
     }
 
     @Override
@@ -45,7 +45,7 @@ public final class SimulatedLoop implements Loop {
     @Override
     public Cancellable schedule(long delayNanos, Runnable task) {
         var cancelled = new AtomicBoolean();
-        agenda.after(
+        scheduler.after(
                 delayNanos,
                 () -> execute(() -> {
                     if (!cancelled.get()) {
@@ -62,11 +62,11 @@ public final class SimulatedLoop implements Loop {
 
     @Override
     public long nanoTime() {
-        return agenda.now();
+        return scheduler.now();
     }
 
     @Override
-    public long sleptNanos() {
+    public long suspendedNanos() {
         return slept;
     }
 

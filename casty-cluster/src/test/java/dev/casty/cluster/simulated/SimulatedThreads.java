@@ -8,13 +8,13 @@ public final class SimulatedThreads {
     private SimulatedThreads() {}
 
     /** Returns a stub that runs the action whenever a thread would park. */
-    public static HostedSystem thatWaitFor(Runnable something) {
+    public static HostedSystem thatWaitFor(Runnable action) {
         return (HostedSystem) Proxy.newProxyInstance(
                 HostedSystem.class.getClassLoader(),
                 new Class<?>[] {HostedSystem.class},
                 (proxy, method, arguments) -> {
                     switch (method.getName()) {
-                        case "park" -> something.run();
+                        case "park" -> action.run();
                         case "deliverTogether" -> ((Runnable) arguments[0]).run();
                         case "unpark" -> {}
                         default -> throw new UnsupportedOperationException(method.getName());

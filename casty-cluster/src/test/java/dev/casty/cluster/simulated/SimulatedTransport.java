@@ -4,7 +4,7 @@ import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.transport.Lane;
 import dev.casty.cluster.transport.Loop;
-import dev.casty.cluster.transport.Origin;
+import dev.casty.cluster.transport.ClusterIdentity;
 import dev.casty.cluster.transport.Transport;
 import io.netty.buffer.ByteBuf;
 import java.util.HashMap;
@@ -14,7 +14,7 @@ import java.util.Map;
 public final class SimulatedTransport implements Transport {
     private static final long DELAY_NANOS = 1_000_000;
 
-    private final Agenda agenda;
+    private final VirtualScheduler scheduler;
     private final Loop loop;
     private final NodeAddress address;
     private final Map<NodeAddress, SimulatedTransport> network;
@@ -22,22 +22,22 @@ public final class SimulatedTransport implements Transport {
     private Receiver receiver;
     private boolean cut;
 
-    private SimulatedTransport(Agenda agenda, NodeAddress address, Map<NodeAddress, SimulatedTransport> network) {
-        this.agenda = agenda;
+    private SimulatedTransport(VirtualScheduler scheduler, NodeAddress address, Map<NodeAddress, SimulatedTransport> network) {
+        this.scheduler = scheduler;
         this.address = address;
         this.network = network;
-        loop = new SimulatedLoop(agenda);
+        loop = new SimulatedLoop(scheduler);
         network.put(address, this);
     }
 
     /** Creates the first endpoint of a new network. */
-    public static SimulatedTransport first(Agenda agenda) {
-        return new SimulatedTransport(agenda, new NodeAddress("node", 1), new HashMap<>());
+    public static SimulatedTransport first(VirtualScheduler scheduler) {
+        return new SimulatedTransport(scheduler, new NodeAddress("node", 1), new HashMap<>());
     }
 
     /** Adds another endpoint to this network. */
     public SimulatedTransport another() {
-        return new SimulatedTransport(agenda, new NodeAddress("node", network.size() + 1), network);
+        return new SimulatedTransport(scheduler, new NodeAddress("node", network.size() + 1), network);
     }
 
     /** Isolates the node from all others, or reconnects it. */
@@ -59,7 +59,7 @@ public final class SimulatedTransport implements Transport {
     @Override
     public boolean send(NodeAddress to, Lane lane, ByteBuf frame) {
         var there = network.get(to);
-        agenda.after(DELAY_NANOS, () -> {
+        scheduler.after(DELAY_NANOS, () -> {
             if (!cut && !there.cut) {
                 there.loop.execute(() -> there.receiver.received(self, lane, frame));
             }
@@ -74,8 +74,8 @@ public final class SimulatedTransport implements Transport {
     }
 
     @Override
-    public Origin origin() {
-        return new Origin();
+    public ClusterIdentity identity() {
+        return new ClusterIdentity();
     }
 
     @Override

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.slf4j.LoggerFactory;
 
 /** Tracks every Netty buffer, and fails a test class that leaks one. */
-final class LeakCheck implements BeforeAllCallback, AfterAllCallback {
+public final class LeakCheck implements BeforeAllCallback, AfterAllCallback {
     private static final int COLLECTIONS = 5;
 
     private final ListAppender<ILoggingEvent> leaks = new ListAppender<>();

@@ -17,7 +17,7 @@ public final class TestHosts extends InetAddressResolverProvider {
     private static final Map<String, List<InetAddress>> HOSTS = new ConcurrentHashMap<>();
 
     /** Maps a name under {@code .test} to these addresses. */
-    static void set(String host, String... addresses) {
+    public static void set(String host, String... addresses) {
         HOSTS.put(
                 host,
                 Stream.of(addresses)

@@ -3,10 +3,10 @@ package dev.casty.cluster.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.NodeAddress;
-import dev.casty.cluster.membership.Change;
+import dev.casty.cluster.membership.MembershipChange;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.membership.SwimSettings;
-import dev.casty.cluster.simulated.Agenda;
+import dev.casty.cluster.simulated.VirtualScheduler;
 import dev.casty.cluster.simulated.SimulatedTransport;
 import dev.casty.cluster.transport.Lane;
 import dev.casty.cluster.transport.Transport;
@@ -21,7 +21,7 @@ class MembershipViewTest {
     private static final long SECOND = 1_000_000_000;
     private static final SwimSettings SETTINGS = new SwimSettings(SECOND, SECOND / 2, 3, 5, 3600 * SECOND);
 
-    private final Agenda agenda = new Agenda();
+    private final VirtualScheduler agenda = new VirtualScheduler();
     private final Node first = new Node(SimulatedTransport.first(agenda));
     private final Node second = new Node(first.transport.another());
     private final Node third = new Node(first.transport.another());
@@ -30,7 +30,7 @@ class MembershipViewTest {
         private final SimulatedTransport transport;
         private final Peer self;
         private final MembershipView view;
-        private final List<Change> changes = new ArrayList<>();
+        private final List<MembershipChange> changes = new ArrayList<>();
 
         Node(SimulatedTransport transport) {
             this.transport = transport;
@@ -55,7 +55,7 @@ class MembershipViewTest {
         public void suspected(Peer peer) {}
 
         @Override
-        public void changed(Change change) {
+        public void changed(MembershipChange change) {
             changes.add(change);
         }
     }
@@ -84,7 +84,7 @@ class MembershipViewTest {
         third.transport.cut(true);
         agenda.runUntil(60 * SECOND);
 
-        assertThat(first.changes).contains(new Change(Change.Kind.FAILED, third.self));
+        assertThat(first.changes).contains(new MembershipChange(MembershipChange.Kind.FAILED, third.self));
         assertThat(first.view.isLive(third.self)).isFalse();
         assertThat(first.view.liveAt(third.self.address())).isNull();
         assertThat(first.view.preferenceOf("cart", 3)).containsExactlyInAnyOrder(first.self, second.self);

@@ -18,7 +18,7 @@ import dev.casty.cluster.RemoteFailure;
 import dev.casty.cluster.UnknownTypeException;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.membership.Rumor;
-import dev.casty.cluster.membership.Status;
+import dev.casty.cluster.membership.MemberStatus;
 import dev.casty.cluster.membership.SwimMessage;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
@@ -36,17 +36,17 @@ class CodecsTest {
     private static final Peer ONE = new Peer(new NodeAddress("node-1.example", 7100), -5);
     private static final Peer TWO = new Peer(new NodeAddress("::1", 65_535), Long.MAX_VALUE);
     private static final List<Rumor> RUMORS = List.of(
-            new Rumor(ONE, Status.ALIVE, 0, 1),
-            new Rumor(TWO, Status.SUSPECT, 300, -1),
-            new Rumor(TWO, Status.FAILED, Integer.MAX_VALUE - 1, 7),
-            new Rumor(ONE, Status.LEFT, 2, Long.MIN_VALUE));
+            new Rumor(ONE, MemberStatus.ALIVE, 0, 1),
+            new Rumor(TWO, MemberStatus.SUSPECT, 300, -1),
+            new Rumor(TWO, MemberStatus.FAILED, Integer.MAX_VALUE - 1, 7),
+            new Rumor(ONE, MemberStatus.LEFT, 2, Long.MIN_VALUE));
 
     private static final List<SwimMessage> MESSAGES = List.of(
             new SwimMessage.Ping(ONE, TWO, Long.MAX_VALUE, RUMORS),
             new SwimMessage.Ack(ONE, 0, List.of()),
             new SwimMessage.PingRequest(ONE, TWO, 127, RUMORS),
             new SwimMessage.Nack(ONE, 128, RUMORS),
-            new SwimMessage.Mistaken(ONE, TWO, List.of()),
+            new SwimMessage.WrongPeer(ONE, TWO, List.of()),
             new SwimMessage.Gossip(ONE, RUMORS),
             new SwimMessage.Compare(ONE, List.of(1L, -2L, Long.MIN_VALUE), RUMORS),
             new SwimMessage.State(ONE, -1, RUMORS));
@@ -109,14 +109,14 @@ class CodecsTest {
     void varintsUseTheFewestBytes() {
         for (long number : new long[] {0, 1, 127, 128, 16_383, 16_384, Integer.MAX_VALUE, Long.MAX_VALUE}) {
             var bytes = Unpooled.buffer();
-            Primitives.writeNumber(bytes, number);
+            Primitives.writeVarint(bytes, number);
             int bits = Math.max(1, 64 - Long.numberOfLeadingZeros(number));
             assertThat(bytes.readableBytes()).isEqualTo((bits + 6) / 7);
-            assertThat(Primitives.readNumber(bytes)).isEqualTo(number);
+            assertThat(Primitives.readVarint(bytes)).isEqualTo(number);
         }
-        assertThatThrownBy(() -> Primitives.readNumber(Unpooled.wrappedBuffer(new byte[] {-1, -1, -1})))
+        assertThatThrownBy(() -> Primitives.readVarint(Unpooled.wrappedBuffer(new byte[] {-1, -1, -1})))
                 .isInstanceOf(MalformedException.class);
-        assertThatThrownBy(() -> Primitives.readText(Unpooled.wrappedBuffer(new byte[] {100, 'a'}), 200))
+        assertThatThrownBy(() -> Primitives.readString(Unpooled.wrappedBuffer(new byte[] {100, 'a'}), 200))
                 .isInstanceOf(MalformedException.class)
                 .hasMessageContaining("100 bytes");
     }

@@ -24,30 +24,30 @@ import org.jspecify.annotations.Nullable;
  * events are merged, and each kind has its own limit so that a flood of one kind can't evict the others.
  */
 final class EventHistory implements AutoCloseable {
-    private static final int MOST_KEPT = 200;
+    private static final int MAX_EVENTS_PER_KIND = 200;
 
     private static final Duration SLOT = Duration.ofSeconds(10);
     /** One hour of history. */
     private static final int SLOTS = 360;
 
-    private static final int LONGEST_TEXT = 8_000;
+    private static final int MAX_TEXT_LENGTH = 8_000;
 
     /** The default restart limit. An actor that fails this often probably has a persistent fault. */
-    private static final int OFTEN = 3;
+    private static final int RECURRING_COUNT = 3;
 
-    private static final Duration LATELY = Duration.ofMinutes(10);
+    private static final Duration RECURRING_PERIOD = Duration.ofMinutes(10);
 
     private final ReentrantLock lock = new ReentrantLock();
-    private final Map<Kind, Deque<Seen>> last = new EnumMap<>(Kind.class);
+    private final Map<Kind, Deque<RecordedEvent>> recent = new EnumMap<>(Kind.class);
     /** Returns the recent failures that keep recurring, newest first. */
-    List<Repeated> repeated() {
-        long since = System.currentTimeMillis() - LATELY.toMillis();
+    List<RecurringFailure> recurringFailures() {
+        long since = System.currentTimeMillis() - RECURRING_PERIOD.toMillis();
         lock.lock();
         try {
-            return last.getOrDefault(Kind.FAILURE, new ArrayDeque<>()).stream()
-                    .filter(each -> each.count >= OFTEN && each.time >= since)
-                    .sorted(Comparator.comparingLong((Seen each) -> each.time).reversed())
-                    .map(each -> new Repeated(each.path, each.what, each.message, each.count))
+            return recent.getOrDefault(Kind.FAILURE, new ArrayDeque<>()).stream()
+                    .filter(each -> each.count >= RECURRING_COUNT && each.time >= since)
+                    .sorted(Comparator.comparingLong((RecordedEvent each) -> each.time).reversed())
+                    .map(each -> new RecurringFailure(each.path, each.description, each.message, each.count))
                     .toList();
         } finally {
             lock.unlock();
@@ -81,45 +81,45 @@ final class EventHistory implements AutoCloseable {
     }
 
     /** An event, with the number of its occurrences and the times of the first and the latest. */
-    private static final class Seen {
+    private static final class RecordedEvent {
         private final Kind kind;
         private final String path;
-        private final String what;
+        private final String description;
         private final String message;
         private final String details;
-        private final long first;
+        private final long firstTime;
         private long time;
         private long count;
 
-        Seen(Kind kind, String path, String what, String message, String details, long time) {
+        RecordedEvent(Kind kind, String path, String description, String message, String details, long time) {
             this.kind = kind;
             this.path = path;
-            this.what = what;
+            this.description = description;
             this.message = message;
             this.details = details;
-            this.first = time;
+            this.firstTime = time;
             this.time = time;
             count = 1;
         }
 
-        boolean isSameAs(Seen other) {
-            return path.equals(other.path) && what.equals(other.what) && message.equals(other.message);
+        boolean isSameAs(RecordedEvent other) {
+            return path.equals(other.path) && description.equals(other.description) && message.equals(other.message);
         }
 
-        Map<String, @Nullable Object> shape() {
+        Map<String, @Nullable Object> toJson() {
             return object(
                     "kind", kind.label(),
                     "path", path,
-                    "what", what,
+                    "what", description,
                     "message", message,
                     "details", details,
-                    "first", first,
+                    "first", firstTime,
                     "time", time,
                     "count", count);
         }
     }
 
-    record Repeated(String path, String what, String message, long count) {}
+    record RecurringFailure(String path, String description, String message, long count) {}
 
     private static final class Slot {
         private final long number;
@@ -137,7 +137,7 @@ final class EventHistory implements AutoCloseable {
     /** Subscribes to the system's events until {@link #close} is called. */
     EventHistory(ActorSystem system) {
         for (var kind : Kind.values()) {
-            last.put(kind, new ArrayDeque<>());
+            recent.put(kind, new ArrayDeque<>());
         }
         subscription = system.events().subscribe(SystemEvent.class, this::add);
     }
@@ -151,21 +151,21 @@ final class EventHistory implements AutoCloseable {
         lock.lock();
         try {
             count(kind, now);
-            var seen = seen(kind, event, now);
-            var before = last.get(kind);
-            if (before == null) {
+            var recorded = describe(kind, event, now);
+            var sameKind = recent.get(kind);
+            if (sameKind == null) {
                 return;
             }
-            for (var each : before) {
-                if (each.isSameAs(seen)) {
+            for (var each : sameKind) {
+                if (each.isSameAs(recorded)) {
                     each.count++;
                     each.time = now;
                     return;
                 }
             }
-            before.addFirst(seen);
-            if (before.size() > MOST_KEPT) {
-                before.removeLast();
+            sameKind.addFirst(recorded);
+            if (sameKind.size() > MAX_EVENTS_PER_KIND) {
+                sameKind.removeLast();
             }
         } finally {
             lock.unlock();
@@ -183,22 +183,22 @@ final class EventHistory implements AutoCloseable {
         slots.getLast().counts.merge(kind, 1L, Long::sum);
     }
 
-    private static Seen seen(Kind kind, SystemEvent event, long now) {
+    private static RecordedEvent describe(Kind kind, SystemEvent event, long now) {
         return switch (event) {
-            case SystemEvent.DeadLetter e -> new Seen(kind, e.path(), e.reason(), nameOf(e.message()), "", now);
+            case SystemEvent.DeadLetter e -> new RecordedEvent(kind, e.path(), e.reason(), nameOf(e.message()), "", now);
             case SystemEvent.Unhandled e ->
-                new Seen(kind, e.path(), "no handler in its current behaviour", nameOf(e.message()), "", now);
+                new RecordedEvent(kind, e.path(), "no handler in its current behaviour", nameOf(e.message()), "", now);
             case SystemEvent.ActorFailed e ->
-                new Seen(kind, e.path(), textOf(e.cause()), nameOf(e.message()), traceOf(e.cause()), now);
+                new RecordedEvent(kind, e.path(), textOf(e.cause()), nameOf(e.message()), traceOf(e.cause()), now);
             case SystemEvent.ActorRestarted e ->
-                new Seen(kind, e.path(), "restarted after " + textOf(e.cause()), "", "", now);
+                new RecordedEvent(kind, e.path(), "restarted after " + textOf(e.cause()), "", "", now);
             case SystemEvent.ActorGaveUp e ->
-                new Seen(kind, e.path(), "stopped for good: " + e.reason(), "", traceOf(e.cause()), now);
+                new RecordedEvent(kind, e.path(), "stopped for good: " + e.reason(), "", traceOf(e.cause()), now);
             case SystemEvent.HookFailed e ->
-                new Seen(kind, e.path(), e.hook() + " threw " + textOf(e.cause()), "", traceOf(e.cause()), now);
-            case SystemEvent.MailboxHighWater e -> new Seen(kind, e.path(), "falls behind its senders", "", "", now);
+                new RecordedEvent(kind, e.path(), e.hook() + " threw " + textOf(e.cause()), "", traceOf(e.cause()), now);
+            case SystemEvent.MailboxHighWater e -> new RecordedEvent(kind, e.path(), "falls behind its senders", "", "", now);
             case SystemEvent.VersionOverwritten e ->
-                new Seen(kind, e.path(), "changes were lost: the other side of a partition wrote last", "", "", now);
+                new RecordedEvent(kind, e.path(), "changes were lost: the other side of a partition wrote last", "", "", now);
         };
     }
 
@@ -212,7 +212,7 @@ final class EventHistory implements AutoCloseable {
 
     private static String textOf(Throwable thrown) {
         try {
-            return cut(thrown.toString());
+            return truncate(thrown.toString());
         } catch (RuntimeException | Error e) { // toString() is application code
             return thrown.getClass().getName();
         }
@@ -225,23 +225,23 @@ final class EventHistory implements AutoCloseable {
         } catch (RuntimeException | Error e) {
             return thrown.getClass().getName();
         }
-        return cut(text.toString());
+        return truncate(text.toString());
     }
 
-    private static String cut(String text) {
-        return text.length() <= LONGEST_TEXT ? text : text.substring(0, LONGEST_TEXT) + "...";
+    private static String truncate(String text) {
+        return text.length() <= MAX_TEXT_LENGTH ? text : text.substring(0, MAX_TEXT_LENGTH) + "...";
     }
 
     /** Returns the recorded events, newest first. A non-empty path selects the events of one actor. */
-    List<Map<String, @Nullable Object>> last(String path) {
-        var all = new ArrayList<Seen>();
+    List<Map<String, @Nullable Object>> recent(String path) {
+        var all = new ArrayList<RecordedEvent>();
         lock.lock();
         try {
-            last.values().forEach(all::addAll);
+            recent.values().forEach(all::addAll);
             return all.stream()
                     .filter(each -> path.isEmpty() || each.path.equals(path))
-                    .sorted(Comparator.comparingLong((Seen each) -> each.time).reversed())
-                    .map(Seen::shape)
+                    .sorted(Comparator.comparingLong((RecordedEvent each) -> each.time).reversed())
+                    .map(RecordedEvent::toJson)
                     .toList();
         } finally {
             lock.unlock();

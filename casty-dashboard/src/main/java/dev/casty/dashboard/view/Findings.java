@@ -18,21 +18,21 @@ import org.jspecify.annotations.Nullable;
 /** Collects the problems that the dashboard's overview lists, such as deadlocks, slow handlers and missing replicas. */
 final class Findings {
     /** The default ask timeout. */
-    private static final Duration LONG = Duration.ofSeconds(5);
+    private static final Duration SLOW_HANDLER_THRESHOLD = Duration.ofSeconds(5);
 
-    private static final int MANY_WAITING = 10_000;
-    private static final int MANY_BEHIND = 10_000;
-    private static final int MOST_OF_A_KIND = 10;
-    private static final long LITTLE_ROOM = 256L << 20;
+    private static final int MAILBOX_THRESHOLD = 10_000;
+    private static final int REPLICA_LAG_THRESHOLD = 10_000;
+    private static final int MAX_PER_KIND = 10;
+    private static final long LOW_DISK_BYTES = 256L << 20;
 
     private static final long MEGABYTE = 1 << 20;
 
-    private final List<Map<String, @Nullable Object>> bad = new ArrayList<>();
-    private final List<Map<String, @Nullable Object>> doubtful = new ArrayList<>();
+    private final List<Map<String, @Nullable Object>> errors = new ArrayList<>();
+    private final List<Map<String, @Nullable Object>> warnings = new ArrayList<>();
 
     List<Map<String, @Nullable Object>> worstFirst() {
-        var all = new ArrayList<>(bad);
-        all.addAll(doubtful);
+        var all = new ArrayList<>(errors);
+        all.addAll(warnings);
         return all;
     }
 
@@ -40,23 +40,23 @@ final class Findings {
         for (var each : health.reasons()) {
             var finding = finding(each.isWarning() ? "doubtful" : "bad", each.text(), "health", "");
             finding.put("since", each.since());
-            (each.isWarning() ? doubtful : bad).add(finding);
+            (each.isWarning() ? warnings : errors).add(finding);
         }
         return this;
     }
 
     Findings handlers(List<RunningHandler> handlers) {
-        Circles.of(handlers)
-                .forEach(circle -> bad.add(finding(
+        Deadlocks.of(handlers)
+                .forEach(circle -> errors.add(finding(
                         "bad",
                         "these actors wait for each other: " + String.join(" → ", circle) + " → " + circle.getFirst(),
                         "circle",
                         "")));
         handlers.stream()
-                .filter(each -> each.time().compareTo(LONG) >= 0)
+                .filter(each -> each.time().compareTo(SLOW_HANDLER_THRESHOLD) >= 0)
                 .filter(each -> each.waitsFor() == null || !each.waitsFor().inCircle())
-                .limit(MOST_OF_A_KIND)
-                .forEach(each -> doubtful.add(finding(
+                .limit(MAX_PER_KIND)
+                .forEach(each -> warnings.add(finding(
                         "doubtful",
                         each.path() + " has been busy with "
                                 + (each.message().isEmpty() ? "a hook or its constructor" : each.message()) + " for "
@@ -67,8 +67,8 @@ final class Findings {
     }
 
     Findings journal(Optional<JournalSummary> journal) {
-        journal.filter(each -> each.roomBytes() >= 0 && each.roomBytes() < LITTLE_ROOM)
-                .ifPresent(each -> doubtful.add(finding(
+        journal.filter(each -> each.roomBytes() >= 0 && each.roomBytes() < LOW_DISK_BYTES)
+                .ifPresent(each -> warnings.add(finding(
                         "doubtful",
                         "the disk of the journal, " + each.place() + ", has "
                                 + (each.roomBytes() < MEGABYTE ? "no" : each.roomBytes() / MEGABYTE + " MiB of")
@@ -78,13 +78,13 @@ final class Findings {
         return this;
     }
 
-    Findings failures(List<EventHistory.Repeated> failures) {
+    Findings failures(List<EventHistory.RecurringFailure> failures) {
         failures.stream()
-                .limit(MOST_OF_A_KIND)
-                .forEach(each -> doubtful.add(finding(
+                .limit(MAX_PER_KIND)
+                .forEach(each -> warnings.add(finding(
                         "doubtful",
                         each.path() + " has failed " + number(each.count()) + " times"
-                                + (each.message().isEmpty() ? "" : " with " + each.message()) + ": " + each.what(),
+                                + (each.message().isEmpty() ? "" : " with " + each.message()) + ": " + each.description(),
                         "failure",
                         each.path())));
         return this;
@@ -103,11 +103,11 @@ final class Findings {
                         "cluster",
                         "");
                 finding.put("count", each.actors());
-                doubtful.add(finding);
+                warnings.add(finding);
             }
             cluster.replicas().stream()
-                    .filter(each -> each.behind() >= MANY_BEHIND)
-                    .forEach(each -> doubtful.add(finding(
+                    .filter(each -> each.behind() >= REPLICA_LAG_THRESHOLD)
+                    .forEach(each -> warnings.add(finding(
                             "doubtful",
                             each.node() + " is " + number(each.behind()) + " changes of replicated actors behind",
                             "cluster",
@@ -119,15 +119,15 @@ final class Findings {
     Findings classes(List<ClassReport> classes) {
         for (var each : classes) {
             if (each.troubled() > 0) {
-                bad.add(finding(
+                errors.add(finding(
                         "bad",
                         number(each.troubled()) + " of " + number(each.actors()) + " " + each.name()
                                 + " have failed and wait to begin anew",
                         "troubled",
                         each.name()));
             }
-            if (each.waiting() >= MANY_WAITING) {
-                doubtful.add(finding(
+            if (each.waiting() >= MAILBOX_THRESHOLD) {
+                warnings.add(finding(
                         "doubtful",
                         number(each.waiting()) + " messages wait in the mailboxes of " + each.name(),
                         "waiting",

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class Json {
     private static final JsonFactory FACTORY = new JsonFactory();
     /** JavaScript's {@code Number.MAX_SAFE_INTEGER}. Larger values are written as strings. */
-    private static final long LARGEST = (1L << 53) - 1;
+    private static final long MAX_SAFE_INTEGER = (1L << 53) - 1;
 
     private Json() {}
 
@@ -58,9 +58,9 @@ public final class Json {
                 }
                 out.writeEndArray();
             }
-            case Boolean truth -> out.writeBoolean(truth);
+            case Boolean flag -> out.writeBoolean(flag);
             case Integer number -> out.writeNumber(number);
-            case Long number when Math.abs(number) <= LARGEST -> out.writeNumber(number);
+            case Long number when Math.abs(number) <= MAX_SAFE_INTEGER -> out.writeNumber(number);
             case Double number when Double.isFinite(number) -> out.writeNumber(number);
             case Duration time -> out.writeNumber(time.toMillis());
             case Instant time -> out.writeNumber(time.toEpochMilli());

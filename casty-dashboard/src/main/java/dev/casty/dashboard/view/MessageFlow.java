@@ -23,27 +23,27 @@ final class MessageFlow implements AutoCloseable {
     /** The maximum duration of a sampling window. */
     private static final long WINDOW_MILLIS = 2_000;
     /** A window ends early after this many messages. */
-    private static final long MANY = 20_000;
+    private static final long MAX_WINDOW_MESSAGES = 20_000;
 
-    private static final long STEP_MILLIS = 20;
+    private static final long POLL_MILLIS = 20;
 
     private static final long PAUSE_MILLIS = 2_000;
     /** Rates are averaged over this period, so that messages sent every few seconds remain visible. */
-    private static final long SHOWN_NANOS = Duration.ofSeconds(5).toNanos();
+    private static final long AVERAGING_NANOS = Duration.ofSeconds(5).toNanos();
 
-    private static final int MOST_SHOWN = 10;
+    private static final int MAX_WINDOWS = 10;
     /** Sampling stops after this long without a request. An open page polls every few seconds. */
-    private static final long UNWATCHED_NANOS = Duration.ofSeconds(20).toNanos();
+    private static final long IDLE_TIMEOUT_NANOS = Duration.ofSeconds(20).toNanos();
     /** Bounds memory if message names are generated dynamically. */
-    private static final int MOST_EDGES = 1_000;
+    private static final int MAX_EDGES = 1_000;
 
     private static final String OUTSIDE = "";
 
     private final ActorSystem system;
     private final AtomicBoolean running = new AtomicBoolean();
-    private volatile long lastLook;
+    private volatile long lastRequestNanos;
     /** Newest first. */
-    private volatile List<Window> last = List.of();
+    private volatile List<Window> recentWindows = List.of();
 
     private volatile boolean closed;
 
@@ -75,16 +75,16 @@ final class MessageFlow implements AutoCloseable {
         private static final ThreadLocal<@Nullable Class<?>> SENDER = new ThreadLocal<>();
 
         private final Map<Edge, LongAdder> counts = new ConcurrentHashMap<>();
-        private final LongAdder all = new LongAdder();
-        private final long begun = System.nanoTime();
+        private final LongAdder total = new LongAdder();
+        private final long startNanos = System.nanoTime();
         private volatile long nanos;
 
         @Override
         public @Nullable Object sent(MessageInfo message) {
-            all.increment();
+            total.increment();
             var edge = new Edge(SENDER.get(), message.receiver().actorClass(), message.name());
             var count = counts.get(edge);
-            if (count == null && counts.size() < MOST_EDGES) {
+            if (count == null && counts.size() < MAX_EDGES) {
                 count = counts.computeIfAbsent(edge, any -> new LongAdder());
             }
             if (count != null) {
@@ -106,12 +106,12 @@ final class MessageFlow implements AutoCloseable {
     }
 
     /** Returns the recent message rates. The first call starts sampling and returns no edges. */
-    Object look() {
-        lastLook = System.nanoTime();
+    Object snapshot() {
+        lastRequestNanos = System.nanoTime();
         if (!closed && running.compareAndSet(false, true)) {
             Thread.ofVirtual().name("casty-dashboard-flow").start(this::listen);
         }
-        var windows = last;
+        var windows = recentWindows;
         double seconds = windows.stream().mapToLong(each -> each.nanos).sum() / 1e9;
         var counts = new HashMap<Edge, Long>();
         windows.forEach(window -> window.counts.forEach((edge, count) -> counts.merge(edge, count.sum(), Long::sum)));
@@ -131,32 +131,32 @@ final class MessageFlow implements AutoCloseable {
 
     private void listen() {
         try {
-            while (!closed && System.nanoTime() - lastLook < UNWATCHED_NANOS) {
+            while (!closed && System.nanoTime() - lastRequestNanos < IDLE_TIMEOUT_NANOS) {
                 var window = new Window();
-                var listening = system.listen(window);
-                for (long waited = 0; waited < WINDOW_MILLIS && window.all.sum() < MANY; waited += STEP_MILLIS) {
-                    Thread.sleep(STEP_MILLIS);
+                var registration = system.listen(window);
+                for (long waited = 0; waited < WINDOW_MILLIS && window.total.sum() < MAX_WINDOW_MESSAGES; waited += POLL_MILLIS) {
+                    Thread.sleep(POLL_MILLIS);
                 }
-                listening.cancel();
-                window.nanos = System.nanoTime() - window.begun;
-                last = with(window);
-                if (window.all.sum() >= MANY) {
+                registration.cancel();
+                window.nanos = System.nanoTime() - window.startNanos;
+                recentWindows = prepend(window);
+                if (window.total.sum() >= MAX_WINDOW_MESSAGES) {
                     Thread.sleep(PAUSE_MILLIS);
                 }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            last = List.of();
+            recentWindows = List.of();
             running.set(false);
         }
     }
 
-    private List<Window> with(Window newest) {
+    private List<Window> prepend(Window newest) {
         var shown = new ArrayList<>(List.of(newest));
         long nanos = newest.nanos;
-        for (var each : last) {
-            if (nanos < SHOWN_NANOS && shown.size() < MOST_SHOWN) {
+        for (var each : recentWindows) {
+            if (nanos < AVERAGING_NANOS && shown.size() < MAX_WINDOWS) {
                 shown.add(each);
                 nanos += each.nanos;
             }

@@ -3,8 +3,8 @@ package dev.casty.dashboard.view;
 import static dev.casty.dashboard.view.Json.object;
 
 import dev.casty.ActorSystem;
-import dev.casty.dashboard.web.Answer;
-import dev.casty.dashboard.web.Query;
+import dev.casty.dashboard.web.Response;
+import dev.casty.dashboard.web.Request;
 import dev.casty.inspect.ActorQuery;
 import dev.casty.inspect.ActorQuery.Order;
 import dev.casty.inspect.ActorReport;
@@ -20,47 +20,47 @@ import org.jspecify.annotations.Nullable;
 
 /** The dashboard's JSON endpoints under {@code /api/}. Each view is computed on request. */
 public final class Views implements AutoCloseable {
-    private static final int MOST_HANDLERS = 500;
+    private static final int MAX_HANDLERS = 500;
 
     private final Inspector inspector;
     private final EventHistory events;
     private final MessageFlow flow;
-    private final Optional<Nodes> nodes;
-    private final Map<String, Function<Query, Optional<Object>>> views = new LinkedHashMap<>();
+    private final Optional<NodeProxy> proxy;
+    private final Map<String, Function<Request, Optional<Object>>> views = new LinkedHashMap<>();
 
     public Views(ActorSystem system) {
         inspector = system.inspector();
         events = new EventHistory(system);
         flow = new MessageFlow(system);
-        views.put("/api/overview", query -> Optional.of(overview()));
-        views.put("/api/actors", query -> Optional.of(actors(query)));
+        views.put("/api/overview", request -> Optional.of(overview()));
+        views.put("/api/actors", request -> Optional.of(actors(request)));
         views.put("/api/actor", this::actor);
         views.put("/api/history", this::history);
-        views.put("/api/handlers", query -> Optional.of(handlers()));
-        views.put("/api/events", query -> Optional.of(events(query)));
-        views.put("/api/flow", query -> Optional.of(flow.look()));
-        views.put("/api/cluster", query -> cluster());
-        nodes = inspector.others().map(others -> new Nodes(others, system.name(), this::answerForThisNode));
+        views.put("/api/handlers", request -> Optional.of(handlers()));
+        views.put("/api/events", request -> Optional.of(events(request)));
+        views.put("/api/flow", request -> Optional.of(flow.snapshot()));
+        views.put("/api/cluster", request -> cluster());
+        proxy = inspector.others().map(others -> new NodeProxy(others, system.name(), this::respondLocally));
     }
 
     /** Returns the requested view. The {@code node} parameter selects another node of the cluster. */
-    public Answer answer(Query query) {
-        return nodes.filter(each -> each.isForOther(query))
-                .map(each -> each.ask(query))
-                .orElseGet(() -> answerForThisNode(query));
+    public Response respond(Request request) {
+        return proxy.filter(each -> each.isRemote(request))
+                .map(each -> each.forward(request))
+                .orElseGet(() -> respondLocally(request));
     }
 
-    private Answer answerForThisNode(Query query) {
-        var view = views.get(query.path());
+    private Response respondLocally(Request request) {
+        var view = views.get(request.path());
         if (view == null) {
-            return Answer.notFound("unknown view; the available views are " + String.join(", ", views.keySet()));
+            return Response.notFound("unknown view; the available views are " + String.join(", ", views.keySet()));
         }
-        return view.apply(query)
-                .map(found -> Answer.json(Json.write(found)))
-                .orElseGet(() -> Answer.notFound(
-                        query.text("path").isEmpty()
+        return view.apply(request)
+                .map(found -> Response.json(Json.write(found)))
+                .orElseGet(() -> Response.notFound(
+                        request.text("path").isEmpty()
                                 ? "this system is not part of a cluster"
-                                : "nothing was found for " + query.text("path")));
+                                : "nothing was found for " + request.text("path")));
     }
 
     private Object overview() {
@@ -84,7 +84,7 @@ public final class Views implements AutoCloseable {
                                 .health(system.health())
                                 .handlers(handlers)
                                 .journal(system.health().ready() ? journal : Optional.empty())
-                                .failures(events.repeated())
+                                .failures(events.recurringFailures())
                                 .cluster(cluster)
                                 .classes(system.classes())
                                 .worstFirst(),
@@ -127,58 +127,58 @@ public final class Views implements AutoCloseable {
                 "roomBytes", journal.roomBytes());
     }
 
-    private Object actors(Query query) {
+    private Object actors(Request request) {
         var found = inspector.actors(new ActorQuery(
-                query.text("parent"),
-                query.text("text"),
-                query.text("type"),
-                query.text("troubled").equals("true"),
-                query.text("order").equals("waiting") ? Order.WAITING : Order.PATH,
-                query.number("from", 0),
-                query.number("limit", ActorQuery.all().limit())));
+                request.text("parent"),
+                request.text("text"),
+                request.text("type"),
+                request.text("troubled").equals("true"),
+                request.text("order").equals("waiting") ? Order.WAITING : Order.PATH,
+                request.number("from", 0),
+                request.number("limit", ActorQuery.all().limit())));
         return object(
                 "found",
                 found.found(),
                 "actors",
-                found.actors().stream().map(Shapes::of).toList());
+                found.actors().stream().map(JsonViews::of).toList());
     }
 
-    private Optional<Object> actor(Query query) {
-        return inspector.actor(query.text("path")).join().map(this::actor);
+    private Optional<Object> actor(Request request) {
+        return inspector.actor(request.text("path")).join().map(this::actor);
     }
 
     private Object actor(ActorReport actor) {
         var failure = actor.failure();
-        var shape = Shapes.of(actor.summary());
-        shape.putAll(object(
+        var json = JsonViews.of(actor.summary());
+        json.putAll(object(
                 "answered", actor.answered(),
-                "handler", actor.handler() == null ? null : Shapes.of(actor.handler()),
+                "handler", actor.handler() == null ? null : JsonViews.of(actor.handler()),
                 "stack", actor.stack(),
-                "waitedForBy", actor.waitedForBy().stream().map(Shapes::of).toList(),
+                "waitedForBy", actor.waitedForBy().stream().map(JsonViews::of).toList(),
                 "capacity", actor.capacity(),
                 "failure", failure == null ? null : object("cause", failure.cause(), "message", failure.message()),
                 "behaviors", actor.behaviors(),
                 "stashed", actor.stashed(),
                 "timers", actor.timers().stream().map(Views::timer).toList(),
-                "state", actor.state().stream().map(Shapes::of).toList(),
+                "state", actor.state().stream().map(JsonViews::of).toList(),
                 "stateNote", actor.stateNote(),
-                "events", events.last(actor.summary().path())));
-        return shape;
+                "events", events.recent(actor.summary().path())));
+        return json;
     }
 
     private static Map<String, @Nullable Object> timer(ActorReport.Timer timer) {
         return object("message", timer.message(), "due", timer.due(), "interval", timer.interval());
     }
 
-    private Optional<Object> history(Query query) {
-        return inspector.history(query.text("path")).join().map(Views::history);
+    private Optional<Object> history(Request request) {
+        return inspector.history(request.text("path")).join().map(Views::history);
     }
 
     private static Object history(StateHistory history) {
         return object(
                 "type", history.type(),
                 "omitted", history.omitted(),
-                "pending", Shapes.of(history.pending()),
+                "pending", JsonViews.of(history.pending()),
                 "steps",
                         history.steps().stream()
                                 .map(each -> object(
@@ -188,7 +188,7 @@ public final class Views implements AutoCloseable {
                                         "note", each.note(),
                                         "changed",
                                                 each.changed().stream()
-                                                        .map(Shapes::of)
+                                                        .map(JsonViews::of)
                                                         .toList()))
                                 .toList());
     }
@@ -198,8 +198,8 @@ public final class Views implements AutoCloseable {
     }
 
     private static Object cluster(ClusterReport cluster) {
-        var shape = replicated(cluster);
-        shape.putAll(object(
+        var json = replicated(cluster);
+        json.putAll(object(
                 "node", cluster.node(),
                 "withoutMajority", cluster.withoutMajority(),
                 "members",
@@ -214,7 +214,7 @@ public final class Views implements AutoCloseable {
                         cluster.changes().stream()
                                 .map(each -> object("time", each.time(), "text", each.text()))
                                 .toList()));
-        return shape;
+        return json;
     }
 
     private Object handlers() {
@@ -223,11 +223,11 @@ public final class Views implements AutoCloseable {
                 "found",
                 all.size(),
                 "handlers",
-                all.stream().limit(MOST_HANDLERS).map(Shapes::of).toList());
+                all.stream().limit(MAX_HANDLERS).map(JsonViews::of).toList());
     }
 
-    private Object events(Query query) {
-        return object("counts", events.counts(), "last", events.last(query.text("path")));
+    private Object events(Request request) {
+        return object("counts", events.counts(), "last", events.recent(request.text("path")));
     }
 
     @Override

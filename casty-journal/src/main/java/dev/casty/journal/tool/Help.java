@@ -1,12 +1,13 @@
 package dev.casty.journal.tool;
 
+import dev.casty.journal.tool.console.ExitStatus;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
 /** Prints the tool's help text and version. */
 final class Help {
-    private static final String ALL = """
+    private static final String USAGE = """
         casty-journal looks into the journal of durable actors. DIR is the directory that FileJournal.at(...) was given, or
         the URL of a database, as in postgresql://user@host/shop. The password is in PGPASSWORD or in ~/.pgpass.
 
@@ -44,8 +45,8 @@ final class Help {
 
     private Help() {}
 
-    static int all(PrintStream out) {
-        out.print(ALL.replace("\n", System.lineSeparator()));
+    static int usage(PrintStream out) {
+        out.print(USAGE.replace("\n", System.lineSeparator()));
         return ExitStatus.OK;
     }
 

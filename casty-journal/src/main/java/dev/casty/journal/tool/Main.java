@@ -1,5 +1,8 @@
 package dev.casty.journal.tool;
 
+import dev.casty.journal.tool.console.ExitStatus;
+import dev.casty.journal.tool.console.Text;
+import dev.casty.journal.tool.console.UsageException;
 import dev.casty.codec.CodecException;
 import dev.casty.journal.JournalException;
 import dev.casty.runtime.journal.StateForm;
@@ -43,7 +46,7 @@ public final class Main {
 
     int run(List<String> args) {
         try {
-            return new Arguments(forms).parse(args).run(out);
+            return new CommandParser(forms).parse(args).run(out);
         } catch (UsageException e) {
             return failed(e.getMessage());
         } catch (NoSuchFileException e) {

@@ -1,5 +1,8 @@
 package dev.casty.journal.tool;
 
+import dev.casty.journal.tool.console.Suggestions;
+import dev.casty.journal.tool.console.Text;
+import dev.casty.journal.tool.console.UsageException;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -84,7 +87,7 @@ record Syntax(String synopsis, String hint) {
         if (unknown.isPresent()) {
             throw hint.isEmpty()
                     ? new UsageException(name() + " has no option " + Text.printable(unknown.get())
-                            + Nearest.hint(unknown.get(), known) + ": casty-journal " + synopsis)
+                            + Suggestions.hint(unknown.get(), known) + ": casty-journal " + synopsis)
                     : usageWithHint();
         }
     }

@@ -8,7 +8,7 @@ import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.Consistency;
-import dev.casty.cluster.node.StartedNode;
+import dev.casty.cluster.node.DefaultClusterSystem;
 import dev.casty.depth.FreePorts;
 import dev.casty.depth.Slow;
 import dev.casty.journal.FileJournal;
@@ -70,7 +70,7 @@ class CopyClusterTest {
                     ParcelRef.spec(warehouse(system, ClusterScope.replicas(3))).scope(scope));
             parcel.ask(new Parcel.Put(name), Duration.ofMinutes(1));
         });
-        systems.parallelStream().forEach(each -> ((StartedNode) each).closeWithOthers());
+        systems.parallelStream().forEach(each -> ((DefaultClusterSystem) each).closeWithOthers());
         Warehouse.isClosed = false;
         return List.of("node-0", "node-1", "node-2");
     }

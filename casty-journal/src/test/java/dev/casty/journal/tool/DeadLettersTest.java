@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the commands with which an operator handles dead letters. */
 class DeadLettersTest {
-    private static final int PATIENCE_SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = 60;
 
     /** Whether the press is out of order. This is not part of its state. */
     private static volatile boolean isBroken;
@@ -101,7 +101,7 @@ class DeadLettersTest {
     private static void await(ActorSystem system, int texts) throws InterruptedException {
         long begin = System.nanoTime();
         while (press(system).ask(new Press.Look()).size() < texts) {
-            assertThat(System.nanoTime() - begin).isLessThan(TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS));
+            assertThat(System.nanoTime() - begin).isLessThan(TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS));
             Thread.sleep(10);
         }
     }
@@ -115,7 +115,7 @@ class DeadLettersTest {
             system.events().subscribe(SystemEvent.DeadLetter.class, each -> refused.countDown());
             author(system).send(new Author.Write("poem"));
             author(system).send(new Author.Write("x"));
-            assertThat(refused.await(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+            assertThat(refused.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
             await(system, 1);
             assertThat(run("drop", "/author", "0-1", "--yes").err()).contains("nothing was dropped");
         }
@@ -164,7 +164,7 @@ class DeadLettersTest {
             var refused = new CountDownLatch(1);
             system.events().subscribe(SystemEvent.DeadLetter.class, each -> refused.countDown());
             author(system).send(new Author.Write("song"));
-            assertThat(refused.await(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+            assertThat(refused.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
             assertThat(run("export", "/author", backup).err()).isEmpty();
             author(system).send(new Author.Write("y"));
             await(system, 2);
@@ -186,7 +186,7 @@ class DeadLettersTest {
         try (var system = system()) {
             var refused = new CountDownLatch(1);
             system.events().subscribe(SystemEvent.DeadLetter.class, each -> refused.countDown());
-            assertThat(refused.await(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+            assertThat(refused.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
         }
         assertThat(run("dead-letters").out()).contains(letter);
     }

@@ -1,5 +1,6 @@
 package dev.casty.journal.tool;
 
+import dev.casty.journal.tool.console.ExitStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.ActorSystem;

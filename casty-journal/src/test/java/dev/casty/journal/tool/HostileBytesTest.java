@@ -1,5 +1,9 @@
 package dev.casty.journal.tool;
 
+import dev.casty.journal.tool.console.ExitStatus;
+import dev.casty.journal.tool.state.ActorState;
+import dev.casty.journal.tool.value.MessagePackFormatter;
+import dev.casty.journal.tool.value.PrintLimits;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
@@ -10,7 +14,7 @@ import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.JournalException;
-import dev.casty.runtime.recording.Recording;
+import dev.casty.runtime.tracked.TrackedCollection;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -55,14 +59,14 @@ class HostileBytesTest {
     }
 
     /** Returns the printed state, or null if it is rejected with a {@code CodecException}. */
-    private static String printed(byte[] entry, Limits limits) {
+    private static String printed(byte[] entry, PrintLimits limits) {
         var out = new ByteArrayOutputStream();
         var state = new ActorState();
         try {
             state.add(entry);
             state.print(new PrintStream(out, true, StandardCharsets.UTF_8), limits);
             return out.toString(StandardCharsets.UTF_8)
-                    + Values.format(entry, limits).text(0);
+                    + MessagePackFormatter.format(entry, limits).text(0);
         } catch (CodecException e) {
             return null;
         }
@@ -82,7 +86,7 @@ class HostileBytesTest {
 
     /** Returns an entry with a map and the edits recorded since. */
     private static byte[] edited() {
-        var items = Recording.ofMap(new HashMap<>(Map.of("teapot", 1)), Codecs.STRING, Codecs.INTEGER);
+        var items = TrackedCollection.ofMap(new HashMap<>(Map.of("teapot", 1)), Codecs.STRING, Codecs.INTEGER);
         return Shop.packed(out -> {
             out.packMapHeader(2);
             out.packString("items");
@@ -92,7 +96,7 @@ class HostileBytesTest {
             out.packString("@edits");
             out.packMapHeader(1);
             out.packString("items");
-            ((Recording) items).writeEdits(out);
+            ((TrackedCollection) items).writeEdits(out);
         });
     }
 
@@ -105,7 +109,7 @@ class HostileBytesTest {
             var random = new Random(firstSeed + i);
             var bytes = mutated(entries.get(random.nextInt(entries.size())), random);
             try {
-                var printed = printed(bytes, Limits.SHORT);
+                var printed = printed(bytes, PrintLimits.SHORT);
                 shown += printed == null ? 0 : 1;
                 assertThat(printed == null ? 0 : printed.length()).isLessThan(MAX_CHARS);
             } catch (RuntimeException | Error e) {
@@ -122,8 +126,8 @@ class HostileBytesTest {
             out.packString("wide");
             nest(out, 4, 25);
         });
-        assertThat(printed(wide, Limits.SHORT)).hasSizeLessThan(MAX_CHARS).contains("... 5 more", "... 24 more");
-        assertThat(printed(wide, Limits.FULL)).doesNotContain("...");
+        assertThat(printed(wide, PrintLimits.SHORT)).hasSizeLessThan(MAX_CHARS).contains("... 5 more", "... 24 more");
+        assertThat(printed(wide, PrintLimits.FULL)).doesNotContain("...");
     }
 
     private static void nest(Packer out, int depth, int count) {
@@ -140,7 +144,7 @@ class HostileBytesTest {
     @Test
     void nestingBeyondTheDepthLimitIsRejected() {
         var deep = HexFormat.of().parseHex("81a161" + "91".repeat(100) + "00");
-        assertThat(printed(deep, Limits.FULL)).isNull();
+        assertThat(printed(deep, PrintLimits.FULL)).isNull();
     }
 
     /** Every command must agree with recovery on whether corrupted files are damaged. */

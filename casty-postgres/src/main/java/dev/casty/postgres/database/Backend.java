@@ -58,7 +58,7 @@ public record Backend(int tag, int pid, String started) {
         var tags = backends.stream().mapToInt(Backend::tag).toArray();
         try {
             for (int i = 0; i < MAX_POLLS && connection.queryLong(TERMINATE, pids, starts, tags) > 0; i++) {
-                Pauses.sleep(POLL_MILLIS);
+                RetryDelays.sleep(POLL_MILLIS);
             }
         } catch (SQLException e) {
             if (!SqlErrorKind.isPermissionDenied(e)) {

@@ -110,7 +110,7 @@ public final class Migrator {
                 if (!SqlErrorKind.isLockConflict(e) || System.nanoTime() - deadline > 0) {
                     throw e;
                 }
-                Pauses.sleep(RETRY_MILLIS);
+                RetryDelays.sleep(RETRY_MILLIS);
             }
         }
     }

@@ -93,7 +93,7 @@ public final class Reconnecting<T extends ConnectionHolder> implements AutoClose
         var result = new CompletableFuture<T>();
         Thread.ofPlatform().name("casty-postgres-connect").daemon().start(() -> {
             try {
-                Pauses.sleep(pause);
+                RetryDelays.sleep(pause);
                 result.complete(opener.run());
             } catch (SQLException | RuntimeException | Error e) {
                 result.completeExceptionally(e);

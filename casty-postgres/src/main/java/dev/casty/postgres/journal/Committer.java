@@ -1,5 +1,10 @@
 package dev.casty.postgres.journal;
 
+import dev.casty.postgres.journal.batch.BatchWrite;
+import dev.casty.postgres.journal.batch.EntryRun;
+import dev.casty.postgres.journal.lease.LeaseLostException;
+import dev.casty.postgres.journal.lease.WriterLease;
+import dev.casty.postgres.journal.lease.WriterSession;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalFullException;
 import dev.casty.journal.JournalUnavailableException;
@@ -18,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * Commits batches one at a time, each at most once. For the writer thread, except where noted.
  *
  * <p>If the connection breaks before the database responds, the batch is in doubt. The next session's
- * {@link BatchCounter} resolves that, and the batch is acknowledged or written again. If there is no session within the
+ * {@code BatchCounter} resolves that, and the batch is acknowledged or written again. If there is no session within the
  * timeout, the batch fails with an unknown outcome, and its keys can't be read until the doubt is resolved. Should such
  * a batch turn out to be committed, its keys skip a sequence number, so that the entries queued behind it are refused.
  */
@@ -49,7 +54,7 @@ final class Committer implements AutoCloseable {
     private volatile boolean isAvailable = true;
 
     /** A batch without a response, and whether its receipts have already failed. */
-    private record InDoubt(List<Run> runs, boolean hasFailed) {}
+    private record InDoubt(List<EntryRun> runs, boolean hasFailed) {}
 
     /** Work other than a batch that must be ordered with the batches. */
     interface Work<T> {
@@ -87,18 +92,18 @@ final class Committer implements AutoCloseable {
         if (terminalFailure != null) {
             throw terminalFailure;
         }
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         try {
-            var session = sessions.get(deadline(begun));
+            var session = sessions.get(deadline(startNanos));
             resolve(session);
             return work.run(session.connection());
         } catch (SQLException e) {
             if (SqlErrorKind.of(e) == SqlErrorKind.UNAVAILABLE) {
-                beginOutage(e, begun);
+                beginOutage(e, startNanos);
             }
             throw e;
         } catch (LeaseLostException e) {
-            end(e);
+            failPermanently(e);
             throw e;
         }
     }
@@ -116,7 +121,7 @@ final class Committer implements AutoCloseable {
             }
             wasFull = false;
         } catch (SQLException e) {
-            health.hindered(SqlErrorKind.of(e) == SqlErrorKind.FULL ? describeFullDisk(e) : describeOutage(e));
+            health.reportProblem(SqlErrorKind.of(e) == SqlErrorKind.FULL ? describeFullDisk(e) : describeOutage(e));
         } catch (LeaseLostException e) {
             // This is the terminal failure now.
         } catch (RuntimeException | Error e) {
@@ -126,43 +131,43 @@ final class Committer implements AutoCloseable {
     }
 
     /** Writes the runs that can be written, and marks the others as refused. */
-    void write(List<Run> runs) {
-        long begun = System.nanoTime();
+    void write(List<EntryRun> runs) {
+        long startNanos = System.nanoTime();
         var remaining = runs;
         while (terminalFailure == null && !remaining.isEmpty()) {
             try {
-                remaining = attempt(remaining, deadline(begun));
+                remaining = attempt(remaining, deadline(startNanos));
                 endOutage();
                 wasFull = false;
                 health.recovered();
             } catch (SQLException e) {
-                remaining = remaining.stream().filter(Run::isAccepted).toList();
-                if (!shouldRetry(e, remaining, begun)) {
+                remaining = remaining.stream().filter(EntryRun::isAccepted).toList();
+                if (!shouldRetry(e, remaining, startNanos)) {
                     return;
                 }
             } catch (LeaseLostException e) {
-                end(e);
+                failPermanently(e);
             } catch (RuntimeException | Error e) {
                 markFailed();
-                beginOutage(unexpected(e), begun);
+                beginOutage(unexpected(e), startNanos);
                 throw e;
             }
         }
         refuse(remaining, terminalFailure);
     }
 
-    private long deadline(long begun) {
-        return (outageSince == 0 ? begun : outageSince) + timeoutNanos;
+    private long deadline(long startNanos) {
+        return (outageSince == 0 ? startNanos : outageSince) + timeoutNanos;
     }
 
     /** Returns the runs that have yet to be written. */
-    private List<Run> attempt(List<Run> all, long deadline) throws SQLException {
+    private List<EntryRun> attempt(List<EntryRun> all, long deadline) throws SQLException {
         var session = sessions.get(deadline);
         if (resolve(session)) {
             return List.of();
         }
         all.forEach(each -> each.requireGeneration(session.generation()));
-        var runs = all.stream().filter(Run::isAccepted).toList();
+        var runs = all.stream().filter(EntryRun::isAccepted).toList();
         if (runs.isEmpty()) {
             return runs;
         }
@@ -170,16 +175,16 @@ final class Committer implements AutoCloseable {
         if (outcome.written()) {
             lease.confirm(lease.confirmedBatches() + 1);
             return List.of();
-        } else if (outcome.misplaced().isEmpty() && outcome.superseded().isEmpty() || !session.heartbeat()) {
+        } else if (outcome.outOfSequence().isEmpty() && outcome.superseded().isEmpty() || !session.heartbeat()) {
             // Lost commits also make entries look misplaced, so the counter is checked before any is refused.
             throw leaseChanged();
         }
-        outcome.misplaced().forEach(Run::refuseForNumber);
-        outcome.superseded().forEach(Run::refuseForClaim);
-        return runs.stream().filter(Run::isAccepted).toList();
+        outcome.outOfSequence().forEach(EntryRun::refuseAsOutOfSequence);
+        outcome.superseded().forEach(EntryRun::refuseAsSuperseded);
+        return runs.stream().filter(EntryRun::isAccepted).toList();
     }
 
-    private BatchWrite.Outcome send(WriterSession session, List<Run> runs) throws SQLException {
+    private BatchWrite.Outcome send(WriterSession session, List<EntryRun> runs) throws SQLException {
         inDoubt = new InDoubt(runs, false);
         try {
             var outcome = session.write(runs);
@@ -218,19 +223,19 @@ final class Committer implements AutoCloseable {
     }
 
     /** If this returns false, each run has been written or refused. */
-    private boolean shouldRetry(SQLException error, List<Run> runs, long begun) {
+    private boolean shouldRetry(SQLException error, List<EntryRun> runs, long startNanos) {
         var kind = SqlErrorKind.of(error);
         // Without a usable session, an error says nothing about these runs.
         if (kind == SqlErrorKind.UNAVAILABLE || inDoubt != null || !sessions.isConnected()) {
-            beginOutage(error, begun);
-            if (System.nanoTime() - deadline(begun) < 0) {
+            beginOutage(error, startNanos);
+            if (System.nanoTime() - deadline(startNanos) < 0) {
                 return true;
             }
             markFailed();
             refuse(runs, new JournalUnavailableException(describeOutage(error), error));
         } else if (kind == SqlErrorKind.FULL) {
             wasFull = true;
-            health.hindered(describeFullDisk(error));
+            health.reportProblem(describeFullDisk(error));
             refuse(runs, new JournalFullException(describeFullDisk(error), error));
         } else {
             isolate(runs, error);
@@ -239,7 +244,7 @@ final class Committer implements AutoCloseable {
     }
 
     /** Bisects a refused batch, so that only the run that causes the error fails. */
-    private void isolate(List<Run> runs, SQLException error) {
+    private void isolate(List<EntryRun> runs, SQLException error) {
         if (runs.size() != 1) {
             write(runs.subList(0, runs.size() / 2));
             write(runs.subList(runs.size() / 2, runs.size()));
@@ -264,13 +269,13 @@ final class Committer implements AutoCloseable {
         }
     }
 
-    private void beginOutage(SQLException error, long begun) {
+    private void beginOutage(SQLException error, long startNanos) {
         isAvailable = false;
         sessions.drop(error);
         if (outageSince == 0) {
-            outageSince = begun;
+            outageSince = startNanos;
         }
-        health.hindered(describeOutage(error));
+        health.reportProblem(describeOutage(error));
     }
 
     private void endOutage() {
@@ -279,10 +284,10 @@ final class Committer implements AutoCloseable {
         sessions.succeeded();
     }
 
-    private void end(LeaseLostException cause) {
+    private void failPermanently(LeaseLostException cause) {
         terminalFailure = cause;
         isAvailable = false;
-        health.ended(String.valueOf(cause.getMessage()));
+        health.reportFatal(String.valueOf(cause.getMessage()));
     }
 
     private String describeOutage(SQLException error) {
@@ -301,7 +306,7 @@ final class Committer implements AutoCloseable {
         }
     }
 
-    private static void refuse(List<Run> runs, @Nullable JournalException cause) {
+    private static void refuse(List<EntryRun> runs, @Nullable JournalException cause) {
         if (cause != null) {
             runs.forEach(each -> each.refuse(cause));
         }

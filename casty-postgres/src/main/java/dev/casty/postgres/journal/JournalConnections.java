@@ -1,5 +1,9 @@
 package dev.casty.postgres.journal;
 
+import dev.casty.postgres.journal.lease.Generations;
+import dev.casty.postgres.journal.lease.WriterLease;
+import dev.casty.postgres.journal.lease.WriterSession;
+import dev.casty.postgres.journal.query.Query;
 import dev.casty.journal.JournalException;
 import dev.casty.postgres.database.Connector;
 import dev.casty.postgres.database.Database;

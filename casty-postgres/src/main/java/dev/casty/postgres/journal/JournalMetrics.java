@@ -1,5 +1,6 @@
 package dev.casty.postgres.journal;
 
+import dev.casty.postgres.journal.batch.EntryRun;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.JournalWrite;
 import dev.casty.telemetry.Measure;
@@ -24,8 +25,8 @@ final class JournalMetrics {
     }
 
     /** Counts the runs that were committed. */
-    void written(List<Run> runs, long nanos) {
-        long bytes = runs.stream().filter(Run::isAccepted).mapToLong(Run::bytes).sum();
+    void written(List<EntryRun> runs, long nanos) {
+        long bytes = runs.stream().filter(EntryRun::isAccepted).mapToLong(EntryRun::bytes).sum();
         if (bytes > 0) {
             long sum = written + bytes;
             written = sum;

@@ -1,5 +1,7 @@
 package dev.casty.postgres.journal;
 
+import dev.casty.postgres.journal.query.Query;
+import dev.casty.postgres.journal.query.ReaderPool;
 import dev.casty.postgres.database.DatabaseConnection;
 import java.sql.SQLException;
 import java.util.concurrent.CountDownLatch;
@@ -42,7 +44,7 @@ final class Maintenance implements AutoCloseable {
         SELECT sum(pg_total_relation_size(to_regclass(name)))::bigint, %s FROM unnest(ARRAY[?, ?, ?]::text[]) AS name
         """.formatted(WITHOUT_WAITING);
 
-    private final Readers readers;
+    private final ReaderPool readers;
     private final JournalMetrics metrics;
     private final Query.Context context;
     private final CountDownLatch closed = new CountDownLatch(1);
@@ -51,7 +53,7 @@ final class Maintenance implements AutoCloseable {
 
     private record Step(long purged, String upTo) {}
 
-    Maintenance(Readers readers, JournalMetrics metrics, Query.Context context) {
+    Maintenance(ReaderPool readers, JournalMetrics metrics, Query.Context context) {
         this.readers = readers;
         this.metrics = metrics;
         this.context = context;
@@ -105,7 +107,7 @@ final class Maintenance implements AutoCloseable {
     private <T> T await(Committer.Work<T> work) {
         var query = new Query<T>(context) {
             @Override
-            T execute(DatabaseConnection connection) throws SQLException {
+            public T execute(DatabaseConnection connection) throws SQLException {
                 return work.run(connection);
             }
         };

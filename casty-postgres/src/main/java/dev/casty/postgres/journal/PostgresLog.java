@@ -1,5 +1,16 @@
 package dev.casty.postgres.journal;
 
+import dev.casty.postgres.journal.batch.EntryRun;
+import dev.casty.postgres.journal.batch.PendingEntry;
+import dev.casty.postgres.journal.lease.WriterSession;
+import dev.casty.postgres.journal.query.CountQuery;
+import dev.casty.postgres.journal.query.DueQuery;
+import dev.casty.postgres.journal.query.FenceQuery;
+import dev.casty.postgres.journal.query.KeysQuery;
+import dev.casty.postgres.journal.query.Query;
+import dev.casty.postgres.journal.query.RangeFilter;
+import dev.casty.postgres.journal.query.ReaderPool;
+import dev.casty.postgres.journal.query.StateQuery;
 import dev.casty.journal.Draft;
 import dev.casty.journal.Due;
 import dev.casty.journal.Entry;
@@ -32,19 +43,19 @@ public final class PostgresLog implements OpenJournal {
     private final JournalMetrics metrics = new JournalMetrics();
     private final Query.Context context;
     private final WriterHealth health;
-    private final Readers readers;
+    private final ReaderPool readers;
     private final Committer committer;
-    private final Writer writer;
+    private final GroupCommitWriter writer;
     private final Maintenance maintenance;
 
     PostgresLog(JournalConnections connections, WriterSession first, DatabaseConnection reader, OpenOptions options) {
         context = connections.context();
         var timeout = context.timeout();
         health = new WriterHealth(reader.tables().describe(), timeout);
-        readers = new Readers(reader, connections::connect, options.readers(), timeout);
+        readers = new ReaderPool(reader, connections::connect, options.readers(), timeout);
         var sessions = new Reconnecting<>(first, () -> connections.renew(first.lease()));
         committer = new Committer(first, sessions, health, timeout);
-        writer = new Writer(committer, readers, metrics, health, options.lease().dividedBy(HEARTBEATS_PER_LEASE));
+        writer = new GroupCommitWriter(committer, readers, metrics, health, options.lease().dividedBy(HEARTBEATS_PER_LEASE));
         maintenance = new Maintenance(readers, metrics, context);
     }
 
@@ -57,21 +68,21 @@ public final class PostgresLog implements OpenJournal {
 
     @Override
     public void append(String key, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
-        append(new Appended(null, key, sequence, kind, payload, receipt));
+        append(new PendingEntry(null, key, sequence, kind, payload, receipt));
     }
 
     @Override
     public void append(String key, long sequence, Draft change) {
-        append(new Appended(null, key, sequence, Entry.Kind.CHANGE, null, change));
+        append(new PendingEntry(null, key, sequence, Entry.Kind.CHANGE, null, change));
     }
 
-    void append(Appended entry) {
+    void append(PendingEntry entry) {
         writer.append(entry);
     }
 
     @Override
     public CompletableFuture<Stored> readAsync(String key) {
-        var problem = Run.keyProblem(key);
+        var problem = EntryRun.keyProblem(key);
         return problem == null
                 ? read(new StateQuery(key, context))
                 : CompletableFuture.failedFuture(new JournalException(problem));
@@ -89,14 +100,14 @@ public final class PostgresLog implements OpenJournal {
         return query.result();
     }
 
-    CompletableFuture<List<String>> keys(Ranges ranges) {
+    CompletableFuture<List<String>> keys(RangeFilter ranges) {
         return read(new KeysQuery(ranges, context));
     }
 
     @Override
     public Set<String> keys() {
         try {
-            return Set.copyOf(keys(Ranges.ALL).join());
+            return Set.copyOf(keys(RangeFilter.ALL).join());
         } catch (CompletionException e) {
             throw e.getCause() instanceof JournalException known ? known : e;
         }
@@ -124,10 +135,10 @@ public final class PostgresLog implements OpenJournal {
 
     @Override
     public CompletableFuture<Due> due(long nowMillis, long againMillis, int max) {
-        return due(Ranges.NONE, nowMillis, againMillis, max);
+        return due(RangeFilter.NONE, nowMillis, againMillis, max);
     }
 
-    CompletableFuture<Due> due(Ranges ranges, long nowMillis, long againMillis, int max) {
+    CompletableFuture<Due> due(RangeFilter ranges, long nowMillis, long againMillis, int max) {
         var query = new DueQuery(ranges, nowMillis, againMillis, max, context);
         writer.enqueue(query);
         return query.result();

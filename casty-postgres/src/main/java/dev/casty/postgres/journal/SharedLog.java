@@ -1,5 +1,9 @@
 package dev.casty.postgres.journal;
 
+import dev.casty.postgres.journal.batch.PendingEntry;
+import dev.casty.postgres.journal.query.Query;
+import dev.casty.postgres.journal.query.RangeFilter;
+import dev.casty.postgres.journal.query.StateQuery;
 import dev.casty.journal.Claim;
 import dev.casty.journal.Draft;
 import dev.casty.journal.Due;
@@ -24,10 +28,10 @@ import org.jspecify.annotations.Nullable;
 /** A cluster node's view of tables that all nodes share. */
 public final class SharedLog implements OpenSharedJournal {
     private final PostgresLog log;
-    private final Registers registers;
+    private final RegisterWriter registers;
     private final Query.Context context;
 
-    private SharedLog(PostgresLog log, Registers registers, Query.Context context) {
+    private SharedLog(PostgresLog log, RegisterWriter registers, Query.Context context) {
         this.log = log;
         this.registers = registers;
         this.context = context;
@@ -42,7 +46,7 @@ public final class SharedLog implements OpenSharedJournal {
                 2,
                 (session, others) -> new SharedLog(
                         new PostgresLog(connections, session, others.getFirst(), options),
-                        new Registers(new Reconnecting<>(others.getLast(), connections::connect), context),
+                        new RegisterWriter(new Reconnecting<>(others.getLast(), connections::connect), context),
                         context));
     }
 
@@ -63,17 +67,17 @@ public final class SharedLog implements OpenSharedJournal {
 
     @Override
     public void append(Claim claim, String key, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
-        log.append(new Appended(claim, key, sequence, kind, payload, receipt));
+        log.append(new PendingEntry(claim, key, sequence, kind, payload, receipt));
     }
 
     @Override
     public void append(Claim claim, String key, long sequence, Draft change) {
-        log.append(new Appended(claim, key, sequence, Entry.Kind.CHANGE, null, change));
+        log.append(new PendingEntry(claim, key, sequence, Entry.Kind.CHANGE, null, change));
     }
 
     @Override
     public void append(String key, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
-        registers.append(new Appended(null, key, sequence, kind, payload, receipt));
+        registers.append(new PendingEntry(null, key, sequence, kind, payload, receipt));
     }
 
     @Override
@@ -93,7 +97,7 @@ public final class SharedLog implements OpenSharedJournal {
 
     @Override
     public CompletableFuture<List<String>> keys(Set<Integer> ranges) {
-        return log.keys(Ranges.of(ranges));
+        return log.keys(RangeFilter.of(ranges));
     }
 
     @Override
@@ -118,7 +122,7 @@ public final class SharedLog implements OpenSharedJournal {
 
     @Override
     public CompletableFuture<Due> due(Set<Integer> ranges, long nowMillis, long againMillis, int max) {
-        return log.due(Ranges.of(ranges), nowMillis, againMillis, max);
+        return log.due(RangeFilter.of(ranges), nowMillis, againMillis, max);
     }
 
     @Override

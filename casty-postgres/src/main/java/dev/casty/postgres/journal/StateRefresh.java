@@ -1,5 +1,7 @@
 package dev.casty.postgres.journal;
 
+import dev.casty.postgres.journal.batch.StateRows;
+import dev.casty.postgres.journal.query.BatchStateRead;
 import dev.casty.codec.CodecException;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.QueryableState;
@@ -88,7 +90,7 @@ public final class StateRefresh {
 
     /** Reads one state at a time, because it may be large. States of unknown classes are skipped. */
     private void read(String key, List<Row> rows) throws SQLException {
-        var stored = new StateRead(connection, List.of(key)).execute().getFirst();
+        var stored = new BatchStateRead(connection, List.of(key)).execute().getFirst();
         try {
             rows.add(new Row(key, stored.sequence(), states.of(key, stored)));
         } catch (CodecException e) {
@@ -116,8 +118,8 @@ public final class StateRefresh {
             if (isLocked || row.state() == null || row.state().json() == null) {
                 throw e;
             }
-            var less = new QueryableState(row.state().type(), row.state().behavior(), null);
-            return write(List.of(new Row(row.key(), row.sequence(), less)), 1);
+            var withoutJson = new QueryableState(row.state().type(), row.state().behavior(), null);
+            return write(List.of(new Row(row.key(), row.sequence(), withoutJson)), 1);
         }
     }
 

@@ -32,11 +32,11 @@ public final class StateTables {
     private static final List<String> SCHEMES = List.of("postgresql:", "postgres:");
 
     private final Database database;
-    private final String place;
+    private final String location;
 
-    private StateTables(Database database, String place) {
+    private StateTables(Database database, String location) {
         this.database = database;
-        this.place = place;
+        this.location = location;
     }
 
     /** Returns whether the string is a PostgreSQL URL. */
@@ -54,7 +54,7 @@ public final class StateTables {
     public static StateTables at(String url, Map<String, String> environment) {
         var uri = uri(url);
         var parameters = new ArrayList<String>();
-        var own = new HashMap<>(Map.of("schema", "", "prefix", "casty_"));
+        var tableParameters = new HashMap<>(Map.of("schema", "", "prefix", "casty_"));
         var query = uri.getRawQuery() == null ? "" : uri.getRawQuery();
         var user = uri.getRawUserInfo();
         if (query.contains("password=") || user != null && user.contains(":")) {
@@ -64,8 +64,8 @@ public final class StateTables {
         }
         for (var each : query.isEmpty() ? new String[0] : query.split("&", -1)) {
             var parts = each.split("=", 2);
-            if (parts.length == 2 && own.containsKey(parts[0])) {
-                own.put(parts[0], URLDecoder.decode(parts[1], StandardCharsets.UTF_8));
+            if (parts.length == 2 && tableParameters.containsKey(parts[0])) {
+                tableParameters.put(parts[0], URLDecoder.decode(parts[1], StandardCharsets.UTF_8));
             } else {
                 parameters.add(each);
             }
@@ -73,7 +73,7 @@ public final class StateTables {
         if (user != null) {
             parameters.add("user=" + user);
         }
-        var tables = Tables.configured(own.getOrDefault("schema", ""), own.getOrDefault("prefix", ""));
+        var tables = Tables.configured(tableParameters.getOrDefault("schema", ""), tableParameters.getOrDefault("prefix", ""));
         var address = uri.getRawAuthority() == null
                 ? ""
                 : uri.getRawAuthority().substring(user == null ? 0 : user.length() + 1);
@@ -115,7 +115,7 @@ public final class StateTables {
 
     /** Returns whether the tables exist. */
     public boolean exist() {
-        return TableReading.exist(database, place);
+        return TableSnapshot.exist(database, location);
     }
 
     /** Returns the journal, for exclusive use. */
@@ -128,8 +128,8 @@ public final class StateTables {
      *
      * @throws JournalException if the tables don't exist or can't be read
      */
-    public TableReading read() {
-        return TableReading.open(database, place);
+    public TableSnapshot read() {
+        return TableSnapshot.open(database, location);
     }
 
     /**
@@ -137,13 +137,13 @@ public final class StateTables {
      *
      * @throws JournalException if another process is writing to them
      */
-    public TableFilling fill() {
-        return TableFilling.begin(database, LEASE);
+    public TableImport fill() {
+        return TableImport.begin(database, LEASE);
     }
 
     /** Returns the names and the address of the tables, without the user and the password. */
     @Override
     public String toString() {
-        return place;
+        return location;
     }
 }

@@ -33,29 +33,29 @@ final class WriterHealth {
     }
 
     /** Reports a problem that may pass. During an outage, the latest error replaces the earlier ones. */
-    void hindered(String text) {
-        var known = obstacle;
-        if (known != null && known.lasting()) {
+    void reportProblem(String text) {
+        var current = obstacle;
+        if (current != null && current.lasting()) {
             return;
-        } else if (known == null) {
+        } else if (current == null) {
             logged.clear();
         }
         if (logged.size() < MAX_LOGGED && logged.add(text)) {
             LOG.warn("{}", text);
         }
-        obstacle = new Obstacle(text, known == null ? Instant.now() : known.since(), false);
+        obstacle = new Obstacle(text, current == null ? Instant.now() : current.since(), false);
     }
 
     /** Reports that the journal will never write again. */
-    void ended(String text) {
+    void reportFatal(String text) {
         LOG.error("{}", text);
         obstacle = new Obstacle(text, Instant.now(), true);
     }
 
     /** Reports a successful commit. */
     void recovered() {
-        var known = obstacle;
-        if (known != null && !known.lasting()) {
+        var current = obstacle;
+        if (current != null && !current.lasting()) {
             LOG.info("The journal {} is writing again", tables);
             obstacle = null;
         }
@@ -71,11 +71,11 @@ final class WriterHealth {
     }
 
     Optional<Obstacle> obstacle() {
-        var known = obstacle;
+        var current = obstacle;
         long since = busySince;
         long busyNanos = since == IDLE ? 0 : System.nanoTime() - since;
-        if (known != null || busyNanos <= timeout.toNanos()) {
-            return Optional.ofNullable(known);
+        if (current != null || busyNanos <= timeout.toNanos()) {
+            return Optional.ofNullable(current);
         }
         return Optional.of(new Obstacle(
                 "the writer of the journal " + tables + " has been stalled on one batch for more than "

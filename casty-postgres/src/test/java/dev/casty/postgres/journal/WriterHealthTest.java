@@ -11,20 +11,20 @@ class WriterHealthTest {
 
     @Test
     void anOutageShowsItsLatestErrorAndKeepsItsStartTime() {
-        health.hindered("connection terminated");
+        health.reportProblem("connection terminated");
         var since = health.obstacle().orElseThrow().since();
 
-        health.hindered("password authentication failed");
+        health.reportProblem("password authentication failed");
 
         assertThat(health.obstacle()).contains(new Obstacle("password authentication failed", since, false));
     }
 
     @Test
     void aTerminalFailureIsNeverReplaced() {
-        health.ended("taken over by another process");
+        health.reportFatal("taken over by another process");
         var terminal = health.obstacle().orElseThrow();
 
-        health.hindered("connection terminated");
+        health.reportProblem("connection terminated");
         health.recovered();
 
         assertThat(health.obstacle()).contains(terminal);

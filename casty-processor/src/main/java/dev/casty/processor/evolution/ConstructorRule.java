@@ -1,7 +1,7 @@
 package dev.casty.processor.evolution;
 
-import dev.casty.processor.model.Constructor;
-import dev.casty.processor.model.Origin;
+import dev.casty.processor.model.declaration.Constructor;
+import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.schema.Fact;
@@ -24,28 +24,28 @@ final class ConstructorRule {
     }
 
     Stream<Violation> check() {
-        var known = constructors(evolution.known().parts(evolution.subject(), Verb.NEEDS));
-        var now = constructors(evolution.now().parts(evolution.subject(), Verb.NEEDS));
-        var misfits = known.stream().filter(each -> each.best(now).isEmpty()).toList();
-        if (!misfits.isEmpty()) {
-            return misfits.stream().map(each -> misfit(each.line()));
+        var known = constructors(evolution.recorded().parts(evolution.subject(), Verb.NEEDS));
+        var now = constructors(evolution.current().parts(evolution.subject(), Verb.NEEDS));
+        var unmatched = known.stream().filter(each -> each.best(now).isEmpty()).toList();
+        if (!unmatched.isEmpty()) {
+            return unmatched.stream().map(each -> uncallable(each.line()));
         }
         known.forEach(each -> each.best(now).ifPresent(read -> compare(each, read)));
-        boolean fitsThere = now.stream().anyMatch(each -> each.best(known).isPresent());
-        return evolution.isClustered() && !known.isEmpty() && !fitsThere
-                ? Stream.of(tooLittle(known.get(0).line()))
+        boolean worksOnOldNodes = now.stream().anyMatch(each -> each.best(known).isPresent());
+        return evolution.isClustered() && !known.isEmpty() && !worksOnOldNodes
+                ? Stream.of(missingArguments(known.get(0).line()))
                 : Stream.empty();
     }
 
-    private static List<Parameters> constructors(List<Fact> lines) {
-        return lines.stream().map(Parameters::of).toList();
+    private static List<ConstructorParameters> constructors(List<Fact> lines) {
+        return lines.stream().map(ConstructorParameters::of).toList();
     }
 
-    private void compare(Parameters written, Parameters read) {
+    private void compare(ConstructorParameters written, ConstructorParameters read) {
         read.types().forEach((name, type) -> {
             var before = written.types().get(name);
             if (before != null) {
-                var use = evolution.isClustered() ? TypeComparison.Use.SENT : TypeComparison.Use.KEPT;
+                var use = evolution.isClustered() ? TypeComparison.Use.SENT : TypeComparison.Use.STORED;
                 types.compare(
                         written.line(),
                         before,
@@ -57,9 +57,9 @@ final class ConstructorRule {
         });
     }
 
-    private Violation misfit(Fact known) {
+    private Violation uncallable(Fact known) {
         return Violation.of(
-                        Code.GONE,
+                        Code.REMOVED,
                         origin(""),
                         "no constructor of " + evolution.label() + " can be called with the earlier arguments "
                                 + known.type())
@@ -71,9 +71,9 @@ final class ConstructorRule {
                         "if these arguments are no longer in use, delete the line from " + evolution.file());
     }
 
-    private Violation tooLittle(Fact known) {
+    private Violation missingArguments(Fact known) {
         return Violation.of(
-                        Code.GONE,
+                        Code.REMOVED,
                         origin(""),
                         "no constructor of " + evolution.label() + " supplies all arguments of the previous version: "
                                 + known.type())

@@ -1,13 +1,13 @@
 package dev.casty.processor.evolution;
 
 import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.model.Origin;
+import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.schema.ActorFacts;
 import dev.casty.processor.schema.Fact;
 import dev.casty.processor.schema.Schema;
 import dev.casty.processor.schema.StateVersions;
 import dev.casty.processor.schema.Verb;
-import dev.casty.processor.schema.WrittenType;
+import dev.casty.processor.schema.SchemaType;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -16,24 +16,24 @@ import java.util.stream.Stream;
 /**
  * The input of a schema compatibility check: an actor's current facts and those that earlier versions recorded.
  *
- * @param known the facts in the schema file
- * @param now the actor's current facts
+ * @param recorded the facts in the schema file
+ * @param current the actor's current facts
  * @param isClustered whether nodes of the previous version may still be running
- * @param places finds declarations in the source
+ * @param declarations finds declarations in the source
  * @param file the name of the schema file, for use in messages
  */
-public record Evolution(ActorModel actor, Schema known, Schema now, boolean isClustered, Places places, String file) {
+public record Evolution(ActorModel actor, Schema recorded, Schema current, boolean isClustered, DeclarationLookup declarations, String file) {
     String subject() {
         return ActorFacts.subject(actor);
     }
 
     /** Returns a comparison of other facts for the same actor. */
     Evolution with(Schema otherKnown, Schema otherNow, String otherFile) {
-        return new Evolution(actor, otherKnown, otherNow, isClustered, places, otherFile);
+        return new Evolution(actor, otherKnown, otherNow, isClustered, declarations, otherFile);
     }
 
     StateVersions versions() {
-        return new StateVersions(known, subject());
+        return new StateVersions(recorded, subject());
     }
 
     String className() {
@@ -42,15 +42,15 @@ public record Evolution(ActorModel actor, Schema known, Schema now, boolean isCl
 
     /** Returns the classes of the actors that are called {@code subject} in the schema. */
     List<String> actorsNamed(String subject) {
-        return places.actorsNamed(subject, relatedTypes(subject));
+        return declarations.actorsNamed(subject, relatedTypes(subject));
     }
 
     /** Returns an actor's name and the types in its lines, which are often nested in its class. */
     Set<String> relatedTypes(String subject) {
-        var types = known.of(subject).stream()
+        var types = recorded.of(subject).stream()
                 .flatMap(Fact::mentionedTypes)
-                .filter(each -> known.knows(each.text()))
-                .map(WrittenType::name);
+                .filter(each -> recorded.hasSubject(each.text()))
+                .map(SchemaType::name);
         return Stream.concat(Stream.of(subject), types).collect(Collectors.toSet());
     }
 
@@ -65,27 +65,27 @@ public record Evolution(ActorModel actor, Schema known, Schema now, boolean isCl
 
     /** Returns the position of a type, or of the actor if the type is not compiled from source. */
     Origin origin(String type) {
-        return places.find(type, "").orElseGet(this::origin);
+        return declarations.find(type, "").orElseGet(this::origin);
     }
 
     /** Returns the position of a part of a type. */
     Origin origin(Fact part) {
         return part.verb() == Verb.PERMITS
                 ? origin(part.type())
-                : places.find(part.subject(), part.name()).orElseGet(() -> origin(part.subject()));
+                : declarations.find(part.subject(), part.name()).orElseGet(() -> origin(part.subject()));
     }
 
     /** Returns the parts that have been removed. */
-    List<Fact> gone(String before, String after, Verb verb) {
-        return known.parts(before, verb).stream()
-                .filter(each -> now.part(after, verb, each.name()).isEmpty())
+    List<Fact> removed(String before, String after, Verb verb) {
+        return recorded.parts(before, verb).stream()
+                .filter(each -> current.part(after, verb, each.name()).isEmpty())
                 .toList();
     }
 
     /** Returns the parts that are new, or possibly renamed. */
     List<Fact> added(String before, String after, Verb verb) {
-        return now.parts(after, verb).stream()
-                .filter(each -> known.part(before, verb, each.name()).isEmpty())
+        return current.parts(after, verb).stream()
+                .filter(each -> recorded.part(before, verb, each.name()).isEmpty())
                 .toList();
     }
 

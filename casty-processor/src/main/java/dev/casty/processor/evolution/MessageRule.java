@@ -1,12 +1,12 @@
 package dev.casty.processor.evolution;
 
 import dev.casty.processor.model.Message;
-import dev.casty.processor.model.Origin;
+import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.schema.Fact;
 import dev.casty.processor.schema.Verb;
-import dev.casty.processor.schema.WrittenType;
+import dev.casty.processor.schema.SchemaType;
 import java.util.stream.Stream;
 
 /**
@@ -21,22 +21,22 @@ final class MessageRule {
     MessageRule(Evolution evolution, TypeComparison types) {
         this.evolution = evolution;
         this.types = types;
-        use = evolution.isClustered() ? TypeComparison.Use.SENT : TypeComparison.Use.KEPT;
+        use = evolution.isClustered() ? TypeComparison.Use.SENT : TypeComparison.Use.STORED;
     }
 
     Stream<Violation> check() {
         var subject = evolution.subject();
-        return evolution.known().parts(subject, Verb.TAKES).stream().flatMap(this::check);
+        return evolution.recorded().parts(subject, Verb.TAKES).stream().flatMap(this::check);
     }
 
     private Stream<Violation> check(Fact known) {
         var subject = evolution.subject();
         var name = currentName(known);
-        var taken = evolution.now().part(subject, Verb.TAKES, name);
-        if (taken.isEmpty()) {
-            return Stream.of(gone(known));
+        var accepted = evolution.current().part(subject, Verb.TAKES, name);
+        if (accepted.isEmpty()) {
+            return Stream.of(removed(known));
         }
-        taken.forEach(now -> types.compare(known, now.type(), label(known), origin(name), use));
+        accepted.forEach(now -> types.compare(known, now.type(), label(known), origin(name), use));
         return evolution.isClustered() ? reply(known) : Stream.empty();
     }
 
@@ -56,10 +56,10 @@ final class MessageRule {
                 .orElse(known.name());
     }
 
-    private Violation gone(Fact known) {
+    private Violation removed(Fact known) {
         var subject = evolution.subject();
         var added = evolution.added(subject, subject, Verb.TAKES);
-        return Gone.of(
+        return RemovalError.of(
                 evolution,
                 known,
                 added,
@@ -69,29 +69,29 @@ final class MessageRule {
     }
 
     private Stream<Violation> reply(Fact message) {
-        var now = evolution.now().part(evolution.subject(), Verb.ANSWERS, message.name());
-        return evolution.known().part(evolution.subject(), Verb.ANSWERS, message.name()).stream()
+        var now = evolution.current().part(evolution.subject(), Verb.ANSWERS, message.name());
+        return evolution.recorded().part(evolution.subject(), Verb.ANSWERS, message.name()).stream()
                 .flatMap(before -> now.stream().flatMap(each -> reply(message, before, each)));
     }
 
     private Stream<Violation> reply(Fact message, Fact before, Fact now) {
-        if (isNone(before) != isNone(now)) {
-            return Stream.of(other(message, before, now));
+        if (isVoid(before) != isVoid(now)) {
+            return Stream.of(replyChanged(message, before, now));
         }
-        if (!isNone(now)) {
+        if (!isVoid(now)) {
             types.compare(before, now.type(), "the reply to " + label(message), origin(message.name()), use);
         }
         return Stream.empty();
     }
 
-    private static boolean isNone(Fact reply) {
-        return reply.type().equals(WrittenType.NO_VALUE);
+    private static boolean isVoid(Fact reply) {
+        return reply.type().equals(SchemaType.NO_VALUE);
     }
 
-    private Violation other(Fact message, Fact before, Fact now) {
-        var change = isNone(now)
-                ? " changed from " + WrittenType.parse(before.type()).label() + " to void"
-                : " changed from void to " + WrittenType.parse(now.type()).label();
+    private Violation replyChanged(Fact message, Fact before, Fact now) {
+        var change = isVoid(now)
+                ? " changed from " + SchemaType.parse(before.type()).label() + " to void"
+                : " changed from void to " + SchemaType.parse(now.type()).label();
         return Violation.of(Code.UNREADABLE_TYPE, origin(message.name()), "the reply to " + label(message) + change)
                 .because("nodes of the previous version still expect the old reply type", evolution.quoted(before))
                 .help(
@@ -108,6 +108,6 @@ final class MessageRule {
     }
 
     private static String label(Fact message) {
-        return WrittenType.parse(message.name()).label();
+        return SchemaType.parse(message.name()).label();
     }
 }

@@ -2,7 +2,7 @@ package dev.casty.processor.evolution;
 
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Migration;
-import dev.casty.processor.model.TypeShape.Component;
+import dev.casty.processor.model.type.TypeShape.Component;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.DidYouMean;
 import dev.casty.processor.report.Violation;
@@ -21,13 +21,13 @@ import java.util.stream.Collectors;
  */
 final class MigrationRule {
     private final Evolution evolution;
-    private final List<Violation> breaches;
+    private final List<Violation> incompatibilities;
     private final List<Violation> risks;
 
     /** The rule adds its findings to the two lists. */
-    MigrationRule(Evolution evolution, List<Violation> breaches, List<Violation> risks) {
+    MigrationRule(Evolution evolution, List<Violation> incompatibilities, List<Violation> risks) {
         this.evolution = evolution;
-        this.breaches = breaches;
+        this.incompatibilities = incompatibilities;
         this.risks = risks;
     }
 
@@ -59,7 +59,7 @@ final class MigrationRule {
         var stored = evolution.versions().archive(version);
         var first = durable.migration(version);
         if (first.isEmpty()) {
-            breaches.add(missing(durable, version));
+            incompatibilities.add(missing(durable, version));
             return;
         }
         checkNames(first.get(), stored);
@@ -69,27 +69,27 @@ final class MigrationRule {
                         migration, evolution.with(stored, ActorFacts.ofInputs(evolution.actor(), migration), file));
             }
         }
-        var rest = evolution.with(stored, evolution.now(), file);
+        var rest = evolution.with(stored, evolution.current(), file);
         var types = new TypeComparison(rest);
-        new StateRule(rest, types).check().forEach(breaches::add);
-        types.finish(breaches, risks);
+        new StateRule(rest, types).check().forEach(incompatibilities::add);
+        types.finish(incompatibilities, risks);
     }
 
     /** Checks the fields that a migration takes or overwrites, and returns the facts without them. */
     private Schema apply(Migration migration, Evolution step) {
         var inputs = names(migration.inputs(evolution.actor().types()));
         var outputs = names(migration.outputs(evolution.actor().types()));
-        var affected = step.known().of(step.subject()).stream()
+        var affected = step.recorded().of(step.subject()).stream()
                 .filter(each -> migration.isOfSavedState()
                         ? each.verb() == Verb.SAVES
                         : !each.isNothing() && (inputs.contains(each.name()) || outputs.contains(each.name())))
                 .toList();
-        var rest = step.known().without(affected);
+        var rest = step.recorded().without(affected);
         var types = new TypeComparison(step);
         new StateRule(step, types).compareInputs(affected, migration);
-        types.finish(breaches, risks);
-        var overwritten = step.with(new Schema(affected), step.now(), step.file());
-        new Acknowledgements(overwritten, step.subject(), step.subject(), Verb.KEEPS)
+        types.finish(incompatibilities, risks);
+        var overwritten = step.with(new Schema(affected), step.current(), step.file());
+        new FieldChanges(overwritten, step.subject(), step.subject(), Verb.KEEPS)
                 .lost().stream().map(each -> overwrites(migration, each, step)).forEach(risks::add);
         return rest;
     }
@@ -107,7 +107,7 @@ final class MigrationRule {
         for (var input : migration.inputs(evolution.actor().types())) {
             var name = Fact.escaped(input.stableName());
             if (!fields.contains(name)) {
-                breaches.add(Violation.of(
+                incompatibilities.add(Violation.of(
                                 Code.MISSING_MIGRATION,
                                 migration.method().origin(),
                                 migration.method().name() + " takes " + name + ", but version " + migration.from()

@@ -20,28 +20,28 @@ public final class SchemaRules {
         if (downgrade.isPresent()) {
             return new Findings(List.of(downgrade.get()), List.of(), List.of());
         }
-        var known = new StateVersions(original.known(), original.subject())
+        var known = new StateVersions(original.recorded(), original.subject())
                 .advancedTo(ActorFacts.version(original.actor()));
-        var evolution = original.with(known, original.now(), original.file());
-        var breaches = new ArrayList<Violation>();
+        var evolution = original.with(known, original.current(), original.file());
+        var incompatibilities = new ArrayList<Violation>();
         var risks = new ArrayList<Violation>();
         var types = new TypeComparison(evolution);
-        new StateRule(evolution, types).check().forEach(breaches::add);
+        new StateRule(evolution, types).check().forEach(incompatibilities::add);
         // An actor without facts has no messages or arguments that leave the process.
-        if (evolution.now().knows(evolution.subject())) {
-            new MessageRule(evolution, types).check().forEach(breaches::add);
-            new ConstructorRule(evolution, types).check().forEach(breaches::add);
+        if (evolution.current().hasSubject(evolution.subject())) {
+            new MessageRule(evolution, types).check().forEach(incompatibilities::add);
+            new ConstructorRule(evolution, types).check().forEach(incompatibilities::add);
         }
-        types.finish(breaches, risks);
-        new MigrationRule(evolution, breaches, risks).check();
-        var predecessors = new Predecessors(evolution, mayBeShared);
+        types.finish(incompatibilities, risks);
+        new MigrationRule(evolution, incompatibilities, risks).check();
+        var predecessors = new ActorRenameCheck(evolution, mayBeShared);
         predecessors.check().ifPresent(risks::add);
         return new Findings(
-                breaches, risks, new BehindRule(evolution, predecessors).check().toList());
+                incompatibilities, risks, new UpToDateRule(evolution, predecessors).check().toList());
     }
 
     /** Returns the other classes with the actor's stable name, if the actor declares that there may be any. */
-    public static List<String> namesakes(Evolution evolution) {
+    public static List<String> classesWithSameName(Evolution evolution) {
         if (!evolution.actor().mayShareNames()) {
             return List.of();
         }

@@ -2,12 +2,12 @@ package dev.casty.processor.evolution;
 
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Migration;
-import dev.casty.processor.model.Origin;
+import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.schema.Fact;
 import dev.casty.processor.schema.Verb;
-import dev.casty.processor.schema.WrittenType;
+import dev.casty.processor.schema.SchemaType;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -23,34 +23,34 @@ final class StateRule {
 
     Stream<Violation> check() {
         var subject = evolution.subject();
-        var fields = evolution.known().parts(subject, Verb.KEEPS);
-        var saved = evolution.known().parts(subject, Verb.SAVES);
+        var fields = evolution.recorded().parts(subject, Verb.KEEPS);
+        var saved = evolution.recorded().parts(subject, Verb.SAVES);
         if (!(evolution.actor().durability() instanceof Durable durable)) {
-            return Stream.concat(fields.stream(), saved.stream()).limit(1).map(this::forgotten);
+            return Stream.concat(fields.stream(), saved.stream()).limit(1).map(this::noLongerDurable);
         }
         var others = durable.isCustom() ? fields : saved;
         if (!others.isEmpty()) {
-            return Stream.of(madeOtherwise(durable, others.get(0)));
+            return Stream.of(formChanged(durable, others.get(0)));
         }
         fields.forEach(each -> compareField(durable, each));
-        new Acknowledgements(evolution, subject, subject, Verb.KEEPS)
+        new FieldChanges(evolution, subject, subject, Verb.KEEPS)
                 .checkLosses()
                 .ifPresent(types::addRisk);
         saved.forEach(each -> evolution
-                .now()
+                .current()
                 .parts(subject, Verb.SAVES)
                 .forEach(now -> types.compare(
                         each,
                         now.type(),
                         "the state of " + evolution.label(),
                         durable.saves().get(0).origin(),
-                        TypeComparison.Use.KEPT)));
+                        TypeComparison.Use.STORED)));
         return behaviors();
     }
 
-    private Violation forgotten(Fact known) {
+    private Violation noLongerDurable(Fact known) {
         return Violation.of(
-                        Code.GONE,
+                        Code.REMOVED,
                         evolution.origin(),
                         evolution.label() + " is no longer @Durable, so its stored states would be lost")
                 .because(evolution.quoted(known))
@@ -60,7 +60,7 @@ final class StateRule {
                                 + evolution.file());
     }
 
-    private Violation madeOtherwise(Durable durable, Fact known) {
+    private Violation formChanged(Durable durable, Fact known) {
         boolean isCustom = durable.isCustom();
         return Violation.of(
                         Code.UNREADABLE_TYPE,
@@ -81,7 +81,7 @@ final class StateRule {
         var method = migration.method();
         for (var each : stored) {
             var what = (each.name().isEmpty() ? "the state" : each.name()) + " in the parameter of " + method.name();
-            compare(each, what, method.origin(), TypeComparison.Use.KEPT);
+            compare(each, what, method.origin(), TypeComparison.Use.STORED);
         }
     }
 
@@ -92,15 +92,15 @@ final class StateRule {
                         known,
                         known.name() + " of " + evolution.label(),
                         field.origin(),
-                        field.isFinal() ? TypeComparison.Use.REFILLED : TypeComparison.Use.KEPT));
+                        field.isFinal() ? TypeComparison.Use.REFILLED : TypeComparison.Use.STORED));
     }
 
     private void compare(Fact known, String what, Origin origin, TypeComparison.Use use) {
-        for (var now : evolution.now().part(evolution.subject(), known.verb(), known.name())) {
-            var written = WrittenType.parse(known.type());
-            var read = WrittenType.parse(now.type());
-            if (known.verb() == Verb.KEEPS && Container.losesEdits(written, read)) {
-                types.refuse(
+        for (var now : evolution.current().part(evolution.subject(), known.verb(), known.name())) {
+            var written = SchemaType.parse(known.type());
+            var read = SchemaType.parse(now.type());
+            if (known.verb() == Verb.KEEPS && ContainerKind.losesEdits(written, read)) {
+                types.reject(
                         known,
                         written,
                         read,
@@ -117,19 +117,19 @@ final class StateRule {
         var subject = evolution.subject();
         List<Fact> added = evolution.added(subject, subject, Verb.BECOMES);
         evolution
-                .known()
+                .recorded()
                 .parts(subject, Verb.BECOMES)
                 .forEach(each -> evolution
-                        .now()
+                        .current()
                         .part(subject, Verb.BECOMES, each.name())
                         .forEach(now -> types.compare(
                                 each,
                                 now.type(),
                                 "the behavior " + each.name(),
                                 evolution.origin(now.type()),
-                                TypeComparison.Use.KEPT)));
-        return evolution.gone(subject, subject, Verb.BECOMES).stream()
-                .map(each -> Gone.of(
+                                TypeComparison.Use.STORED)));
+        return evolution.removed(subject, subject, Verb.BECOMES).stream()
+                .map(each -> RemovalError.of(
                         evolution,
                         each,
                         added,

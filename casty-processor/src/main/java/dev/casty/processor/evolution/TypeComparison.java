@@ -1,12 +1,12 @@
 package dev.casty.processor.evolution;
 
-import dev.casty.processor.model.Origin;
+import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.schema.Fact;
 import dev.casty.processor.schema.Schema;
 import dev.casty.processor.schema.Verb;
-import dev.casty.processor.schema.WrittenType;
+import dev.casty.processor.schema.SchemaType;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -21,7 +21,7 @@ final class TypeComparison {
     private final List<Violation> found = new ArrayList<>();
     private final List<Violation> risks = new ArrayList<>();
     private final Set<Pair> seen = new HashSet<>();
-    private final Queue<Pair> waiting = new ArrayDeque<>();
+    private final Queue<Pair> pending = new ArrayDeque<>();
 
     /**
      * How a value is used.
@@ -31,7 +31,7 @@ final class TypeComparison {
      * @param isRefilled whether it is a final collection, which keeps the comparator that the constructor gave it
      */
     record Use(boolean isKey, boolean isSent, boolean isRefilled) {
-        static final Use KEPT = new Use(false, false, false);
+        static final Use STORED = new Use(false, false, false);
         static final Use REFILLED = new Use(false, false, true);
         static final Use SENT = new Use(false, true, false);
 
@@ -60,16 +60,16 @@ final class TypeComparison {
 
     /** Compares one of several types in a line. */
     void compare(Fact line, String written, String read, String what, Origin origin, Use use) {
-        var from = WrittenType.parse(written);
-        var to = WrittenType.parse(read);
-        (Values.losesNull(from, to)
+        var from = SchemaType.parse(written);
+        var to = SchemaType.parse(read);
+        (ValueConversions.losesNull(from, to)
                         ? Optional.of("stored values may be null, which " + to.label() + " cannot hold")
-                        : obstacle(from, to, use))
-                .ifPresent(reason -> refuse(line, from, to, what, origin, reason));
+                        : incompatibility(from, to, use))
+                .ifPresent(reason -> reject(line, from, to, what, origin, reason));
     }
 
     /** Records that the stored type can't be read as the current type. */
-    void refuse(Fact line, WrittenType written, WrittenType read, String what, Origin origin, String reason) {
+    void reject(Fact line, SchemaType written, SchemaType read, String what, Origin origin, String reason) {
         found.add(Violation.of(
                         Code.UNREADABLE_TYPE, origin, what + " changed from " + written.label() + " to " + read.label())
                 .because(reason, evolution.quoted(line))
@@ -85,44 +85,44 @@ final class TypeComparison {
     }
 
     /** Compares the parts of all types that were reached, and adds everything that was found to the two lists. */
-    void finish(List<Violation> allBreaches, List<Violation> allRisks) {
-        for (var next = waiting.poll(); next != null; next = waiting.poll()) {
+    void finish(List<Violation> allIncompatibilities, List<Violation> allRisks) {
+        for (var next = pending.poll(); next != null; next = pending.poll()) {
             compareParts(next);
         }
-        allBreaches.addAll(found);
+        allIncompatibilities.addAll(found);
         allRisks.addAll(risks);
     }
 
     /** Returns whether one type can be read as another, ignoring changes inside user-defined types. */
     boolean areReadable(String written, String read) {
-        return obstacle(WrittenType.parse(written), WrittenType.parse(read), Use.KEPT)
+        return incompatibility(SchemaType.parse(written), SchemaType.parse(read), Use.STORED)
                 .isEmpty();
     }
 
     /** Returns the reason why some stored values can't be read as the current type, if there is one. */
-    private Optional<String> obstacle(WrittenType written, WrittenType read, Use use) {
+    private Optional<String> incompatibility(SchemaType written, SchemaType read, Use use) {
         if (!read.codec().isEmpty() || !written.codec().isEmpty()) {
-            return ofCodecs(written, read, use);
+            return compareCodecs(written, read, use);
         }
-        var from = kind(evolution.known(), written);
-        var to = kind(evolution.now(), read);
+        var from = kind(evolution.recorded(), written);
+        var to = kind(evolution.current(), read);
         if (from.isPresent() && from.equals(to)) {
             var pair = new Pair(written.text(), read.text(), use);
             if (seen.add(pair)) {
-                waiting.add(pair);
+                pending.add(pair);
             }
             return Optional.empty();
         }
         if (from.isPresent() || to.isPresent()) {
             boolean isText = from.equals(Optional.of(Verb.IS)) && read.text().equals("String");
-            return isText ? Optional.empty() : unfit(written, read);
+            return isText ? Optional.empty() : notConvertible(written, read);
         }
-        return Container.of(written) == Container.NONE && Container.of(read) == Container.NONE
-                ? ofValues(written, read, use)
-                : ofContents(written, read, use);
+        return ContainerKind.of(written) == ContainerKind.NONE && ContainerKind.of(read) == ContainerKind.NONE
+                ? compareValues(written, read, use)
+                : compareContents(written, read, use);
     }
 
-    private static Optional<String> unfit(WrittenType written, WrittenType read) {
+    private static Optional<String> notConvertible(SchemaType written, SchemaType read) {
         return Optional.of("not every value of " + written.label() + " can be read as " + read.label());
     }
 
@@ -130,7 +130,7 @@ final class TypeComparison {
      * Only the same codec can read a custom encoding. A new codec can read the default encoding, but older nodes don't
      * have it.
      */
-    private static Optional<String> ofCodecs(WrittenType written, WrittenType read, Use use) {
+    private static Optional<String> compareCodecs(SchemaType written, SchemaType read, Use use) {
         if (written.codec().equals(read.codec())) {
             return Optional.empty();
         }
@@ -142,53 +142,53 @@ final class TypeComparison {
                 : Optional.empty();
     }
 
-    private Optional<String> ofValues(WrittenType written, WrittenType read, Use use) {
+    private Optional<String> compareValues(SchemaType written, SchemaType read, Use use) {
         if (written.name().equals("ReplyTo") && read.name().equals("ReplyTo")) {
-            return obstacle(written.arguments().get(0), read.arguments().get(0), use);
+            return incompatibility(written.arguments().get(0), read.arguments().get(0), use);
         }
-        if (!Values.areReadable(written, read)) {
-            return unfit(written, read);
+        if (!ValueConversions.areReadable(written, read)) {
+            return notConvertible(written, read);
         }
-        return use.isSent() && !Values.areReadableBack(written, read)
+        return use.isSent() && !ValueConversions.areReadableBack(written, read)
                 ? Optional.of("nodes of the previous version cannot read " + read.label() + " as " + written.label())
                 : Optional.empty();
     }
 
-    private Optional<String> ofContents(WrittenType written, WrittenType read, Use use) {
-        if (!Container.areReadable(written, read)) {
-            return unfit(written, read);
+    private Optional<String> compareContents(SchemaType written, SchemaType read, Use use) {
+        if (!ContainerKind.areReadable(written, read)) {
+            return notConvertible(written, read);
         }
-        if (use.isSent() && Container.of(written) == Container.BYTES && Container.of(read) != Container.BYTES) {
+        if (use.isSent() && ContainerKind.of(written) == ContainerKind.BYTES && ContainerKind.of(read) != ContainerKind.BYTES) {
             return Optional.of("nodes of the previous version cannot read " + read.label() + " as " + written.label());
         }
-        var from = Container.contents(written);
-        var to = Container.contents(read);
-        if (Container.isSorted(read) && !Container.isSorted(written) && !use.isRefilled() && lacksOrder(to.get(0))) {
+        var from = ContainerKind.contents(written);
+        var to = ContainerKind.contents(read);
+        if (ContainerKind.isSorted(read) && !ContainerKind.isSorted(written) && !use.isRefilled() && lacksOrder(to.get(0))) {
             return Optional.of("a " + read.name() + " is restored in natural order, but "
                     + to.get(0).label() + " is not Comparable");
         }
         for (int i = 0; i < from.size(); i++) {
-            boolean isKey = Container.of(read) == Container.SET || Container.of(read) == Container.MAP && i == 0;
-            var obstacle = obstacle(from.get(i), to.get(i), use.ofElement(isKey));
-            if (obstacle.isPresent()) {
-                return obstacle;
+            boolean isKey = ContainerKind.of(read) == ContainerKind.SET || ContainerKind.of(read) == ContainerKind.MAP && i == 0;
+            var incompatibility = incompatibility(from.get(i), to.get(i), use.ofElement(isKey));
+            if (incompatibility.isPresent()) {
+                return incompatibility;
             }
         }
         return Optional.empty();
     }
 
-    private boolean lacksOrder(WrittenType type) {
-        var permitted = evolution.now().parts(type.text(), Verb.PERMITS);
-        if (!evolution.now().knows(type.text())) {
-            return Container.of(type) != Container.NONE || Values.lacksOrder(type);
+    private boolean lacksOrder(SchemaType type) {
+        var permitted = evolution.current().parts(type.text(), Verb.PERMITS);
+        if (!evolution.current().hasSubject(type.text())) {
+            return ContainerKind.of(type) != ContainerKind.NONE || ValueConversions.lacksOrder(type);
         }
-        return evolution.places().lacksNaturalOrder(type.text())
+        return evolution.declarations().lacksNaturalOrder(type.text())
                 && (permitted.isEmpty()
-                        || permitted.stream().anyMatch(each -> lacksOrder(WrittenType.parse(each.type()))));
+                        || permitted.stream().anyMatch(each -> lacksOrder(SchemaType.parse(each.type()))));
     }
 
     /** Returns the verb that identifies a type as a record, enum or sealed type; empty if it is not user-defined. */
-    private static Optional<Verb> kind(Schema schema, WrittenType type) {
+    private static Optional<Verb> kind(Schema schema, SchemaType type) {
         return schema.of(type.text()).stream()
                 .map(Fact::verb)
                 .filter(Verb::isOfType)
@@ -197,18 +197,18 @@ final class TypeComparison {
 
     private void compareParts(Pair pair) {
         for (var verb : List.of(Verb.HAS, Verb.IS, Verb.PERMITS)) {
-            var gone = evolution.gone(pair.written(), pair.read(), verb);
+            var gone = evolution.removed(pair.written(), pair.read(), verb);
             if (verb != Verb.HAS || pair.use().isKey()) {
-                gone.forEach(each -> found.add(Gone.of(evolution, each, pair.read())));
+                gone.forEach(each -> found.add(RemovalError.of(evolution, each, pair.read())));
             }
         }
-        var components = new Acknowledgements(evolution, pair.written(), pair.read(), Verb.HAS);
+        var components = new FieldChanges(evolution, pair.written(), pair.read(), Verb.HAS);
         components.checkLosses().or(components::checkDefaults).ifPresent(risks::add);
-        for (var written : evolution.known().of(pair.written())) {
-            for (var read : evolution.now().part(pair.read(), written.verb(), written.name())) {
+        for (var written : evolution.recorded().of(pair.written())) {
+            for (var read : evolution.current().part(pair.read(), written.verb(), written.name())) {
                 if (!read.type().isEmpty()) {
                     var what = written.name() + " of "
-                            + WrittenType.parse(pair.read()).label();
+                            + SchemaType.parse(pair.read()).label();
                     compare(written, read.type(), what, evolution.origin(read), pair.use());
                 }
             }

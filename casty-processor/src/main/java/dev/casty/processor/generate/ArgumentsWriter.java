@@ -1,5 +1,11 @@
 package dev.casty.processor.generate;
 
+import dev.casty.processor.generate.codec.CodecTable;
+import dev.casty.processor.generate.codec.SignatureWriter;
+import dev.casty.processor.generate.codec.ValueCode;
+import dev.casty.processor.generate.output.Erasure;
+import dev.casty.processor.generate.output.RuntimeTypes;
+import dev.casty.processor.generate.output.SourceFile;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
@@ -8,9 +14,9 @@ import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
 import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.model.Constructor;
-import dev.casty.processor.model.Obstacle;
-import dev.casty.processor.model.Parameter;
+import dev.casty.processor.model.declaration.Constructor;
+import dev.casty.processor.model.type.SerializationProblem;
+import dev.casty.processor.model.declaration.Parameter;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -32,12 +38,12 @@ final class ArgumentsWriter {
     // Arguments.unencodable("the argument sink of Cart", "sink -> OutputStream", "OutputStream has no encoding")
     static CodeBlock arguments(ActorModel actor, Constructor constructor) {
         if (constructor.arguments().isEmpty()) {
-            return CodeBlock.of("$T.NONE", Library.ARGUMENTS);
+            return CodeBlock.of("$T.NONE", RuntimeTypes.ARGUMENTS);
         }
         return obstacle(actor, constructor)
                 .map(each -> CodeBlock.of(
                         "$T.unencodable($S, $S, $S)",
-                        Library.ARGUMENTS,
+                        RuntimeTypes.ARGUMENTS,
                         "the argument " + each.culprit() + " of "
                                 + actor.declaration().label(),
                         each.path(),
@@ -59,10 +65,10 @@ final class ArgumentsWriter {
         return names;
     }
 
-    private static Optional<Obstacle> obstacle(ActorModel actor, Constructor constructor) {
-        var encodability = actor.serializability();
+    private static Optional<SerializationProblem> obstacle(ActorModel actor, Constructor constructor) {
+        var serializability = actor.serializability();
         return constructor.arguments().stream()
-                .flatMap(each -> encodability.obstacles(each.name(), each.type()).stream())
+                .flatMap(each -> serializability.problems(each.name(), each.type()).stream())
                 .findFirst();
     }
 
@@ -114,10 +120,10 @@ final class ArgumentsWriter {
         var parameters = constructor.arguments();
         var method = MethodSpec.methodBuilder("packArguments")
                 .addModifiers(Modifier.STATIC)
-                .addParameter(Library.PACKER, out);
+                .addParameter(RuntimeTypes.PACKER, out);
         ValueCode.suppressCasts(method, parameters.stream().map(Parameter::type));
         parameters.forEach(each -> method.addParameter(each.type(), each.name()));
-        method.addStatement("$T.begin($L, $S, $L)", Library.ARGUMENTS, out, signature(constructor), parameters.size());
+        method.addStatement("$T.begin($L, $S, $L)", RuntimeTypes.ARGUMENTS, out, signature(constructor), parameters.size());
         for (var each : parameters) {
             method.addStatement(values.writeTo(out, each.type(), CodeBlock.of("$L", each.name())));
         }
@@ -143,14 +149,14 @@ final class ArgumentsWriter {
     private MethodSpec factory(List<Constructor> constructors) {
         var in = inName(constructors);
         var method = SourceFile.overriding("factory")
-                .addParameter(Library.UNPACKER, in)
+                .addParameter(RuntimeTypes.UNPACKER, in)
                 .returns(ParameterizedTypeName.get(
-                        Library.ACTOR_FACTORY, actor.declaration().name()));
-        var code = CodeBlock.builder().add("return switch ($T.begin($L)) {\n$>", Library.ARGUMENTS, in);
+                        RuntimeTypes.ACTOR_FACTORY, actor.declaration().name()));
+        var code = CodeBlock.builder().add("return switch ($T.begin($L)) {\n$>", RuntimeTypes.ARGUMENTS, in);
         constructors.forEach(each -> code.add(read(each, in)));
         return method.addCode(code.add(
                                 "default -> throw $T.unknown($S);\n$<};\n",
-                                Library.ARGUMENTS,
+                                RuntimeTypes.ARGUMENTS,
                                 actor.declaration().label())
                         .build())
                 .build();
@@ -188,7 +194,7 @@ final class ArgumentsWriter {
             code.addStatement("$T $L = $L", type, each.name(), values.readFrom(in, type));
         }
         return code.addStatement(
-                        "yield $T.end($L, $L)", Library.ARGUMENTS, in, ProvisionsWriter.factory(actor, constructor))
+                        "yield $T.end($L, $L)", RuntimeTypes.ARGUMENTS, in, InjectionWriter.factory(actor, constructor))
                 .add("$<}\n")
                 .build();
     }

@@ -1,5 +1,10 @@
 package dev.casty.processor.generate;
 
+import dev.casty.processor.generate.output.BehaviorNames;
+import dev.casty.processor.generate.output.MemberEmitter;
+import dev.casty.processor.generate.output.MethodModifiers;
+import dev.casty.processor.generate.output.RuntimeTypes;
+import dev.casty.processor.generate.output.SourceFile;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.JavaFile;
 import com.palantir.javapoet.MethodSpec;
@@ -9,15 +14,15 @@ import com.palantir.javapoet.TypeSpec;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Message;
-import dev.casty.processor.model.Supertype;
-import dev.casty.processor.model.Visibility;
+import dev.casty.processor.model.SealedSupertype;
+import dev.casty.processor.model.declaration.Visibility;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 
 /** Generates an actor's context class, with typed methods for timers, reminders, death watch and behavior changes. */
 final class ContextWriter {
-    private static final List<Rule<ActorModel>> RULES =
+    private static final List<MemberEmitter<ActorModel>> RULES =
             List.of(ContextWriter::addConstructor, ContextWriter::addMessages, ContextWriter::addBehaviors);
 
     private ContextWriter() {}
@@ -26,14 +31,14 @@ final class ContextWriter {
     // final class CartContext extends GeneratedContext<CartRef> {
     static JavaFile write(ActorModel actor) {
         var file = new SourceFile(actor.declaration(), actor.javaLangNames(), actor.warnings());
-        var type = file.beginVisible(actor.context().name())
+        var type = file.visibleClassBuilder(actor.context().name())
                 .addJavadoc(
                         "The context of {@link $T}, which gives access to its ref, children, timers and behaviors.\n",
                         actor.declaration().name())
                 .superclass(ParameterizedTypeName.get(
-                        Library.GENERATED_CONTEXT, actor.ref().name()));
-        Rule.emitAll(RULES, actor, type);
-        return file.end(type);
+                        RuntimeTypes.GENERATED_CONTEXT, actor.ref().name()));
+        MemberEmitter.emitAll(RULES, actor, type);
+        return file.build(type);
     }
 
     // CartContext(ActorCell cell, CartRef self) {
@@ -41,33 +46,33 @@ final class ContextWriter {
     // }
     private static void addConstructor(ActorModel actor, TypeSpec.Builder context) {
         context.addMethod(MethodSpec.constructorBuilder()
-                .addParameter(Library.ACTOR_CELL, "cell")
+                .addParameter(RuntimeTypes.ACTOR_CELL, "cell")
                 .addParameter(actor.ref().name(), "self")
                 .addStatement("super(cell, self)")
                 .build());
     }
 
     /** A type that can be sent to the actor, and therefore also scheduled. */
-    private record Sendable(TypeName type, Visibility reach) {
+    private record Sendable(TypeName type, Visibility visibility) {
         static Stream<Sendable> of(ActorModel actor) {
             return Stream.concat(
                     actor.protocol().supertypes().stream().map(Sendable::of),
                     actor.protocol().messages().stream().map(Sendable::of));
         }
 
-        private static Sendable of(Supertype type) {
-            return new Sendable(type.type(), type.reach());
+        private static Sendable of(SealedSupertype type) {
+            return new Sendable(type.type(), type.visibility());
         }
 
         private static Sendable of(Message message) {
-            return new Sendable(message.type(), message.reach());
+            return new Sendable(message.type(), message.visibility());
         }
     }
 
     private static void addMessages(ActorModel actor, TypeSpec.Builder context) {
         var reminders = new RemindersWriter(actor);
         Sendable.of(actor).forEach(each -> {
-            var modifiers = Visible.method(actor.declaration().reach(), each.reach());
+            var modifiers = MethodModifiers.method(actor.declaration().effectiveVisibility(), each.visibility());
             context.addMethod(timer("schedule", "delay", each.type(), modifiers));
             context.addMethod(timer("tick", "interval", each.type(), modifiers));
             if (actor.durability() instanceof Durable) {
@@ -84,8 +89,8 @@ final class ContextWriter {
     private static MethodSpec timer(String name, String time, TypeName type, Modifier[] modifiers) {
         return MethodSpec.methodBuilder(name)
                 .addModifiers(modifiers)
-                .returns(Library.CANCELLABLE)
-                .addParameter(Library.DURATION, time)
+                .returns(RuntimeTypes.CANCELLABLE)
+                .addParameter(RuntimeTypes.DURATION, time)
                 .addParameter(type, "message")
                 .addStatement("return $LMessage($L, message)", name, time)
                 .build();
@@ -97,7 +102,7 @@ final class ContextWriter {
     private static MethodSpec receiveTimeout(TypeName type, Modifier[] modifiers) {
         return MethodSpec.methodBuilder("receiveTimeout")
                 .addModifiers(modifiers)
-                .addParameter(Library.DURATION, "timeout")
+                .addParameter(RuntimeTypes.DURATION, "timeout")
                 .addParameter(type, "message")
                 .addStatement("receiveTimeoutMessage(timeout, message)")
                 .build();
@@ -109,7 +114,7 @@ final class ContextWriter {
     private static MethodSpec watch(TypeName type, Modifier[] modifiers) {
         return MethodSpec.methodBuilder("watch")
                 .addModifiers(modifiers)
-                .addParameter(Library.ACTOR_REF, "ref")
+                .addParameter(RuntimeTypes.ACTOR_REF, "ref")
                 .addParameter(type, "message")
                 .addStatement("watchMessage(ref, message)")
                 .build();
@@ -118,7 +123,7 @@ final class ContextWriter {
     private static void addBehaviors(ActorModel actor, TypeSpec.Builder context) {
         for (var each : BehaviorNames.of(actor)) {
             var behavior = each.model().declaration();
-            var modifiers = Visible.method(actor.declaration().reach(), behavior.reach());
+            var modifiers = MethodModifiers.method(actor.declaration().effectiveVisibility(), behavior.effectiveVisibility());
             context.addMethod(change("become", behavior.name(), actor, each.constant(), modifiers));
             context.addMethod(change("replace", behavior.name(), actor, each.constant(), modifiers));
         }

@@ -10,10 +10,10 @@ import dev.casty.processor.model.BehaviorModel;
 import dev.casty.processor.model.BehaviorModel.Unhandled;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Durability.Field;
-import dev.casty.processor.model.Labels;
+import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.Message;
-import dev.casty.processor.model.Parameter;
-import dev.casty.processor.model.TypeShape;
+import dev.casty.processor.model.declaration.Parameter;
+import dev.casty.processor.model.type.TypeShape;
 import dev.casty.processor.model.UnionModel;
 import dev.casty.processor.model.UnionModel.ActorMember;
 import dev.casty.processor.model.UnionModel.NestedUnion;
@@ -82,7 +82,7 @@ public final class DiagramWriter {
 
     // class Shop_Cart["Shop.Cart"]
     private static String head(ClassName name) {
-        return "class " + id(name) + (name.simpleNames().size() > 1 ? "[\"" + Labels.of(name) + "\"]" : "");
+        return "class " + id(name) + (name.simpleNames().size() > 1 ? "[\"" + TypeNames.of(name) + "\"]" : "");
     }
 
     // class Cart {
@@ -127,7 +127,7 @@ public final class DiagramWriter {
 
     /** Mermaid writes type arguments between tildes. */
     private static String message(Message message) {
-        var reply = message.reply().equals(TypeName.VOID) ? "" : " " + Labels.of(message.reply());
+        var reply = message.reply().equals(TypeName.VOID) ? "" : " " + TypeNames.of(message.reply());
         return (message.name().simpleName() + "()" + reply).replace('<', '~').replace('>', '~');
     }
 
@@ -156,7 +156,7 @@ public final class DiagramWriter {
         switch (type) {
             case ParameterizedTypeName generic
             when generic.rawType().equals(RECIPIENT) ->
-                found.addAll(takers(generic.typeArguments().get(0)));
+                found.addAll(receivers(generic.typeArguments().get(0)));
             case ParameterizedTypeName generic ->
                 generic.typeArguments().forEach(each -> refsIn(each, actor, seen, found));
             case ArrayTypeName array -> refsIn(array.componentType(), actor, seen, found);
@@ -173,7 +173,7 @@ public final class DiagramWriter {
     }
 
     /** Returns the ids of the actors that accept a message. */
-    private Set<String> takers(TypeName message) {
+    private Set<String> receivers(TypeName message) {
         return actors.stream()
                 .filter(each -> each.protocol().contains(message))
                 .map(each -> id(each.declaration().name()))

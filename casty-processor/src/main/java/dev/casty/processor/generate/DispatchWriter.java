@@ -1,5 +1,15 @@
 package dev.casty.processor.generate;
 
+import dev.casty.processor.generate.codec.CodecTable;
+import dev.casty.processor.generate.codec.ExceptionsWriter;
+import dev.casty.processor.generate.codec.KotlinDefaults;
+import dev.casty.processor.generate.codec.MessageCodecsWriter;
+import dev.casty.processor.generate.output.BehaviorNames;
+import dev.casty.processor.generate.output.Erasure;
+import dev.casty.processor.generate.output.MemberEmitter;
+import dev.casty.processor.generate.output.RuntimeTypes;
+import dev.casty.processor.generate.output.SourceFile;
+import dev.casty.processor.generate.state.StateWriter;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.FieldSpec;
@@ -19,12 +29,12 @@ import javax.lang.model.element.Modifier;
  * Generates an actor's dispatch class, the {@code ActorType} through which the runtime calls its handlers and hooks.
  */
 final class DispatchWriter {
-    private static final List<Rule<ActorModel>> RULES = List.of(
+    private static final List<MemberEmitter<ActorModel>> RULES = List.of(
             DispatchWriter::addConstants,
             DispatchWriter::addConstructor,
             DispatchWriter::addDescription,
             DispatchWriter::addFactories,
-            ProvisionsWriter::emit,
+            InjectionWriter::emit,
             DispatchWriter::addSupervision,
             RetryWriter::emit,
             DispatchWriter::addState,
@@ -43,17 +53,17 @@ final class DispatchWriter {
     // final class CartDispatch extends ActorType<Cart, CartRef> {
     static JavaFile write(ActorModel actor, KotlinDefaults defaults) {
         var file = new SourceFile(actor.declaration(), actor.javaLangNames(), actor.warnings());
-        var type = file.begin(actor.dispatch().name())
+        var type = file.classBuilder(actor.dispatch().name())
                 .addJavadoc(
                         "Describes the messages, handlers and hooks of {@link $T} to the runtime.\n",
                         actor.declaration().name())
                 .superclass(ParameterizedTypeName.get(
-                        Library.ACTOR_TYPE,
+                        RuntimeTypes.ACTOR_TYPE,
                         actor.declaration().name(),
                         actor.ref().name()));
-        Rule.emitAll(RULES, actor, type);
+        MemberEmitter.emitAll(RULES, actor, type);
         addCodecs(actor, defaults, type);
-        return file.end(type);
+        return file.build(type);
     }
 
     /** Returns the name of a nested class, avoiding a user's class in the unnamed package, which can't be qualified. */
@@ -78,20 +88,20 @@ final class DispatchWriter {
         dispatch.addField(table(name, BehaviorNames.base(actor))
                 .addModifiers(Modifier.PRIVATE)
                 .build());
-        dispatch.addField(SourceFile.constant(Library.MESSAGE_SET, "MESSAGES", messages(actor)));
+        dispatch.addField(SourceFile.constant(RuntimeTypes.MESSAGE_SET, "MESSAGES", messages(actor)));
         if (actor.durability() instanceof Durable) {
             dispatch.addField(
                     SourceFile.constant(stateType(actor), "STATE", CodeBlock.of("new $T()", nested(actor, "State"))));
         }
         if (actor.supervision() instanceof Supervised supervised) {
             dispatch.addField(
-                    SourceFile.constant(Library.SUPERVISION, "SUPERVISION", SupervisionWriter.write(supervised)));
+                    SourceFile.constant(RuntimeTypes.SUPERVISION, "SUPERVISION", SupervisionWriter.write(supervised)));
         }
     }
 
     private static FieldSpec.Builder table(ClassName dispatch, BehaviorNames names) {
         var type = ParameterizedTypeName.get(
-                Library.HANDLERS, names.model().declaration().name());
+                RuntimeTypes.HANDLERS, names.model().declaration().name());
         return FieldSpec.builder(type, names.constant(), Modifier.STATIC, Modifier.FINAL)
                 .initializer("new $T()", dispatch.nestedClass(names.handlers()));
     }
@@ -102,7 +112,7 @@ final class DispatchWriter {
     //         .supertype(CartMessage.class)
     //         .build()
     private static CodeBlock messages(ActorModel actor) {
-        var code = CodeBlock.builder().add("$T.builder()$>$>", Library.MESSAGE_SET);
+        var code = CodeBlock.builder().add("$T.builder()$>$>", RuntimeTypes.MESSAGE_SET);
         for (var each : actor.protocol().messages()) {
             code.add("\n.message($T.class, $T.class)", each.name(), replyClass(each.reply()));
         }
@@ -148,24 +158,24 @@ final class DispatchWriter {
     // }
     private static void addDescription(ActorModel actor, TypeSpec.Builder dispatch) {
         var actorClass = actor.declaration().name();
-        dispatch.addMethod(answer(
+        dispatch.addMethod(getter(
                 "name",
                 ClassName.get(String.class),
                 CodeBlock.of("$S", actor.declaration().label())));
-        dispatch.addMethod(answer(
+        dispatch.addMethod(getter(
                 "actorClass",
                 ParameterizedTypeName.get(ClassName.get(Class.class), actorClass),
                 CodeBlock.of("$T.class", actorClass)));
         if (!actor.stableName().equals(actorClass.reflectionName())) {
             dispatch.addMethod(
-                    answer("stableName", ClassName.get(String.class), CodeBlock.of("$S", actor.stableName())));
+                    getter("stableName", ClassName.get(String.class), CodeBlock.of("$S", actor.stableName())));
         }
-        dispatch.addMethod(answer("messages", Library.MESSAGE_SET, CodeBlock.of("MESSAGES")));
+        dispatch.addMethod(getter("messages", RuntimeTypes.MESSAGE_SET, CodeBlock.of("MESSAGES")));
         dispatch.addMethod(
-                answer("handlers", ParameterizedTypeName.get(Library.HANDLERS, actorClass), CodeBlock.of("BASE")));
+                getter("handlers", ParameterizedTypeName.get(RuntimeTypes.HANDLERS, actorClass), CodeBlock.of("BASE")));
     }
 
-    private static MethodSpec answer(String name, TypeName type, CodeBlock value) {
+    private static MethodSpec getter(String name, TypeName type, CodeBlock value) {
         return SourceFile.overriding(name, type)
                 .addStatement("return $L", value)
                 .build();
@@ -182,11 +192,11 @@ final class DispatchWriter {
     // }
     private static void addFactories(ActorModel actor, TypeSpec.Builder dispatch) {
         dispatch.addMethod(SourceFile.overriding("ref", actor.ref().name())
-                .addParameter(Library.TARGET, "target")
+                .addParameter(RuntimeTypes.TARGET, "target")
                 .addStatement("return new $T(target)", actor.ref().name())
                 .build());
         dispatch.addMethod(SourceFile.overriding("context", actor.context().name())
-                .addParameter(Library.ACTOR_CELL, "cell")
+                .addParameter(RuntimeTypes.ACTOR_CELL, "cell")
                 .addStatement(
                         "return new $T(cell, ref(cell.target()))",
                         actor.context().name())
@@ -199,7 +209,7 @@ final class DispatchWriter {
     // }
     private static void addSupervision(ActorModel actor, TypeSpec.Builder dispatch) {
         if (actor.supervision() instanceof Supervised) {
-            dispatch.addMethod(answer("supervision", Library.SUPERVISION, CodeBlock.of("SUPERVISION")));
+            dispatch.addMethod(getter("supervision", RuntimeTypes.SUPERVISION, CodeBlock.of("SUPERVISION")));
         }
     }
 
@@ -209,7 +219,7 @@ final class DispatchWriter {
     // }
     private static void addState(ActorModel actor, TypeSpec.Builder dispatch) {
         if (actor.durability() instanceof Durable) {
-            dispatch.addMethod(answer("state", stateType(actor), CodeBlock.of("STATE")));
+            dispatch.addMethod(getter("state", stateType(actor), CodeBlock.of("STATE")));
         }
     }
 
@@ -220,7 +230,7 @@ final class DispatchWriter {
     private static void addSensitive(ActorModel actor, TypeSpec.Builder dispatch) {
         var names = actor.types().sensitive();
         if (!names.isEmpty()) {
-            dispatch.addMethod(answer(
+            dispatch.addMethod(getter(
                     "sensitive",
                     ParameterizedTypeName.get(Set.class, String.class),
                     StateWriter.setOf(names.stream())));
@@ -232,11 +242,11 @@ final class DispatchWriter {
     //     return Wire.CODECS;
     // }
     private static void addMessageCodecs(ActorModel actor, TypeSpec.Builder dispatch) {
-        dispatch.addMethod(answer("codecs", Library.MESSAGE_CODECS, CodeBlock.of("Wire.CODECS")));
+        dispatch.addMethod(getter("codecs", RuntimeTypes.MESSAGE_CODECS, CodeBlock.of("Wire.CODECS")));
     }
 
     private static TypeName stateType(ActorModel actor) {
-        return ParameterizedTypeName.get(Library.STATE_TYPE, actor.declaration().name());
+        return ParameterizedTypeName.get(RuntimeTypes.STATE_TYPE, actor.declaration().name());
     }
 
     private static void addCodecs(ActorModel actor, KotlinDefaults defaults, TypeSpec.Builder dispatch) {

@@ -1,12 +1,16 @@
 package dev.casty.processor.generate;
 
+import dev.casty.processor.generate.codec.KotlinDefaults;
+import dev.casty.processor.generate.output.GeneratedFile;
+import dev.casty.processor.generate.output.SourceFile;
+import dev.casty.processor.generate.state.Detection;
 import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.model.Declaration;
+import dev.casty.processor.model.declaration.Declaration;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Durability.Field;
 import dev.casty.processor.model.UnionModel;
-import dev.casty.processor.model.Visibility;
+import dev.casty.processor.model.declaration.Visibility;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,33 +26,33 @@ public final class Generator {
     /**
      * Returns an actor's files. If the actor has errors, they cover only the parts that will compile.
      *
-     * @param flawless whether the actor has no errors
+     * @param isValid whether the actor has no errors
      */
-    public static List<GeneratedFile> generate(ActorModel actor, boolean flawless) {
-        var sound = SoundParts.of(actor, flawless);
+    public static List<GeneratedFile> generate(ActorModel actor, boolean isValid) {
+        var compilable = ErrorRecovery.of(actor, isValid);
         var files = new ArrayList<GeneratedFile>();
         if (actor.ref().isFree()) {
-            files.add(new GeneratedFile.Source(RefWriter.write(sound)));
+            files.add(new GeneratedFile.Source(RefWriter.write(compilable)));
         }
         if (actor.context().isFree()) {
-            files.add(new GeneratedFile.Source(ContextWriter.write(sound)));
+            files.add(new GeneratedFile.Source(ContextWriter.write(compilable)));
         }
         // The dispatch class of a private actor wouldn't compile.
-        if (actor.dispatch().isFree() && actor.declaration().reach() != Visibility.PRIVATE) {
+        if (actor.dispatch().isFree() && actor.declaration().effectiveVisibility() != Visibility.PRIVATE) {
             var defaults = new KotlinDefaults(actor.dispatch().name());
-            files.add(new GeneratedFile.Source(DispatchWriter.write(sound, defaults)));
+            files.add(new GeneratedFile.Source(DispatchWriter.write(compilable, defaults)));
             defaults.file(actor.declaration()).ifPresent(files::add);
         }
-        if (flawless) {
-            files.add(SchemaWriter.write(actor));
-            files.addAll(ListingWriter.write(sound));
+        if (isValid) {
+            files.add(SchemaDescriptionWriter.write(actor));
+            files.addAll(ActorIndexWriter.write(compilable));
         }
         return files;
     }
 
     /** Describes an actor's persisted fields and their change detection; empty if it is not durable. */
     public static Optional<String> state(ActorModel actor) {
-        return Optional.of(SchemaWriter.writeState(actor)).filter(each -> !each.isEmpty());
+        return Optional.of(SchemaDescriptionWriter.writeState(actor)).filter(each -> !each.isEmpty());
     }
 
     /** Returns a performance hint for a durable actor, if there is one. */
@@ -57,7 +61,7 @@ public final class Generator {
             return Optional.empty();
         }
         var costly = durable.persisted().stream()
-                .filter(each -> Detection.isCostlyByFinal(actor.types(), each))
+                .filter(each -> Detection.isUntrackedBecauseFinal(actor.types(), each))
                 .map(Field::name)
                 .toList();
         return costly.isEmpty()
@@ -74,11 +78,11 @@ public final class Generator {
     public static GeneratedFile pending(Declaration owner) {
         var file = new SourceFile(owner, Set.of(), Set.of());
         var name = String.join("_", owner.name().simpleNames()) + "Pending";
-        var type = file.begin(ClassName.get(owner.name().packageName(), name))
+        var type = file.classBuilder(ClassName.get(owner.name().packageName(), name))
                 .addJavadoc(
                         "A placeholder that deferred {@link $T} until other annotation processors had run.\n",
                         owner.name());
-        return new GeneratedFile.Source(file.end(type));
+        return new GeneratedFile.Source(file.build(type));
     }
 
     public static List<GeneratedFile> generate(UnionModel union) {

@@ -1,5 +1,9 @@
 package dev.casty.processor.generate;
 
+import dev.casty.processor.generate.output.BehaviorNames;
+import dev.casty.processor.generate.output.Erasure;
+import dev.casty.processor.generate.output.RuntimeTypes;
+import dev.casty.processor.generate.output.SourceFile;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
@@ -8,7 +12,7 @@ import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.BehaviorModel.Case;
-import dev.casty.processor.model.BehaviorModel.Fit;
+import dev.casty.processor.model.BehaviorModel.ReplyMatch;
 import dev.casty.processor.model.BehaviorModel.Handled;
 import dev.casty.processor.model.Handler;
 import dev.casty.processor.model.Reply;
@@ -29,13 +33,13 @@ final class HandlersWriter {
     private static final int MAX_CASES = 128;
 
     private final BehaviorNames names;
-    private final Arguments arguments;
+    private final CallArguments arguments;
     private final ClassName dispatch;
 
     private HandlersWriter(ActorModel actor, BehaviorNames names) {
         this.dispatch = actor.dispatch().name();
         this.names = names;
-        this.arguments = new Arguments(actor);
+        this.arguments = new CallArguments(actor);
     }
 
     static TypeSpec write(ActorModel actor, BehaviorNames names) {
@@ -52,7 +56,7 @@ final class HandlersWriter {
     // private static final class CheckedOutHandlers extends Handlers<Cart.CheckedOut> {
     private TypeSpec write() {
         var type = SourceFile.nestedClass(names.handlers())
-                .superclass(ParameterizedTypeName.get(Library.HANDLERS, receiverClass()));
+                .superclass(ParameterizedTypeName.get(RuntimeTypes.HANDLERS, receiverClass()));
         type.addMethod(name());
         type.addMethod(numberOf());
         var branches = branches();
@@ -101,8 +105,8 @@ final class HandlersWriter {
                 .addParameter(receiverClass(), "receiver")
                 .addParameter(TypeName.INT, "message")
                 .addParameter(Object.class, "body")
-                .addParameter(Library.ANY_CONTEXT, "context")
-                .addException(Library.THROWABLE);
+                .addParameter(RuntimeTypes.ANY_CONTEXT, "context")
+                .addException(RuntimeTypes.THROWABLE);
     }
 
     // switch (message) {
@@ -116,7 +120,7 @@ final class HandlersWriter {
     // }
     private MethodSpec handle(MethodSpec.Builder method, List<Branch> branches) {
         if (branches.isEmpty()) {
-            return method.addStatement("return $T.UNHANDLED", Library.OUTCOME).build();
+            return method.addStatement("return $T.UNHANDLED", RuntimeTypes.OUTCOME).build();
         }
         if (isUnchecked()) {
             method.addAnnotation(SourceFile.suppress(Set.of("unchecked")));
@@ -128,7 +132,7 @@ final class HandlersWriter {
                     .endControlFlow();
         }
         return method.beginControlFlow("default ->")
-                .addStatement("return $T.UNHANDLED", Library.OUTCOME)
+                .addStatement("return $T.UNHANDLED", RuntimeTypes.OUTCOME)
                 .endControlFlow()
                 .endControlFlow()
                 .build();
@@ -149,7 +153,7 @@ final class HandlersWriter {
             code.add("case $L -> $L(receiver, message, body, context);\n", from / MAX_CASES, name);
             methods.add(handle(signature(name).addModifiers(Modifier.PRIVATE), range(branches, from)));
         }
-        code.add("default -> $T.UNHANDLED;\n", Library.OUTCOME).unindent().add("};\n");
+        code.add("default -> $T.UNHANDLED;\n", RuntimeTypes.OUTCOME).unindent().add("};\n");
         type.addMethod(signature("handle")
                 .addAnnotation(Override.class)
                 .addModifiers(Modifier.PUBLIC)
@@ -184,18 +188,18 @@ final class HandlersWriter {
                 .toList();
     }
 
-    private CodeBlock body(Handler handler, Fit fit) {
+    private CodeBlock body(Handler handler, ReplyMatch fit) {
         var call = CodeBlock.of("receiver.$L($L)", handler.method().name(), arguments.of(handler.method()));
         return switch (handler.reply()) {
-            case Reply.Acknowledgement reply -> ending(call, fit == Fit.SILENT ? "SILENT" : "ACKNOWLEDGED");
-            case Reply.Later reply -> ending(call, "LATER");
+            case Reply.Acknowledgement reply -> ending(call, fit == ReplyMatch.VOID_FALLBACK ? "SILENT" : "ACKNOWLEDGED");
+            case Reply.ViaReplyTo reply -> ending(call, "LATER");
             case Reply.Value reply -> CodeBlock.of("return $L;\n", call);
             case Reply.Stage reply -> CodeBlock.of("return whenDone(context, $L);\n", call);
         };
     }
 
     private static CodeBlock ending(CodeBlock call, String outcome) {
-        return CodeBlock.of("$L;\nreturn $T.$L;\n", call, Library.OUTCOME, outcome);
+        return CodeBlock.of("$L;\nreturn $T.$L;\n", call, RuntimeTypes.OUTCOME, outcome);
     }
 
     /** Returns whether a message is cast to a generic type, which only the ref's signatures guarantee. */

@@ -1,5 +1,7 @@
 package dev.casty.processor.generate;
 
+import dev.casty.processor.generate.output.RuntimeTypes;
+import dev.casty.processor.generate.output.SourceFile;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
@@ -13,18 +15,18 @@ final class HookWriter {
     static void addHooks(ActorModel actor, TypeSpec.Builder dispatch) {
         for (var each : actor.hooks()) {
             switch (each.kind()) {
-                case ON_START -> dispatch.addMethod(call(actor, each, begin("start", actor)));
-                case ON_STOP -> dispatch.addMethod(call(actor, each, begin("stop", actor)));
+                case ON_START -> dispatch.addMethod(call(actor, each, hookMethod("start", actor)));
+                case ON_STOP -> dispatch.addMethod(call(actor, each, hookMethod("stop", actor)));
                 case PRE_RESTART ->
                     dispatch.addMethod(call(
                             actor,
                             each,
-                            begin("preRestart", actor)
-                                    .addParameter(Library.THROWABLE, "cause")
+                            hookMethod("preRestart", actor)
+                                    .addParameter(RuntimeTypes.THROWABLE, "cause")
                                     .addParameter(TypeName.get(Object.class), "message")));
                 case POST_RESTART ->
                     dispatch.addMethod(
-                            call(actor, each, begin("postRestart", actor).addParameter(Library.THROWABLE, "cause")));
+                            call(actor, each, hookMethod("postRestart", actor).addParameter(RuntimeTypes.THROWABLE, "cause")));
                 case ON_CHILD_FAILURE -> addChildFailed(actor, each, dispatch);
             }
         }
@@ -47,25 +49,25 @@ final class HookWriter {
         dispatch.addMethod(call(
                 actor,
                 hook,
-                begin("childFailed", actor)
-                        .returns(Library.DIRECTIVE)
-                        .addParameter(Library.ACTOR_REF, "child")
-                        .addParameter(Library.THROWABLE, "cause")));
+                hookMethod("childFailed", actor)
+                        .returns(RuntimeTypes.DIRECTIVE)
+                        .addParameter(RuntimeTypes.ACTOR_REF, "child")
+                        .addParameter(RuntimeTypes.THROWABLE, "cause")));
     }
 
     // @Override
     // public void start(Cart actor, GeneratedContext<?> context) throws Throwable {
     //     actor.begin((CartContext) context);
     // }
-    private static MethodSpec.Builder begin(String name, ActorModel actor) {
+    private static MethodSpec.Builder hookMethod(String name, ActorModel actor) {
         return SourceFile.overriding(name)
-                .addException(Library.THROWABLE)
+                .addException(RuntimeTypes.THROWABLE)
                 .addParameter(actor.declaration().name(), "actor");
     }
 
     private static MethodSpec call(ActorModel actor, Hook hook, MethodSpec.Builder method) {
-        method.addParameter(Library.ANY_CONTEXT, "context");
-        var arguments = new Arguments(actor).of(hook.method());
+        method.addParameter(RuntimeTypes.ANY_CONTEXT, "context");
+        var arguments = new CallArguments(actor).of(hook.method());
         return method.addStatement(
                         hook.kind() == Hook.Kind.ON_CHILD_FAILURE ? "return actor.$L($L)" : "actor.$L($L)",
                         hook.method().name(),

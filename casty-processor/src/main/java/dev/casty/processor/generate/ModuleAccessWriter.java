@@ -1,5 +1,6 @@
 package dev.casty.processor.generate;
 
+import dev.casty.processor.generate.output.RuntimeTypes;
 import com.palantir.javapoet.AnnotationSpec;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.JavaFile;
@@ -29,11 +30,11 @@ public final class ModuleAccessWriter {
     public static JavaFile write(ClassName name, Element actors) {
         var access = TypeSpec.classBuilder(name)
                 .addJavadoc("Lets the runtime look up the actors of this package by class name.\n")
-                .addAnnotation(AnnotationSpec.builder(Library.GENERATED)
+                .addAnnotation(AnnotationSpec.builder(RuntimeTypes.GENERATED)
                         .addMember("value", "$S", "dev.casty.processor")
                         .build())
                 .addModifiers(Modifier.PUBLIC, Modifier.FINAL)
-                .superclass(Library.MODULE_ACCESS)
+                .superclass(RuntimeTypes.MODULE_ACCESS)
                 .addMethod(MethodSpec.constructorBuilder()
                         .addJavadoc("For {@code ServiceLoader}.\n")
                         .addModifiers(Modifier.PUBLIC)

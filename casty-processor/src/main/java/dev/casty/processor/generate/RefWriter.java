@@ -1,5 +1,10 @@
 package dev.casty.processor.generate;
 
+import dev.casty.processor.generate.output.Erasure;
+import dev.casty.processor.generate.output.MemberEmitter;
+import dev.casty.processor.generate.output.MethodModifiers;
+import dev.casty.processor.generate.output.RuntimeTypes;
+import dev.casty.processor.generate.output.SourceFile;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.JavaFile;
 import com.palantir.javapoet.MethodSpec;
@@ -8,10 +13,10 @@ import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
 import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.model.Constructor;
+import dev.casty.processor.model.declaration.Constructor;
 import dev.casty.processor.model.Message;
-import dev.casty.processor.model.MessageForm;
-import dev.casty.processor.model.Supertype;
+import dev.casty.processor.model.declaration.MessageKind;
+import dev.casty.processor.model.SealedSupertype;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,7 +24,7 @@ import javax.lang.model.element.Modifier;
 
 /** Generates an actor's ref class, with its {@code spec} factories and typed {@code send} and {@code ask} methods. */
 final class RefWriter {
-    private static final List<Rule<ActorModel>> RULES = List.of(
+    private static final List<MemberEmitter<ActorModel>> RULES = List.of(
             RefWriter::addConstructor,
             RefWriter::addSpecs,
             RefWriter::addCodec,
@@ -33,21 +38,21 @@ final class RefWriter {
     // final class CartRef extends GeneratedRef implements Recipient<CartMessage> {
     static JavaFile write(ActorModel actor) {
         var file = new SourceFile(actor.declaration(), actor.javaLangNames(), actor.warnings());
-        var type = file.beginVisible(actor.ref().name())
+        var type = file.visibleClassBuilder(actor.ref().name())
                 .addJavadoc(
                         "A reference to a {@link $T} actor, with typed methods to send and ask.\n",
                         actor.declaration().name())
-                .superclass(Library.GENERATED_REF);
+                .superclass(RuntimeTypes.GENERATED_REF);
         soleSealedType(actor)
-                .ifPresent(each -> type.addSuperinterface(ParameterizedTypeName.get(Library.RECIPIENT, each.type())));
-        Rule.emitAll(RULES, actor, type);
-        return file.end(type);
+                .ifPresent(each -> type.addSuperinterface(ParameterizedTypeName.get(RuntimeTypes.RECIPIENT, each.type())));
+        MemberEmitter.emitAll(RULES, actor, type);
+        return file.build(type);
     }
 
     /** Returns the sealed type, if it is the only member of the protocol. */
-    private static Optional<Supertype> soleSealedType(ActorModel actor) {
+    private static Optional<SealedSupertype> soleSealedType(ActorModel actor) {
         var members = actor.protocol().members();
-        return members.size() == 1 && members.get(0).form() == MessageForm.SEALED
+        return members.size() == 1 && members.get(0).kind() == MessageKind.SEALED
                 ? actor.protocol().supertypes().stream()
                         .filter(each ->
                                 each.name().equals(Erasure.of(members.get(0).type())))
@@ -60,7 +65,7 @@ final class RefWriter {
     // }
     private static void addConstructor(ActorModel actor, TypeSpec.Builder ref) {
         ref.addMethod(MethodSpec.constructorBuilder()
-                .addParameter(Library.TARGET, "target")
+                .addParameter(RuntimeTypes.TARGET, "target")
                 .addStatement("super(target)")
                 .build());
     }
@@ -81,11 +86,11 @@ final class RefWriter {
                 .addJavadoc(
                         "Returns a spec for a {@link $T} with these arguments, to pass to {@code actor(...)}.\n",
                         actorClass)
-                .addModifiers(Visible.factory(constructor.visibility().and(constructor.reach())))
+                .addModifiers(MethodModifiers.factory(constructor.visibility().narrower(constructor.argumentVisibility())))
                 .addModifiers(Modifier.STATIC)
                 .addTypeVariables(constructor.typeVariables())
                 .returns(ParameterizedTypeName.get(
-                        Library.ACTOR_SPEC, actor.ref().name()))
+                        RuntimeTypes.ACTOR_SPEC, actor.ref().name()))
                 .varargs(constructor.varargs());
         for (var each : constructor.arguments()) {
             method.addParameter(each.type(), each.name());
@@ -93,9 +98,9 @@ final class RefWriter {
         addVarargsAnnotations(constructor, method);
         return method.addStatement(
                         "return $T.of($T.TYPE, $L, $L)",
-                        Library.ACTOR_SPEC,
+                        RuntimeTypes.ACTOR_SPEC,
                         actor.dispatch().name(),
-                        ProvisionsWriter.factory(actor, constructor),
+                        InjectionWriter.factory(actor, constructor),
                         ArgumentsWriter.arguments(actor, constructor))
                 .build();
     }
@@ -122,12 +127,12 @@ final class RefWriter {
     private static void addCodec(ActorModel actor, TypeSpec.Builder ref) {
         ref.addMethod(MethodSpec.methodBuilder("codec")
                 .addJavadoc("Returns the codec for refs of this type.\n")
-                .addModifiers(Visible.factory(actor.declaration().reach()))
+                .addModifiers(MethodModifiers.factory(actor.declaration().effectiveVisibility()))
                 .addModifiers(Modifier.STATIC)
-                .returns(ParameterizedTypeName.get(Library.CODEC, actor.ref().name()))
+                .returns(ParameterizedTypeName.get(RuntimeTypes.CODEC, actor.ref().name()))
                 .addStatement(
                         "return $T.ref(() -> $T.TYPE)",
-                        Library.REF_CODECS,
+                        RuntimeTypes.REF_CODECS,
                         actor.dispatch().name())
                 .build());
     }
@@ -140,7 +145,7 @@ final class RefWriter {
         ref.addMethod(MethodSpec.methodBuilder("type")
                 .addAnnotation(Override.class)
                 .addModifiers(Modifier.PROTECTED)
-                .returns(ParameterizedTypeName.get(Library.ACTOR_TYPE, Library.any(), Library.any()))
+                .returns(ParameterizedTypeName.get(RuntimeTypes.ACTOR_TYPE, RuntimeTypes.any(), RuntimeTypes.any()))
                 .addStatement("return $T.TYPE", actor.dispatch().name())
                 .build());
     }
@@ -158,7 +163,7 @@ final class RefWriter {
                         .build());
             } else {
                 ref.addMethod(
-                        send(each.type(), Visible.method(actor.declaration().reach(), each.reach()))
+                        send(each.type(), MethodModifiers.method(actor.declaration().effectiveVisibility(), each.visibility()))
                                 .build());
             }
         }
@@ -166,10 +171,10 @@ final class RefWriter {
 
     private static void addMessages(ActorModel actor, TypeSpec.Builder ref) {
         for (var message : actor.protocol().messages()) {
-            var sendModifiers = Visible.method(actor.declaration().reach(), message.reach());
+            var sendModifiers = MethodModifiers.method(actor.declaration().effectiveVisibility(), message.visibility());
             ref.addMethod(send(message.type(), sendModifiers).build());
             var modifiers =
-                    Visible.method(actor.declaration().reach(), message.reach().and(message.replyReach()));
+                    MethodModifiers.method(actor.declaration().effectiveVisibility(), message.visibility().narrower(message.replyVisibility()));
             ref.addMethod(ask(message, modifiers, List.of()));
             ref.addMethod(ask(message, modifiers, List.of(TIMEOUT)));
             ref.addMethod(askAsync(message, modifiers, List.of()));
@@ -178,7 +183,7 @@ final class RefWriter {
     }
 
     private static final ParameterSpec TIMEOUT =
-            ParameterSpec.builder(Library.DURATION, "timeout").build();
+            ParameterSpec.builder(RuntimeTypes.DURATION, "timeout").build();
 
     // public void send(CartMessage.AddItem message) {
     //     tell(message);
@@ -218,7 +223,7 @@ final class RefWriter {
     private static MethodSpec askAsync(Message message, Modifier[] modifiers, List<ParameterSpec> timeout) {
         return MethodSpec.methodBuilder("askAsync")
                 .addModifiers(modifiers)
-                .returns(ParameterizedTypeName.get(Library.COMPLETABLE_FUTURE, Erasure.boxed(message.reply())))
+                .returns(ParameterizedTypeName.get(RuntimeTypes.COMPLETABLE_FUTURE, Erasure.boxed(message.reply())))
                 .addParameter(message.type(), "message")
                 .addParameters(timeout)
                 .addStatement("return askLater($L)", arguments(timeout))

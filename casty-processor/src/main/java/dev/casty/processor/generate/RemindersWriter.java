@@ -1,11 +1,12 @@
 package dev.casty.processor.generate;
 
+import dev.casty.processor.generate.output.RuntimeTypes;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.ParameterSpec;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
 import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.model.Encodability;
+import dev.casty.processor.model.type.SerializabilityCheck;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,27 +20,27 @@ final class RemindersWriter {
     private static final ParameterSpec NAME =
             ParameterSpec.builder(String.class, "name").build();
     private static final ParameterSpec DELAY =
-            ParameterSpec.builder(Library.DURATION, "delay").build();
+            ParameterSpec.builder(RuntimeTypes.DURATION, "delay").build();
     private static final ParameterSpec TIME =
-            ParameterSpec.builder(Library.INSTANT, "time").build();
+            ParameterSpec.builder(RuntimeTypes.INSTANT, "time").build();
     private static final ParameterSpec FIRST =
-            ParameterSpec.builder(Library.INSTANT, "first").build();
+            ParameterSpec.builder(RuntimeTypes.INSTANT, "first").build();
     private static final ParameterSpec INTERVAL =
-            ParameterSpec.builder(Library.DURATION, "interval").build();
+            ParameterSpec.builder(RuntimeTypes.DURATION, "interval").build();
 
-    private final Encodability encodability;
+    private final SerializabilityCheck serializability;
 
     RemindersWriter(ActorModel actor) {
-        encodability = actor.serializability();
+        serializability = actor.serializability();
     }
 
     void add(TypeName message, Modifier[] modifiers, TypeSpec.Builder context) {
-        boolean isKept = encodability.isSerializable(message);
+        boolean isSerializable = serializability.isSerializable(message);
         Stream.of(
-                        method("remind", "remindOnce", List.of(NAME, DELAY), message, isKept),
-                        method("remind", "remindOnce", List.of(NAME, TIME), message, isKept),
-                        method("remindEvery", "remindAgain", List.of(NAME, INTERVAL), message, isKept),
-                        method("remindEvery", "remindAgain", List.of(NAME, FIRST, INTERVAL), message, isKept))
+                        method("remind", "remindOnce", List.of(NAME, DELAY), message, isSerializable),
+                        method("remind", "remindOnce", List.of(NAME, TIME), message, isSerializable),
+                        method("remindEvery", "remindAgain", List.of(NAME, INTERVAL), message, isSerializable),
+                        method("remindEvery", "remindAgain", List.of(NAME, FIRST, INTERVAL), message, isSerializable))
                 .forEach(each -> context.addMethod(each.addModifiers(modifiers).build()));
     }
 
@@ -51,10 +52,10 @@ final class RemindersWriter {
     //     throw noCodecOf(message);
     // }
     private static MethodSpec.Builder method(
-            String name, String called, List<ParameterSpec> parameters, TypeName message, boolean isKept) {
+            String name, String called, List<ParameterSpec> parameters, TypeName message, boolean isSerializable) {
         var method = MethodSpec.methodBuilder(name).addParameters(parameters).addParameter(message, "message");
-        if (!isKept) {
-            return method.addException(Library.MESSAGE_HAS_NO_CODEC).addStatement("throw noCodecOf(message)");
+        if (!isSerializable) {
+            return method.addException(RuntimeTypes.MESSAGE_HAS_NO_CODEC).addStatement("throw noCodecOf(message)");
         }
         var arguments = parameters.stream().map(ParameterSpec::name).collect(Collectors.joining(", "));
         return method.addStatement("$L($L, message)", called, arguments);

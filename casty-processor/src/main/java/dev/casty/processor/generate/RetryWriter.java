@@ -1,5 +1,9 @@
 package dev.casty.processor.generate;
 
+import dev.casty.processor.generate.output.BehaviorNames;
+import dev.casty.processor.generate.output.CodecNames;
+import dev.casty.processor.generate.output.RuntimeTypes;
+import dev.casty.processor.generate.output.SourceFile;
 import static java.util.stream.Collectors.joining;
 
 import com.palantir.javapoet.CodeBlock;
@@ -44,16 +48,16 @@ final class RetryWriter {
             var first = messages.getFirst();
             var constant =
                     names.newName(CodecNames.constant(first.handler().method().name()) + "_RETRY");
-            dispatch.addField(SourceFile.constant(Library.RETRY_SETTINGS, constant)
+            dispatch.addField(SourceFile.constant(RuntimeTypes.RETRY_SETTINGS, constant)
                     .initializer(settings(first.retry()))
                     .build());
             var numbers =
                     messages.stream().map(each -> String.valueOf(each.number())).collect(joining(", "));
             body.add("case $L -> $L;\n", numbers, constant);
         }
-        dispatch.addMethod(SourceFile.overriding("retry", Library.RETRY_SETTINGS)
+        dispatch.addMethod(SourceFile.overriding("retry", RuntimeTypes.RETRY_SETTINGS)
                 .addParameter(int.class, "message")
-                .addCode(body.add("default -> $T.NONE;\n$<};\n", Library.RETRY_SETTINGS)
+                .addCode(body.add("default -> $T.NONE;\n$<};\n", RuntimeTypes.RETRY_SETTINGS)
                         .build())
                 .build());
     }
@@ -72,7 +76,7 @@ final class RetryWriter {
     private static NameAllocator constantNames(ActorModel actor) {
         var names = new NameAllocator();
         BehaviorNames.of(actor).forEach(each -> names.newName(each.constant()));
-        ProvisionNames.of(actor).all().keySet().forEach(names::newName);
+        InjectionNames.of(actor).all().keySet().forEach(names::newName);
         return names;
     }
 
@@ -82,7 +86,7 @@ final class RetryWriter {
     //         .abortOn(CardDeclined.class)
     //         .build()
     private static CodeBlock settings(RetryModel retry) {
-        var code = CodeBlock.builder().add("$T.builder()$>$>", Library.RETRY_SETTINGS);
+        var code = CodeBlock.builder().add("$T.builder()$>$>", RuntimeTypes.RETRY_SETTINGS);
         retry.settings().forEach(each -> code.add("\n.$L", call(each.value())));
         return code.add("\n.build()$<$<").build();
     }

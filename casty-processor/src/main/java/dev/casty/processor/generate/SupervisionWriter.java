@@ -1,8 +1,9 @@
 package dev.casty.processor.generate;
 
+import dev.casty.processor.generate.output.RuntimeTypes;
 import com.palantir.javapoet.CodeBlock;
 import dev.casty.processor.model.SupervisionModel.Parsed;
-import dev.casty.processor.model.SupervisionModel.Span;
+import dev.casty.processor.model.SupervisionModel.DurationText;
 import dev.casty.processor.model.SupervisionModel.Supervised;
 import java.time.Duration;
 import java.util.Locale;
@@ -19,7 +20,7 @@ final class SupervisionWriter {
     //         .children(MultiChildStrategy.ONE_FOR_ALL)
     static CodeBlock write(Supervised supervised) {
         var code = CodeBlock.builder()
-                .add("$T.$L()$>$>", Library.SUPERVISION, supervised.strategy().toLowerCase(Locale.ROOT))
+                .add("$T.$L()$>$>", RuntimeTypes.SUPERVISION, supervised.strategy().toLowerCase(Locale.ROOT))
                 .add("\n.maxRestarts($L)", supervised.maxRestarts().value())
                 .add("\n.within($L)", duration(supervised.within().value()));
         if (!of(supervised.max().value()).isZero()) {
@@ -31,24 +32,24 @@ final class SupervisionWriter {
                     .add("\n.jitter($L)", supervised.jitter().value());
         }
         if (!supervised.children().equals("ONE_FOR_ONE")) {
-            code.add("\n.children($T.$L)", Library.CHILD_STRATEGY, supervised.children());
+            code.add("\n.children($T.$L)", RuntimeTypes.CHILD_STRATEGY, supervised.children());
         }
         return code.add("$<$<").build();
     }
 
     // Duration.ofSeconds(60)
-    static CodeBlock duration(Span span) {
+    static CodeBlock duration(DurationText span) {
         var duration = of(span);
         return duration.toMillisPart() == 0
-                ? CodeBlock.of("$T.ofSeconds($L)", Library.DURATION, literal(duration.toSeconds()))
-                : CodeBlock.of("$T.ofMillis($L)", Library.DURATION, literal(duration.toMillis()));
+                ? CodeBlock.of("$T.ofSeconds($L)", RuntimeTypes.DURATION, literal(duration.toSeconds()))
+                : CodeBlock.of("$T.ofMillis($L)", RuntimeTypes.DURATION, literal(duration.toMillis()));
     }
 
     private static String literal(long number) {
         return number > Integer.MAX_VALUE ? number + "L" : Long.toString(number);
     }
 
-    private static Duration of(Span span) {
+    private static Duration of(DurationText span) {
         return span instanceof Parsed parsed ? parsed.duration() : Duration.ZERO;
     }
 }

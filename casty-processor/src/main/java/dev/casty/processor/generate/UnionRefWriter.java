@@ -1,5 +1,9 @@
 package dev.casty.processor.generate;
 
+import dev.casty.processor.generate.output.Erasure;
+import dev.casty.processor.generate.output.MethodModifiers;
+import dev.casty.processor.generate.output.RuntimeTypes;
+import dev.casty.processor.generate.output.SourceFile;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.JavaFile;
@@ -9,14 +13,14 @@ import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
 import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.model.Declaration;
-import dev.casty.processor.model.GeneratedName;
+import dev.casty.processor.model.declaration.Declaration;
+import dev.casty.processor.model.declaration.GeneratedName;
 import dev.casty.processor.model.Message;
-import dev.casty.processor.model.Supertype;
+import dev.casty.processor.model.SealedSupertype;
 import dev.casty.processor.model.UnionModel;
 import dev.casty.processor.model.UnionModel.ActorMember;
 import dev.casty.processor.model.UnionModel.NestedUnion;
-import dev.casty.processor.model.Visibility;
+import dev.casty.processor.model.declaration.Visibility;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -37,18 +41,18 @@ final class UnionRefWriter {
     }
 
     /** A member of the union, as a field of its ref. */
-    private record Field(ClassName type, String name, boolean isUnion, Visibility reach, List<ActorModel> actors) {}
+    private record Field(ClassName type, String name, boolean isUnion, Visibility visibility, List<ActorModel> actors) {}
 
     // @Generated("dev.casty.processor")
     // final class ObserverRef extends GeneratedUnion {
     static JavaFile write(UnionModel union) {
         var file = new SourceFile(union.declaration(), union.javaLangNames(), union.warnings());
-        var type = file.beginVisible(union.ref().name())
+        var type = file.visibleClassBuilder(union.ref().name())
                 .addJavadoc(
                         "A reference to the union {@link $T}, which sends each message to the member that accepts"
                                 + " it.\n",
                         union.declaration().name())
-                .superclass(Library.GENERATED_UNION);
+                .superclass(RuntimeTypes.GENERATED_UNION);
         var writer = new UnionRefWriter(union);
         writer.addFields(type);
         writer.addConstructor(type);
@@ -57,7 +61,7 @@ final class UnionRefWriter {
         writer.addMembers(type);
         writer.addWithMembers(type);
         writer.addMessages(type);
-        return file.end(type);
+        return file.build(type);
     }
 
     private static List<Field> fields(UnionModel union) {
@@ -68,16 +72,16 @@ final class UnionRefWriter {
         var fields = new ArrayList<Field>();
         for (var member : union.members()) {
             if (member instanceof ActorMember(var actor, var origin)) {
-                fields.add(field(actor.declaration(), actor.ref(), false, List.of(SoundParts.of(actor, false)), names));
+                fields.add(field(actor.declaration(), actor.ref(), false, List.of(ErrorRecovery.of(actor, false)), names));
             } else if (member instanceof NestedUnion(var nested, var origin)) {
                 var actors =
-                        nested.actors().map(each -> SoundParts.of(each, false)).toList();
+                        nested.actors().map(each -> ErrorRecovery.of(each, false)).toList();
                 fields.add(field(nested.declaration(), nested.ref(), true, actors, names));
             }
         }
         return fields.stream()
                 .filter(each ->
-                        SoundParts.isNameableFrom(union.declaration().name().packageName(), each.type(), each.reach()))
+                        ErrorRecovery.isAccessibleFrom(union.declaration().name().packageName(), each.type(), each.visibility()))
                 .toList();
     }
 
@@ -85,7 +89,7 @@ final class UnionRefWriter {
             Declaration declaration, GeneratedName ref, boolean isUnion, List<ActorModel> actors, NameAllocator names) {
         var simpleName = declaration.name().simpleName();
         var name = names.newName(simpleName.substring(0, 1).toLowerCase(Locale.ROOT) + simpleName.substring(1));
-        return new Field(ref.name(), name, isUnion, declaration.reach(), actors);
+        return new Field(ref.name(), name, isUnion, declaration.effectiveVisibility(), actors);
     }
 
     // private final LoggerRef logger;
@@ -105,7 +109,7 @@ final class UnionRefWriter {
                     .addStatement(
                             "this.$L = $T.requireNonNull($L, $S)",
                             each.name(),
-                            Library.OBJECTS,
+                            RuntimeTypes.OBJECTS,
                             each.name(),
                             each.name());
         }
@@ -116,10 +120,10 @@ final class UnionRefWriter {
     //     return new ObserverRef(logger, metrics);
     // }
     private void addFactory(TypeSpec.Builder type) {
-        var reach = fields.stream().map(Field::reach).reduce(union.declaration().reach(), Visibility::and);
+        var visibility = fields.stream().map(Field::visibility).reduce(union.declaration().effectiveVisibility(), Visibility::narrower);
         var factory = MethodSpec.methodBuilder("of")
                 .addJavadoc("Returns a union of these refs.\n")
-                .addModifiers(Visible.factory(reach))
+                .addModifiers(MethodModifiers.factory(visibility))
                 .addModifiers(Modifier.STATIC)
                 .returns(union.ref().name());
         fields.forEach(each -> factory.addParameter(each.type(), each.name()));
@@ -144,15 +148,15 @@ final class UnionRefWriter {
         }
         type.addMethod(MethodSpec.methodBuilder("codec")
                 .addJavadoc("Returns the codec for refs of this type.\n")
-                .addModifiers(Visible.factory(union.declaration().reach()))
+                .addModifiers(MethodModifiers.factory(union.declaration().effectiveVisibility()))
                 .addModifiers(Modifier.STATIC)
-                .returns(ParameterizedTypeName.get(Library.CODEC, union.ref().name()))
+                .returns(ParameterizedTypeName.get(RuntimeTypes.CODEC, union.ref().name()))
                 .addStatement(
                         "return $T.union($T.of($L), union -> $T.of($L), members -> new $T($L))",
-                        Library.REF_CODECS,
-                        Library.LIST,
+                        RuntimeTypes.REF_CODECS,
+                        RuntimeTypes.LIST,
                         codecs,
-                        Library.LIST,
+                        RuntimeTypes.LIST,
                         members,
                         union.ref().name(),
                         CodeBlock.join(arguments, ", "))
@@ -168,11 +172,11 @@ final class UnionRefWriter {
     //     return List.of(logger, metrics);
     // }
     private void addMembers(TypeSpec.Builder type) {
-        var method = SourceFile.overriding("members", ParameterizedTypeName.get(Library.LIST, Library.ACTOR_REF));
+        var method = SourceFile.overriding("members", ParameterizedTypeName.get(RuntimeTypes.LIST, RuntimeTypes.ACTOR_REF));
         type.addMethod(
                 fields.stream().anyMatch(Field::isUnion)
                         ? flattened(method).build()
-                        : method.addStatement("return $T.of($L)", Library.LIST, fieldNames(", "))
+                        : method.addStatement("return $T.of($L)", RuntimeTypes.LIST, fieldNames(", "))
                                 .build());
     }
 
@@ -183,12 +187,12 @@ final class UnionRefWriter {
     private MethodSpec.Builder flattened(MethodSpec.Builder method) {
         method.addStatement(
                 "$T members = new $T<>()",
-                ParameterizedTypeName.get(Library.LIST, Library.ACTOR_REF),
-                Library.ARRAY_LIST);
+                ParameterizedTypeName.get(RuntimeTypes.LIST, RuntimeTypes.ACTOR_REF),
+                RuntimeTypes.ARRAY_LIST);
         for (var each : fields) {
             method.addStatement(each.isUnion() ? "members.addAll($L.members())" : "members.add($L)", each.name());
         }
-        return method.addStatement("return $T.copyOf(members)", Library.LIST);
+        return method.addStatement("return $T.copyOf(members)", RuntimeTypes.LIST);
     }
 
     // @Override
@@ -205,7 +209,7 @@ final class UnionRefWriter {
                 .addAnnotation(Override.class)
                 .addModifiers(Modifier.PROTECTED)
                 .returns(union.ref().name())
-                .addParameter(ParameterizedTypeName.get(Library.UNARY_OPERATOR, Library.ACTOR_REF), "mapper")
+                .addParameter(ParameterizedTypeName.get(RuntimeTypes.UNARY_OPERATOR, RuntimeTypes.ACTOR_REF), "mapper")
                 .addStatement("return new $T($L)", union.ref().name(), arguments)
                 .build());
     }
@@ -215,41 +219,41 @@ final class UnionRefWriter {
         var seen = new HashSet<ClassName>();
         for (var field : fields) {
             for (var actor : field.actors()) {
-                supertypes(actor, seen).forEach(each -> type.addMethod(send(field, each.type(), each.reach())));
+                supertypes(actor, seen).forEach(each -> type.addMethod(send(field, each.type(), each.visibility())));
                 messages(actor, seen).forEach(each -> addMessage(field, each, type));
             }
         }
     }
 
-    private Stream<Supertype> supertypes(ActorModel actor, Set<ClassName> seen) {
+    private Stream<SealedSupertype> supertypes(ActorModel actor, Set<ClassName> seen) {
         return actor.protocol().supertypes().stream()
-                .filter(each -> isNameable(each.name(), each.reach()) && seen.add(each.name()));
+                .filter(each -> isAccessible(each.name(), each.visibility()) && seen.add(each.name()));
     }
 
     private Stream<Message> messages(ActorModel actor, Set<ClassName> seen) {
         return actor.protocol().messages().stream()
-                .filter(each -> isNameable(each.name(), each.reach()) && seen.add(each.name()));
+                .filter(each -> isAccessible(each.name(), each.visibility()) && seen.add(each.name()));
     }
 
-    private boolean isNameable(ClassName name, Visibility reach) {
-        return SoundParts.isNameableFrom(union.declaration().name().packageName(), name, reach);
+    private boolean isAccessible(ClassName name, Visibility visibility) {
+        return ErrorRecovery.isAccessibleFrom(union.declaration().name().packageName(), name, visibility);
     }
 
     private void addMessage(Field field, Message message, TypeSpec.Builder type) {
-        type.addMethod(send(field, message.type(), message.reach()));
-        if (!isReplyNameable(message)) {
+        type.addMethod(send(field, message.type(), message.visibility()));
+        if (!isReplyAccessible(message)) {
             return;
         }
         var modifiers =
-                Visible.method(union.declaration().reach(), message.reach().and(message.replyReach()));
+                MethodModifiers.method(union.declaration().effectiveVisibility(), message.visibility().narrower(message.replyVisibility()));
         type.addMethod(ask(field, message, modifiers, false));
         type.addMethod(ask(field, message, modifiers, true));
         type.addMethod(askAsync(field, message, modifiers, false));
         type.addMethod(askAsync(field, message, modifiers, true));
     }
 
-    private boolean isReplyNameable(Message message) {
-        return message.replyReach() == Visibility.PUBLIC
+    private boolean isReplyAccessible(Message message) {
+        return message.replyVisibility() == Visibility.PUBLIC
                 || message.name()
                         .packageName()
                         .equals(union.declaration().name().packageName());
@@ -258,9 +262,9 @@ final class UnionRefWriter {
     // public void send(Logger.LogMessage message) {
     //     logger.send(message);
     // }
-    private MethodSpec send(Field field, TypeName type, Visibility reach) {
+    private MethodSpec send(Field field, TypeName type, Visibility visibility) {
         return MethodSpec.methodBuilder("send")
-                .addModifiers(Visible.method(union.declaration().reach(), reach))
+                .addModifiers(MethodModifiers.method(union.declaration().effectiveVisibility(), visibility))
                 .addParameter(type, "message")
                 .addStatement("$L.send(message)", field.name())
                 .build();
@@ -271,7 +275,7 @@ final class UnionRefWriter {
     // }
     private static MethodSpec ask(Field field, Message message, Modifier[] modifiers, boolean timeout) {
         var isVoid = message.reply().equals(TypeName.VOID);
-        return begin("ask", message, modifiers, timeout)
+        return askBuilder("ask", message, modifiers, timeout)
                 .returns(message.reply())
                 .addStatement(
                         CodeBlock.of(isVoid ? "$L.ask($L)" : "return $L.ask($L)", field.name(), arguments(timeout)))
@@ -282,15 +286,15 @@ final class UnionRefWriter {
     //     return metrics.askAsync(message, timeout);
     // }
     private static MethodSpec askAsync(Field field, Message message, Modifier[] modifiers, boolean timeout) {
-        return begin("askAsync", message, modifiers, timeout)
-                .returns(ParameterizedTypeName.get(Library.COMPLETABLE_FUTURE, Erasure.boxed(message.reply())))
+        return askBuilder("askAsync", message, modifiers, timeout)
+                .returns(ParameterizedTypeName.get(RuntimeTypes.COMPLETABLE_FUTURE, Erasure.boxed(message.reply())))
                 .addStatement("return $L.askAsync($L)", field.name(), arguments(timeout))
                 .build();
     }
 
-    private static MethodSpec.Builder begin(String name, Message message, Modifier[] modifiers, boolean timeout) {
+    private static MethodSpec.Builder askBuilder(String name, Message message, Modifier[] modifiers, boolean timeout) {
         var method = MethodSpec.methodBuilder(name).addModifiers(modifiers).addParameter(message.type(), "message");
-        return timeout ? method.addParameter(Library.DURATION, "timeout") : method;
+        return timeout ? method.addParameter(RuntimeTypes.DURATION, "timeout") : method;
     }
 
     private static String arguments(boolean timeout) {

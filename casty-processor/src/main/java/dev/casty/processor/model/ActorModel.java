@@ -1,5 +1,13 @@
 package dev.casty.processor.model;
 
+import dev.casty.processor.model.declaration.AmbiguousName;
+import dev.casty.processor.model.declaration.Constructor;
+import dev.casty.processor.model.declaration.Declaration;
+import dev.casty.processor.model.declaration.GeneratedName;
+import dev.casty.processor.model.declaration.TypeFormatter;
+import dev.casty.processor.model.declaration.Visibility;
+import dev.casty.processor.model.type.SerializabilityCheck;
+import dev.casty.processor.model.type.TypeTable;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -56,13 +64,13 @@ public record ActorModel(
     }
 
     /** Returns a formatter for type names as seen from the actor class. */
-    public Spelling formatter() {
-        return new Spelling(declaration.name());
+    public TypeFormatter formatter() {
+        return new TypeFormatter(declaration.name());
     }
 
     /** Returns the serializability check for the types that this actor uses. */
-    public Encodability serializability() {
-        return new Encodability(types, formatter());
+    public SerializabilityCheck serializability() {
+        return new SerializabilityCheck(types, formatter());
     }
 
     /** Returns the base behavior, followed by the nested behaviors. */

@@ -1,5 +1,6 @@
 package dev.casty.processor.model;
 
+import dev.casty.processor.model.declaration.Declaration;
 import java.util.List;
 
 /**
@@ -21,7 +22,7 @@ public record BehaviorModel(Declaration declaration, List<Handler> handlers, Lis
     public sealed interface Choice {}
 
     /** One handler is more specific than all others. */
-    public record Handled(Handler handler, Fit fit) implements Choice {}
+    public record Handled(Handler handler, ReplyMatch replyMatch) implements Choice {}
 
     /** Several handlers match and none is the most specific. They are ordered as in {@link BehaviorModel#handlers}. */
     public record Ambiguous(List<Handler> handlers) implements Choice {
@@ -34,12 +35,12 @@ public record BehaviorModel(Declaration declaration, List<Handler> handlers, Lis
     public record Unhandled() implements Choice {}
 
     /** How a handler's reply type relates to the message's reply type. */
-    public enum Fit {
+    public enum ReplyMatch {
         /** The handler replies with the message's reply type or, for a {@code Request}, with a subtype of it. */
-        AGREES,
+        MATCHES,
         /** A {@code void} fallback handles a message that expects a reply, so it must call {@code ctx.reply}. */
-        SILENT,
+        VOID_FALLBACK,
         /** The types differ, which is an error. */
-        DIFFERS
+        MISMATCH
     }
 }

@@ -1,5 +1,11 @@
 package dev.casty.processor.model;
 
+import dev.casty.processor.model.declaration.Constructor;
+import dev.casty.processor.model.declaration.Declaration;
+import dev.casty.processor.model.declaration.Method;
+import dev.casty.processor.model.declaration.Origin;
+import dev.casty.processor.model.declaration.Parameter;
+import dev.casty.processor.model.declaration.Visibility;
 import com.palantir.javapoet.TypeName;
 import java.util.Comparator;
 import java.util.List;
@@ -88,11 +94,11 @@ public sealed interface Durability {
          * Returns the constructor that recovery calls. Among those whose parameters all have a matching field, it is
          * the one that loses the fewest fields, and then the one with the fewest parameters.
          */
-        public Optional<Constructor> restoring() {
+        public Optional<Constructor> recoveryConstructor() {
             return callable().stream()
                     .filter(each -> each.parameters().stream()
                             .allMatch(parameter -> field(parameter).isPresent()))
-                    .min(Comparator.<Constructor>comparingInt(each -> lost(each).size())
+                    .min(Comparator.<Constructor>comparingInt(each -> lostFields(each).size())
                             .thenComparingInt(each -> each.parameters().size()));
         }
 
@@ -111,24 +117,24 @@ public sealed interface Durability {
                     .findFirst();
         }
 
-        /** Returns the fields that are persisted as arguments for {@link #restoring}. */
-        public List<Field> restored() {
-            return restoring().map(this::taken).orElse(List.of());
+        /** Returns the fields that are persisted as arguments for {@link #recoveryConstructor}. */
+        public List<Field> restoredFields() {
+            return recoveryConstructor().map(this::parameterFields).orElse(List.of());
         }
 
-        /** Returns the non-transient fields that {@link #restoring} doesn't restore. */
-        public List<Field> lost() {
-            return restoring().map(this::lost).orElse(List.of());
+        /** Returns the non-transient fields that {@link #recoveryConstructor} doesn't restore. */
+        public List<Field> lostFields() {
+            return recoveryConstructor().map(this::lostFields).orElse(List.of());
         }
 
-        private List<Field> lost(Constructor constructor) {
-            var taken = taken(constructor);
+        private List<Field> lostFields(Constructor constructor) {
+            var restored = parameterFields(constructor);
             return fields.stream()
-                    .filter(each -> !each.isTransient() && !taken.contains(each))
+                    .filter(each -> !each.isTransient() && !restored.contains(each))
                     .toList();
         }
 
-        private List<Field> taken(Constructor constructor) {
+        private List<Field> parameterFields(Constructor constructor) {
             return constructor.parameters().stream()
                     .flatMap(each -> field(each).stream())
                     .toList();
@@ -146,7 +152,7 @@ public sealed interface Durability {
      * @param isExcluded whether {@code @Durable} excludes it
      * @param fromConstructor whether it is final and matches the name and type of a parameter of a non-private
      *     constructor (of every such constructor, if it is a collection). Such a field is not persisted
-     * @param isClaimed whether the user declared it to be state although it has the type of a provided value
+     * @param isDeclaredState whether the user declared it to be state although it has the type of a provided value
      * @param origin the field, or the actor if the field is inherited from a class file
      */
     record Field(
@@ -159,7 +165,7 @@ public sealed interface Durability {
             boolean isTransient,
             boolean isExcluded,
             boolean fromConstructor,
-            boolean isClaimed,
+            boolean isDeclaredState,
             boolean isQueryable,
             Origin origin) {
         /** Returns whether the field is persisted, assuming that the actor has no {@code @SaveState} method. */

@@ -1,5 +1,8 @@
 package dev.casty.processor.model;
 
+import dev.casty.processor.model.declaration.Method;
+import dev.casty.processor.model.declaration.Parameter;
+import dev.casty.processor.model.declaration.TypeNames;
 import com.palantir.javapoet.ClassName;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -8,17 +11,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * Describes an {@code @On} method of an actor or behavior.
  *
- * @param takes the actor's messages that are assignable to its parameter, even if a more specific handler exists; empty
+ * @param acceptedMessages the actor's messages that are assignable to its parameter, even if a more specific handler exists; empty
  *     if the method doesn't have exactly one message parameter
  * @param retry its {@code @Retry} annotation, declared or inherited; null if it has none
  */
 public record Handler(
         Method method,
         Reply reply,
-        List<ClassName> takes,
+        List<ClassName> acceptedMessages,
         @Nullable RetryModel retry) {
     public Handler {
-        takes = List.copyOf(takes);
+        acceptedMessages = List.copyOf(acceptedMessages);
     }
 
     /** Returns the message parameters. A valid handler has exactly one. */
@@ -29,18 +32,18 @@ public record Handler(
     /** Returns the method name with the message type, such as {@code closed(CartMessage)}. */
     public String label() {
         return method.name()
-                + messages().stream().map(each -> Labels.of(each.type())).collect(Collectors.joining(", ", "(", ")"));
+                + messages().stream().map(each -> TypeNames.of(each.type())).collect(Collectors.joining(", ", "(", ")"));
     }
 
     /** Returns whether generated code can call the handler. */
     public boolean callable() {
         return method.callable()
                 && messages().size() == 1
-                && messages().get(0).form().isMessage()
-                && method.parameters().stream().allMatch(Handler::passable);
+                && messages().get(0).kind().isMessage()
+                && method.parameters().stream().allMatch(Handler::isSupported);
     }
 
-    private static boolean passable(Parameter parameter) {
+    private static boolean isSupported(Parameter parameter) {
         return switch (parameter.role()) {
             case MESSAGE, CONTEXT, REPLY_TO -> true;
             default -> false;

@@ -1,5 +1,8 @@
 package dev.casty.processor.model;
 
+import dev.casty.processor.model.declaration.Method;
+import dev.casty.processor.model.declaration.Parameter;
+
 /** Describes a lifecycle method of an actor, such as an {@code @OnStart} method. */
 public record Hook(Kind kind, Method method) {
     /** The lifecycle events, one per annotation. */
@@ -24,10 +27,10 @@ public record Hook(Kind kind, Method method) {
 
     /** Returns whether generated code can call the hook. */
     public boolean callable() {
-        return method.callable() && method.parameters().stream().allMatch(Hook::passable);
+        return method.callable() && method.parameters().stream().allMatch(Hook::isSupported);
     }
 
-    private static boolean passable(Parameter parameter) {
+    private static boolean isSupported(Parameter parameter) {
         return switch (parameter.role()) {
             case CONTEXT, CAUSE, FAILED_MESSAGE, CHILD -> true;
             default -> false;

@@ -1,5 +1,7 @@
 package dev.casty.processor.model;
 
+import dev.casty.processor.model.declaration.Origin;
+
 /**
  * An annotation on an actor that only a dependency injection container honors. Casty creates actors itself and calls
  * them directly, so the annotation has no effect.

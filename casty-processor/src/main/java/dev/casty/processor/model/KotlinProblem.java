@@ -1,5 +1,7 @@
 package dev.casty.processor.model;
 
+import dev.casty.processor.model.declaration.Origin;
+
 /**
  * A Kotlin declaration that generated Java code can't use, or that kapt's stubs don't show.
  *

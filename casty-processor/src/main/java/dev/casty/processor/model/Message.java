@@ -1,5 +1,8 @@
 package dev.casty.processor.model;
 
+import dev.casty.processor.model.declaration.Origin;
+import dev.casty.processor.model.declaration.TypeNames;
+import dev.casty.processor.model.declaration.Visibility;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeName;
 
@@ -10,8 +13,8 @@ import com.palantir.javapoet.TypeName;
  * @param type the class with its type arguments, as {@code send} takes it
  * @param reply the reply type: {@link TypeName#VOID} for an acknowledgement, and primitive if the handler that
  *     determines it returns a primitive
- * @param reach the effective visibility of the message class
- * @param replyReach the effective visibility of the reply type
+ * @param visibility the effective visibility of the message class
+ * @param replyVisibility the effective visibility of the reply type
  * @param origin the annotation value or handler parameter that introduced the message
  */
 public record Message(
@@ -20,8 +23,8 @@ public record Message(
         TypeName type,
         TypeName reply,
         ReplySource replySource,
-        Visibility reach,
-        Visibility replyReach,
+        Visibility visibility,
+        Visibility replyVisibility,
         Origin origin) {
 
     /** The declaration that determines a message's reply type. */
@@ -31,11 +34,11 @@ public record Message(
         /** The first handler that is not a {@code void} fallback, starting with the base behavior. */
         HANDLER,
         /** The message has no handler, or only {@code void} fallbacks. */
-        NOBODY
+        NONE
     }
 
     /** Returns the name without its package. */
     public String label() {
-        return Labels.of(name);
+        return TypeNames.of(name);
     }
 }

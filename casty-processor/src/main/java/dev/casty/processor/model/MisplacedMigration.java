@@ -1,5 +1,8 @@
 package dev.casty.processor.model;
 
+import dev.casty.processor.model.declaration.Declaration;
+import dev.casty.processor.model.declaration.Origin;
+
 /**
  * A {@code @Migrate} method that would never run, because it is not declared in a durable actor.
  *

@@ -1,5 +1,8 @@
 package dev.casty.processor.model;
 
+import dev.casty.processor.model.declaration.MessageKind;
+import dev.casty.processor.model.declaration.Origin;
+import dev.casty.processor.model.declaration.TypeNames;
 import com.palantir.javapoet.TypeName;
 import java.util.List;
 
@@ -12,7 +15,7 @@ import java.util.List;
  *     A message's index is its number
  * @param supertypes the sealed types whose instances are all messages, sorted by name
  */
-public record Protocol(boolean closed, List<Member> members, List<Message> messages, List<Supertype> supertypes) {
+public record Protocol(boolean closed, List<Member> members, List<Message> messages, List<SealedSupertype> supertypes) {
     public Protocol {
         members = List.copyOf(members);
         messages = List.copyOf(messages);
@@ -21,11 +24,11 @@ public record Protocol(boolean closed, List<Member> members, List<Message> messa
 
     /** Returns whether a type is one of the message classes or their sealed supertypes. */
     public boolean contains(TypeName type) {
-        var erased = Labels.erased(type);
+        var erased = TypeNames.erased(type);
         return messages.stream().anyMatch(each -> each.name().equals(erased))
                 || supertypes.stream().anyMatch(each -> each.name().equals(erased));
     }
 
     /** One value of {@code @Actor}, without type arguments. */
-    public record Member(TypeName type, MessageForm form, Origin origin) {}
+    public record Member(TypeName type, MessageKind kind, Origin origin) {}
 }

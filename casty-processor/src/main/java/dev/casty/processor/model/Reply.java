@@ -22,5 +22,5 @@ public sealed interface Reply {
     record Stage(TypeName type) implements Reply {}
 
     /** The method takes a {@code ReplyTo} for the reply. */
-    record Later(TypeName type) implements Reply {}
+    record ViaReplyTo(TypeName type) implements Reply {}
 }

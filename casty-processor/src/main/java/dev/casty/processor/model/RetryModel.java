@@ -1,8 +1,9 @@
 package dev.casty.processor.model;
 
+import dev.casty.processor.model.declaration.Origin;
 import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.SupervisionModel.Parsed;
-import dev.casty.processor.model.SupervisionModel.Span;
+import dev.casty.processor.model.SupervisionModel.DurationText;
 import dev.casty.processor.model.SupervisionModel.Value;
 import java.time.Duration;
 import java.util.List;
@@ -41,7 +42,7 @@ public record RetryModel(List<Value<Setting>> settings, Origin origin) {
     }
 
     /** The value of {@code initialBackoff}, {@code maxBackoff} or {@code timeLimit}. */
-    public record Time(String element, Span span) implements Setting {
+    public record Time(String element, DurationText span) implements Setting {
         @Override
         public boolean isValid() {
             return duration().isPositive();

@@ -1,11 +1,12 @@
 package dev.casty.processor.model;
 
+import dev.casty.processor.model.declaration.Origin;
 import java.time.Duration;
 
 /** The values of an actor's {@code @Supervised} annotation, if it has one. */
 public sealed interface SupervisionModel {
     /** The actor has no annotation. */
-    record Unsaid() implements SupervisionModel {}
+    record Unspecified() implements SupervisionModel {}
 
     /**
      * The annotation's values, with defaults filled in. The origin of a default value is the annotation.
@@ -21,9 +22,9 @@ public sealed interface SupervisionModel {
     record Supervised(
             String strategy,
             Value<Integer> maxRestarts,
-            Value<Span> within,
-            Value<Span> initial,
-            Value<Span> max,
+            Value<DurationText> within,
+            Value<DurationText> initial,
+            Value<DurationText> max,
             Value<Double> multiplier,
             Value<Double> jitter,
             String children)
@@ -33,12 +34,12 @@ public sealed interface SupervisionModel {
     record Value<T>(T value, Origin origin) {}
 
     /** A duration string in an annotation, such as {@code "1m30s"}. */
-    sealed interface Span {
+    sealed interface DurationText {
         String text();
     }
 
-    record Parsed(String text, Duration duration) implements Span {}
+    record Parsed(String text, Duration duration) implements DurationText {}
 
     /** Not a sequence of numbers with the units {@code h}, {@code m}, {@code s} and {@code ms}, in that order. */
-    record Malformed(String text) implements Span {}
+    record Malformed(String text) implements DurationText {}
 }

@@ -1,5 +1,8 @@
 package dev.casty.processor.model;
 
+import dev.casty.processor.model.declaration.Declaration;
+import dev.casty.processor.model.declaration.GeneratedName;
+import dev.casty.processor.model.declaration.Origin;
 import com.palantir.javapoet.TypeName;
 import java.util.List;
 import java.util.Set;
@@ -59,7 +62,7 @@ public record UnionModel(
     }
 
     /** A type that is neither an actor nor a union, which is an error. */
-    public record NoActor(TypeName type, Origin origin) implements Member {
+    public record InvalidMember(TypeName type, Origin origin) implements Member {
         @Override
         public Stream<ActorModel> actors() {
             return Stream.empty();

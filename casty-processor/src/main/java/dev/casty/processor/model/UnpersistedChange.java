@@ -1,5 +1,7 @@
 package dev.casty.processor.model;
 
+import dev.casty.processor.model.declaration.Origin;
+
 /**
  * A field of a durable actor whose contents a handler modifies, although the field is not persisted because it is final
  * and matches a constructor parameter.

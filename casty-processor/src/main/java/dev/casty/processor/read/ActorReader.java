@@ -1,9 +1,29 @@
 package dev.casty.processor.read;
 
+import dev.casty.processor.read.element.Annotations;
+import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.Declarations;
+import dev.casty.processor.read.element.GeneratedNames;
+import dev.casty.processor.read.element.KnownTypes;
+import dev.casty.processor.read.element.Members;
+import dev.casty.processor.read.element.NestedBehaviors;
+import dev.casty.processor.read.element.ShadowedNames;
+import dev.casty.processor.read.element.StableNames;
+import dev.casty.processor.read.element.TypeHierarchy;
+import dev.casty.processor.read.handler.HandlerMatcher;
+import dev.casty.processor.read.handler.HandlerReader;
+import dev.casty.processor.read.handler.HookReader;
+import dev.casty.processor.read.handler.MessageCollector;
+import dev.casty.processor.read.handler.MethodReader;
+import dev.casty.processor.read.handler.ReplyResolver;
+import dev.casty.processor.read.handler.RetryReader;
+import dev.casty.processor.read.type.ExceptionReader;
+import dev.casty.processor.read.type.TypeReader;
+import dev.casty.processor.read.type.TypeTableReader;
 import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.model.MessageForm;
-import dev.casty.processor.model.Origin;
+import dev.casty.processor.model.declaration.MessageKind;
+import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.Protocol;
 import dev.casty.processor.model.Protocol.Member;
 import java.util.ArrayList;
@@ -21,7 +41,7 @@ public final class ActorReader {
     private final ClassName name;
     private final TypeReader types;
     private final ClassName context;
-    private final Lineage lineage;
+    private final TypeHierarchy hierarchy;
     private final List<TypeElement> behaviors;
     private final TypeTableReader table;
     private final RetryReader retries;
@@ -32,14 +52,14 @@ public final class ActorReader {
         this.name = ClassName.get(actor);
         this.types = new TypeReader(compilation, actor);
         this.context = GeneratedNames.name(actor, GeneratedNames.Role.CONTEXT);
-        this.lineage = Lineage.of(actor);
+        this.hierarchy = TypeHierarchy.of(actor);
         this.behaviors = NestedBehaviors.of(actor);
         this.table = new TypeTableReader(compilation, types, actor);
         this.retries = new RetryReader(compilation, types, actor);
     }
 
     public static boolean isActor(TypeElement type) {
-        return Annotations.has(type, Names.ACTOR);
+        return Annotations.has(type, KnownTypes.ACTOR);
     }
 
     /** Reads the actor as the compiler sees it in the current round. */
@@ -48,32 +68,32 @@ public final class ActorReader {
     }
 
     private ActorModel read() {
-        types.uses(actor);
-        if (!lineage.isResolved()) {
-            types.unresolved();
+        types.recordUse(actor);
+        if (!hierarchy.isResolved()) {
+            types.markUnresolved();
         }
         var methods = new MethodReader(compilation, types, actor, context);
-        var members = Members.of(compilation.elements(), actor, lineage);
-        var sketches = sketches(methods, members);
+        var members = Members.of(compilation.elements(), actor, hierarchy);
+        var handlerClasses = handlerClasses(methods, members);
         var values = values();
-        var messages = messages(values, sketches);
-        var assembly = new Assembly(messages, new Replies(compilation, types, table, actor), sketches);
-        var models = assembly.behaviors();
-        var protocol = new Protocol(!values.isEmpty(), values, assembly.messages(), messages.supertypes());
+        var messages = messages(values, handlerClasses);
+        var matcher = new HandlerMatcher(messages, new ReplyResolver(compilation, types, table, actor), handlerClasses);
+        var models = matcher.behaviors();
+        var protocol = new Protocol(!values.isEmpty(), values, matcher.messages(), messages.supertypes());
         var constructors = new ConstructorReader(types, table).read(actor);
         var hooks = new HookReader(methods).read(members);
         var supervision = SupervisionReader.read(types, actor);
         messages.ordered().forEach(each -> table.add(each.mirror(), each.element()));
         var durability =
-                new DurabilityReader(compilation, types, actor, table).read(lineage, behaviors, members, methods);
-        var exceptions = new ExceptionReader(compilation, types, table, actor).read(lineage, behaviors);
+                new DurabilityReader(compilation, types, actor, table).read(hierarchy, behaviors, members, methods);
+        var exceptions = new ExceptionReader(compilation, types, table, actor).read(hierarchy, behaviors);
         var shapes = table.read();
         return new ActorModel(
                 Declarations.read(actor, types.origin(actor)),
                 StableNames.of(actor, name.reflectionName()),
-                compilation.claim(actor, GeneratedNames.Role.REF),
-                compilation.claim(actor, GeneratedNames.Role.CONTEXT),
-                compilation.claim(actor, GeneratedNames.Role.DISPATCH),
+                compilation.generatedName(actor, GeneratedNames.Role.REF),
+                compilation.generatedName(actor, GeneratedNames.Role.CONTEXT),
+                compilation.generatedName(actor, GeneratedNames.Role.DISPATCH),
                 protocol,
                 constructors,
                 models.get(0),
@@ -85,34 +105,34 @@ public final class ActorReader {
                 shapes,
                 types.ambiguousNames(),
                 types.isResolved(),
-                JavaLang.hiddenIn(compilation.elements(), actor),
+                ShadowedNames.in(compilation.elements(), actor),
                 types.warnings(),
                 StableNames.mayBeShared(actor),
                 new KotlinActorReader(compilation, types, durability).read(actor, behaviors, table.kotlinClasses()));
     }
 
-    private List<Assembly.Sketch> sketches(MethodReader methods, List<Members.Member> members) {
-        var sketches = new ArrayList<Assembly.Sketch>();
-        var handlers = new Handlers(compilation, types, methods, retries).read(members);
-        sketches.add(new Assembly.Sketch(Declarations.read(actor, types.origin(actor)), handlers));
-        behaviors.forEach(each -> sketches.add(behavior(each)));
-        return sketches;
+    private List<HandlerMatcher.HandlerClass> handlerClasses(MethodReader methods, List<Members.Member> members) {
+        var handlerClasses = new ArrayList<HandlerMatcher.HandlerClass>();
+        var handlers = new HandlerReader(compilation, types, methods, retries).read(members);
+        handlerClasses.add(new HandlerMatcher.HandlerClass(Declarations.read(actor, types.origin(actor)), handlers));
+        behaviors.forEach(each -> handlerClasses.add(behavior(each)));
+        return handlerClasses;
     }
 
-    private Assembly.Sketch behavior(TypeElement type) {
-        var ancestors = Lineage.of(type);
+    private HandlerMatcher.HandlerClass behavior(TypeElement type) {
+        var ancestors = TypeHierarchy.of(type);
         if (!ancestors.isResolved()) {
-            types.unresolved();
+            types.markUnresolved();
         }
-        types.uses(type);
+        types.recordUse(type);
         var methods = new MethodReader(compilation, types, type, context);
         var members = Members.of(compilation.elements(), type, ancestors);
-        var handlers = new Handlers(compilation, types, methods, retries).read(members);
-        return new Assembly.Sketch(Declarations.read(type, types.origin(type)), handlers);
+        var handlers = new HandlerReader(compilation, types, methods, retries).read(members);
+        return new HandlerMatcher.HandlerClass(Declarations.read(type, types.origin(type)), handlers);
     }
 
     private List<Member> values() {
-        var annotation = Annotations.find(actor, Names.ACTOR);
+        var annotation = Annotations.find(actor, KnownTypes.ACTOR);
         return annotation.stream()
                 .flatMap(each -> Annotations.values(each, "value").stream().map(value -> member(each, value)))
                 .toList();
@@ -121,18 +141,18 @@ public final class ActorReader {
     private Member member(AnnotationMirror annotation, AnnotationValue value) {
         var origin = Origin.of(actor, annotation, value);
         if (!(value.getValue() instanceof TypeMirror type)) {
-            types.unresolved();
-            return new Member(ClassName.OBJECT, MessageForm.UNRESOLVED, origin);
+            types.markUnresolved();
+            return new Member(ClassName.OBJECT, MessageKind.UNRESOLVED, origin);
         }
         var use = types.read(type, actor);
-        return new Member(use.name(), new MethodReader(compilation, types, actor, context).form(type, use), origin);
+        return new Member(use.name(), new MethodReader(compilation, types, actor, context).kind(type, use), origin);
     }
 
-    private Messages messages(List<Member> values, List<Assembly.Sketch> sketches) {
-        var messages = new Messages(types);
+    private MessageCollector messages(List<Member> values, List<HandlerMatcher.HandlerClass> handlerClasses) {
+        var messages = new MessageCollector(types);
         values.forEach(each -> element(each).ifPresent(type -> messages.add(type, each.origin())));
-        for (var sketch : sketches) {
-            for (var handler : sketch.handlers()) {
+        for (var handlerClass : handlerClasses) {
+            for (var handler : handlerClass.handlers()) {
                 handler.message().ifPresent(subject -> {
                     if (values.isEmpty()) {
                         messages.add(subject.element(), subject.origin());
@@ -145,7 +165,7 @@ public final class ActorReader {
     }
 
     private Optional<TypeElement> element(Member member) {
-        return member.form().isMessage() && member.origin().value() != null
+        return member.kind().isMessage() && member.origin().value() != null
                 ? Optional.of(member.origin().value())
                         .map(AnnotationValue::getValue)
                         .filter(TypeMirror.class::isInstance)

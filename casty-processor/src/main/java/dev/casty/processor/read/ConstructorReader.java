@@ -1,11 +1,16 @@
 package dev.casty.processor.read;
 
-import dev.casty.processor.model.Constructor;
-import dev.casty.processor.model.MessageForm;
-import dev.casty.processor.model.Parameter;
-import dev.casty.processor.model.Parameter.Role;
-import dev.casty.processor.model.Provision;
-import dev.casty.processor.model.Visibility;
+import dev.casty.processor.read.element.Annotations;
+import dev.casty.processor.read.element.Declarations;
+import dev.casty.processor.read.element.KnownTypes;
+import dev.casty.processor.read.type.TypeReader;
+import dev.casty.processor.read.type.TypeTableReader;
+import dev.casty.processor.model.declaration.Constructor;
+import dev.casty.processor.model.declaration.MessageKind;
+import dev.casty.processor.model.declaration.Parameter;
+import dev.casty.processor.model.declaration.Parameter.Role;
+import dev.casty.processor.model.declaration.ProvidedParameter;
+import dev.casty.processor.model.declaration.Visibility;
 import java.util.ArrayList;
 import java.util.List;
 import javax.lang.model.element.AnnotationMirror;
@@ -32,30 +37,30 @@ final class ConstructorReader {
 
     private Constructor read(ExecutableElement constructor) {
         var parameters = new ArrayList<Parameter>();
-        var provisions = new ArrayList<Provision>();
-        var reach = Visibility.PUBLIC;
+        var provisions = new ArrayList<ProvidedParameter>();
+        var visibility = Visibility.PUBLIC;
         var resolved = true;
         for (var each : constructor.getParameters()) {
-            var use = types.readOpen(each.asType(), each);
-            var provided = Annotations.find(each, Names.PROVIDED);
+            var use = types.readWithVariables(each.asType(), each);
+            var provided = Annotations.find(each, KnownTypes.PROVIDED);
             var parameter = new Parameter(
                     each.getSimpleName().toString(),
                     use.name(),
                     provided.isPresent() ? Role.PROVIDED : Role.ARGUMENT,
-                    use.resolved() ? MessageForm.OTHER : MessageForm.UNRESOLVED,
+                    use.resolved() ? MessageKind.OTHER : MessageKind.UNRESOLVED,
                     types.origin(each));
             parameters.add(parameter);
             if (provided.isPresent()) {
-                provisions.add(new Provision(parameter, name(provided.get()), Annotations.isNullable(each)));
+                provisions.add(new ProvidedParameter(parameter, name(provided.get()), Annotations.isNullable(each)));
                 // Only generated code in the actor's package refers to a provided type.
-                reach = use.reach() == Visibility.PRIVATE ? Visibility.PRIVATE : reach;
+                visibility = use.visibility() == Visibility.PRIVATE ? Visibility.PRIVATE : visibility;
             } else {
                 table.add(each.asType(), each);
-                reach = reach.and(use.reach());
+                visibility = visibility.narrower(use.visibility());
             }
             resolved &= use.resolved();
         }
-        types.uses(constructor);
+        types.recordUse(constructor);
         return new Constructor(
                 Declarations.visibility(constructor),
                 constructor.getTypeParameters().stream()
@@ -64,11 +69,11 @@ final class ConstructorReader {
                 parameters,
                 provisions,
                 constructor.isVarArgs() && parameters.getLast().role() == Role.ARGUMENT,
-                Annotations.has(constructor, Names.SAFE_VARARGS),
+                Annotations.has(constructor, KnownTypes.SAFE_VARARGS),
                 constructor.getThrownTypes().stream()
-                        .map(each -> types.readOpen(each, constructor).name())
+                        .map(each -> types.readWithVariables(each, constructor).name())
                         .toList(),
-                reach,
+                visibility,
                 resolved,
                 types.origin(constructor));
     }
@@ -76,7 +81,7 @@ final class ConstructorReader {
     private String name(AnnotationMirror provided) {
         return Annotations.value(provided, "value")
                 .map(each -> Annotations.text(each.getValue()).orElseGet(() -> {
-                    types.unresolved();
+                    types.markUnresolved();
                     return "";
                 }))
                 .orElse("");

@@ -1,5 +1,6 @@
 package dev.casty.processor.read;
 
+import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.model.IgnoredAnnotation.Purpose;
 import java.util.HashSet;
 import java.util.List;

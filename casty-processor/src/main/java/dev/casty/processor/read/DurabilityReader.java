@@ -1,5 +1,16 @@
 package dev.casty.processor.read;
 
+import dev.casty.processor.read.element.Annotations;
+import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.Declarations;
+import dev.casty.processor.read.element.KnownTypes;
+import dev.casty.processor.read.element.Members;
+import dev.casty.processor.read.element.StableNames;
+import dev.casty.processor.read.element.TypeHierarchy;
+import dev.casty.processor.read.handler.MethodReader;
+import dev.casty.processor.read.type.TypeReader;
+import dev.casty.processor.read.type.TypeTableReader;
+import dev.casty.processor.read.type.TypeUse;
 import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.Durability;
 import dev.casty.processor.model.Durability.BehaviorState;
@@ -7,9 +18,9 @@ import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Durability.Exclude;
 import dev.casty.processor.model.Durability.Field;
 import dev.casty.processor.model.Durability.Transient;
-import dev.casty.processor.model.JdkTypes;
-import dev.casty.processor.model.Origin;
-import dev.casty.processor.model.Visibility;
+import dev.casty.processor.model.type.JdkTypes;
+import dev.casty.processor.model.declaration.Origin;
+import dev.casty.processor.model.declaration.Visibility;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -25,7 +36,7 @@ import javax.lang.model.util.ElementFilter;
 /** Reads an actor's {@code @Durable} annotation and the state that it persists. */
 final class DurabilityReader {
     /** Suppressing this code declares a field to be state although it has the type of a provided value. */
-    private static final String CLAIMED = "CASTY-0211";
+    private static final String PROVIDED_STATE = "CASTY-0211";
 
     private final Compilation compilation;
     private final TypeReader types;
@@ -39,26 +50,26 @@ final class DurabilityReader {
         this.table = table;
     }
 
-    Durability read(Lineage lineage, List<TypeElement> behaviors, List<Members.Member> members, MethodReader methods) {
-        return Annotations.find(actor, Names.DURABLE)
+    Durability read(TypeHierarchy hierarchy, List<TypeElement> behaviors, List<Members.Member> members, MethodReader methods) {
+        return Annotations.find(actor, KnownTypes.DURABLE)
                 .map(each -> read(
                         each,
-                        lineage,
+                        hierarchy,
                         behaviors,
-                        new StateMethods(methods, table).read(members),
+                        new StateMethodReader(methods, table).read(members),
                         new MigrationReader(types, methods, table)))
                 .orElse(new Transient());
     }
 
     private Durability read(
             AnnotationMirror annotation,
-            Lineage lineage,
+            TypeHierarchy hierarchy,
             List<TypeElement> behaviors,
-            StateMethods.Found methods,
+            StateMethodReader.Found methods,
             MigrationReader migrations) {
         var excludes = excludes(annotation);
         var excluded = excludes.stream().map(Exclude::name).collect(Collectors.toSet());
-        var fields = fields(actor, lineage, excluded);
+        var fields = fields(actor, hierarchy, excluded);
         var states = behaviors.stream().map(this::state).toList();
         return new Durable(
                 StableNames.of(actor, ClassName.get(actor).reflectionName()),
@@ -70,15 +81,15 @@ final class DurabilityReader {
                 version(),
                 migrations.read(
                         actor, !methods.saves().isEmpty() || !methods.loads().isEmpty()),
-                Annotations.has(actor, Names.QUERYABLE),
+                Annotations.has(actor, KnownTypes.QUERYABLE),
                 Origin.of(actor, annotation));
     }
 
     private int version() {
-        var annotation = Annotations.find(actor, Names.STATE_VERSION);
+        var annotation = Annotations.find(actor, KnownTypes.STATE_VERSION);
         var version = annotation.flatMap(each -> MigrationReader.number(each, "value"));
         if (annotation.isPresent() && version.isEmpty()) {
-            types.unresolved();
+            types.markUnresolved();
         }
         return version.orElse(1);
     }
@@ -89,7 +100,7 @@ final class DurabilityReader {
             Annotations.text(each.getValue())
                     .ifPresentOrElse(
                             name -> excludes.add(new Exclude(name, Origin.of(actor, annotation, each))),
-                            types::unresolved);
+                            types::markUnresolved);
         }
         return excludes;
     }
@@ -99,12 +110,12 @@ final class DurabilityReader {
                 Declarations.read(behavior, types.origin(behavior)),
                 StableNames.of(behavior),
                 new ConstructorReader(types, table).read(behavior),
-                fields(behavior, Lineage.of(behavior), Set.of()));
+                fields(behavior, TypeHierarchy.of(behavior), Set.of()));
     }
 
-    private List<Field> fields(TypeElement holder, Lineage lineage, Set<String> excluded) {
+    private List<Field> fields(TypeElement holder, TypeHierarchy hierarchy, Set<String> excluded) {
         var fields = new ArrayList<Field>();
-        for (var type : lineage.classes()) {
+        for (var type : hierarchy.classes()) {
             for (var each : ElementFilter.fieldsIn(type.getEnclosedElements())) {
                 if (!each.getModifiers().contains(Modifier.STATIC)) {
                     fields.add(field(holder, each, excluded));
@@ -129,8 +140,8 @@ final class DurabilityReader {
                 field.getModifiers().contains(Modifier.TRANSIENT),
                 excluded.contains(name),
                 isFinal && holder.equals(actor) && isConstructorParameter(name, use),
-                Annotations.suppresses(field, CLAIMED),
-                Annotations.has(field, Names.QUERYABLE),
+                Annotations.suppresses(field, PROVIDED_STATE),
+                Annotations.has(field, KnownTypes.QUERYABLE),
                 types.origin(field));
         if (read.isPersisted()) {
             table.add(type, field);
@@ -147,10 +158,10 @@ final class DurabilityReader {
         var constructors = ElementFilter.constructorsIn(actor.getEnclosedElements()).stream()
                 .filter(each -> Declarations.visibility(each) != Visibility.PRIVATE)
                 .toList();
-        long having = constructors.stream()
+        long matching = constructors.stream()
                 .filter(each -> hasParameter(each, name, type))
                 .count();
-        return having > 0 && (having == constructors.size() || !JdkTypes.isCollection(type.name()));
+        return matching > 0 && (matching == constructors.size() || !JdkTypes.isCollection(type.name()));
     }
 
     private boolean hasParameter(ExecutableElement constructor, String name, TypeUse type) {

@@ -1,7 +1,13 @@
 package dev.casty.processor.read;
 
+import dev.casty.processor.read.element.Annotations;
+import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.KnownTypes;
+import dev.casty.processor.read.element.NestedBehaviors;
+import dev.casty.processor.read.element.Suppressions;
+import dev.casty.processor.read.element.TypeHierarchy;
 import dev.casty.processor.model.IgnoredAnnotation;
-import dev.casty.processor.model.Origin;
+import dev.casty.processor.model.declaration.Origin;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.stream.Stream;
@@ -22,7 +28,7 @@ public final class IgnoredAnnotationReader {
     public static List<IgnoredAnnotation> read(Compilation compilation, TypeElement actor) {
         var types = new LinkedHashSet<TypeElement>();
         Stream.concat(Stream.of(actor), NestedBehaviors.of(actor).stream())
-                .forEach(each -> Lineage.of(each).classes().forEach(types::add));
+                .forEach(each -> TypeHierarchy.of(each).classes().forEach(types::add));
         return types.stream()
                 .filter(each -> !Compilation.qualifiedName(each).startsWith("java."))
                 .flatMap(IgnoredAnnotationReader::declarations)
@@ -46,8 +52,8 @@ public final class IgnoredAnnotationReader {
             case CONSTRUCTOR ->
                 ((ExecutableElement) member)
                         .getParameters().stream()
-                                .filter(each -> Annotations.has(type, Names.ACTOR)
-                                        && !Annotations.has(each, Names.annotation("Provided")));
+                                .filter(each -> Annotations.has(type, KnownTypes.ACTOR)
+                                        && !Annotations.has(each, KnownTypes.annotation("Provided")));
             default -> Stream.empty();
         };
     }

@@ -1,12 +1,19 @@
 package dev.casty.processor.read;
 
+import dev.casty.processor.read.element.Annotations;
+import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.Declarations;
+import dev.casty.processor.read.element.KnownTypes;
+import dev.casty.processor.read.element.KotlinClass;
+import dev.casty.processor.read.element.TypeHierarchy;
+import dev.casty.processor.read.type.TypeReader;
 import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.Durability;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.KotlinProblem;
 import dev.casty.processor.model.KotlinProblem.Kind;
-import dev.casty.processor.model.Labels;
-import dev.casty.processor.model.Visibility;
+import dev.casty.processor.model.declaration.TypeNames;
+import dev.casty.processor.model.declaration.Visibility;
 import dev.casty.processor.read.metadata.ClassMetadata;
 import dev.casty.processor.read.metadata.ClassMetadata.Function;
 import dev.casty.processor.read.metadata.ClassMetadata.Property;
@@ -55,7 +62,7 @@ final class KotlinActorReader {
         switch (kotlin.metadata().kind()) {
             case DATA_CLASS -> readDelegation(kotlin);
             case OBJECT, ENUM ->
-                Lineage.of(kotlin.element())
+                TypeHierarchy.of(kotlin.element())
                         .classes()
                         .forEach(each -> KotlinClass.of(each).ifPresent(this::readSharedState));
             default -> {}
@@ -75,7 +82,7 @@ final class KotlinActorReader {
     private void readClass(TypeElement type, boolean isActor) {
         KotlinClass.of(type).filter(each -> isActor).ifPresent(this::readConstructors);
         boolean hasState = durability instanceof Durable durable && !(isActor && durable.isCustom());
-        for (var each : Lineage.of(type).classes()) {
+        for (var each : TypeHierarchy.of(type).classes()) {
             readFailure(each);
             KotlinClass.of(each).ifPresent(kotlin -> {
                 readFunctions(kotlin);
@@ -145,7 +152,7 @@ final class KotlinActorReader {
                 .filter(each -> each.getSimpleName().contentEquals(function.jvmName())
                         && each.getReturnType().toString().equals("java.lang.Object"))
                 .forEach(each -> add(
-                        Annotations.has(each, Names.ON) ? Kind.INFERRED_RESULT : Kind.UNRESOLVED_TYPE,
+                        Annotations.has(each, KnownTypes.ON) ? Kind.INFERRED_RESULT : Kind.UNRESOLVED_TYPE,
                         type,
                         function.name(),
                         "the result",
@@ -230,7 +237,7 @@ final class KotlinActorReader {
     }
 
     private void add(Kind kind, TypeElement type, String member, String detail, Element place) {
-        var subject = Labels.of(ClassName.get(type)) + (member.isEmpty() ? "" : "." + member);
+        var subject = TypeNames.of(ClassName.get(type)) + (member.isEmpty() ? "" : "." + member);
         problems.add(new KotlinProblem(kind, subject, detail, types.origin(place)));
     }
 }

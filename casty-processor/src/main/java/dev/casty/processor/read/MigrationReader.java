@@ -1,11 +1,17 @@
 package dev.casty.processor.read;
 
+import dev.casty.processor.read.element.Annotations;
+import dev.casty.processor.read.element.Declarations;
+import dev.casty.processor.read.element.KnownTypes;
+import dev.casty.processor.read.handler.MethodReader;
+import dev.casty.processor.read.type.TypeReader;
+import dev.casty.processor.read.type.TypeTableReader;
 import com.palantir.javapoet.ClassName;
-import dev.casty.processor.model.Declaration;
+import dev.casty.processor.model.declaration.Declaration;
 import dev.casty.processor.model.Migration;
 import dev.casty.processor.model.MisplacedMigration;
-import dev.casty.processor.model.Origin;
-import dev.casty.processor.model.Parameter.Role;
+import dev.casty.processor.model.declaration.Origin;
+import dev.casty.processor.model.declaration.Parameter.Role;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -21,7 +27,7 @@ import javax.lang.model.util.ElementFilter;
 
 /** Reads {@code @Migrate} methods. */
 public final class MigrationReader {
-    private static final ClassName MIGRATE = Names.annotation("Migrate");
+    private static final ClassName MIGRATE = KnownTypes.annotation("Migrate");
 
     private final TypeReader types;
     private final MethodReader methods;
@@ -40,7 +46,7 @@ public final class MigrationReader {
             Annotations.find(method, MIGRATE)
                     .ifPresent(annotation -> number(annotation, "from")
                             .ifPresentOrElse(
-                                    from -> migrations.add(read(method, from, isOfSavedState)), types::unresolved));
+                                    from -> migrations.add(read(method, from, isOfSavedState)), types::markUnresolved));
         }
         migrations.sort(Comparator.comparingInt(Migration::from));
         return migrations;
@@ -86,7 +92,7 @@ public final class MigrationReader {
 
     private static boolean mayBeDurableActor(TypeElement type) {
         return Annotations.anyUnknown(type)
-                || Annotations.has(type, Names.ACTOR) && Annotations.has(type, Names.DURABLE);
+                || Annotations.has(type, KnownTypes.ACTOR) && Annotations.has(type, KnownTypes.DURABLE);
     }
 
     /** Kotlin compiles a {@code @JvmStatic} function into both the companion object and its enclosing class. */

@@ -1,5 +1,6 @@
 package dev.casty.processor.read;
 
+import dev.casty.processor.read.element.Compilation;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -33,8 +34,8 @@ public record ModuleFolder(Path path, boolean isTest) {
         var packageName = compilation.elements().getPackageOf(type).getQualifiedName();
         return compilation
                 .names()
-                .imports()
-                .placeOf(type)
+                .sourceFiles()
+                .locationOf(type)
                 .flatMap(ModuleFolder::folderOf)
                 .map(folder -> withoutPackage(folder, packageName.toString()))
                 .or(() -> classOutput(filer))

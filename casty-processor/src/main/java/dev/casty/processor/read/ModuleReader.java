@@ -1,7 +1,7 @@
 package dev.casty.processor.read;
 
-import dev.casty.processor.model.Origin;
-import dev.casty.processor.model.ProvidedTypes;
+import dev.casty.processor.model.declaration.Origin;
+import dev.casty.processor.model.ProvidesDirective;
 import java.util.stream.Collectors;
 import javax.lang.model.element.ModuleElement;
 import javax.lang.model.element.TypeElement;
@@ -14,13 +14,13 @@ public final class ModuleReader {
     private ModuleReader() {}
 
     /** Must be called after the provided classes are generated, because the compiler caches a failed lookup. */
-    public static ProvidedTypes read(ModuleElement module) {
+    public static ProvidesDirective read(ModuleElement module) {
         var provided = ElementFilter.providesIn(module.getDirectives()).stream()
                 .filter(each -> each.getService().getQualifiedName().contentEquals(ACTOR_TYPES))
                 .flatMap(each -> each.getImplementations().stream())
                 .map(TypeElement::getQualifiedName)
                 .map(Object::toString)
                 .collect(Collectors.toSet());
-        return new ProvidedTypes(module.getQualifiedName().toString(), provided, Origin.of(module));
+        return new ProvidesDirective(module.getQualifiedName().toString(), provided, Origin.of(module));
     }
 }

@@ -1,5 +1,11 @@
 package dev.casty.processor.read;
 
+import dev.casty.processor.read.element.Annotations;
+import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.KnownTypes;
+import dev.casty.processor.read.element.KotlinClass;
+import dev.casty.processor.read.element.StableNames;
+import dev.casty.processor.read.element.TypeHierarchy;
 import com.palantir.javapoet.ClassName;
 import java.util.Collection;
 import java.util.List;
@@ -17,17 +23,17 @@ public final class SchemaDeclarations {
     private static final ClassName COMPARABLE = ClassName.get(Comparable.class);
 
     private final Compilation compilation;
-    private final MemberPlaces members;
+    private final MemberPositions members;
 
     /** Creates a lookup for one processing round. */
     public SchemaDeclarations(Compilation compilation) {
         this.compilation = compilation;
-        members = new MemberPlaces(compilation);
+        members = new MemberPositions(compilation);
     }
 
     /** Returns the strings in one of Casty's annotations on a type. */
     public Set<String> annotationValues(String type, String annotation) {
-        return members.type(type).flatMap(each -> Annotations.find(each, Names.annotation(annotation))).stream()
+        return members.type(type).flatMap(each -> Annotations.find(each, KnownTypes.annotation(annotation))).stream()
                 .flatMap(each -> Annotations.values(each, "value").stream())
                 .flatMap(each -> Annotations.text(each.getValue()).stream())
                 .collect(Collectors.toSet());
@@ -36,7 +42,7 @@ public final class SchemaDeclarations {
     /** Returns whether a type is known not to implement {@link Comparable}. */
     public boolean lacksNaturalOrder(String type) {
         return members.type(type)
-                .filter(each -> !Lineage.of(each).contains(COMPARABLE))
+                .filter(each -> !TypeHierarchy.of(each).contains(COMPARABLE))
                 .isPresent();
     }
 
@@ -69,7 +75,7 @@ public final class SchemaDeclarations {
         var classPath = related.stream().flatMap(each -> members.type(each.replaceFirst("\\$.*", "")).stream());
         return Stream.concat(sources, classPath)
                 .flatMap(SchemaDeclarations::withNested)
-                .filter(each -> Annotations.has(each, Names.ACTOR)
+                .filter(each -> Annotations.has(each, KnownTypes.ACTOR)
                         && StableNames.of(each, binaryName(each)).equals(stableName))
                 .map(SchemaDeclarations::binaryName)
                 .distinct()

@@ -1,10 +1,14 @@
 package dev.casty.processor.read;
 
-import dev.casty.processor.model.Origin;
+import dev.casty.processor.read.element.Annotations;
+import dev.casty.processor.read.element.DurationParser;
+import dev.casty.processor.read.element.KnownTypes;
+import dev.casty.processor.read.type.TypeReader;
+import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.SupervisionModel;
-import dev.casty.processor.model.SupervisionModel.Span;
+import dev.casty.processor.model.SupervisionModel.DurationText;
 import dev.casty.processor.model.SupervisionModel.Supervised;
-import dev.casty.processor.model.SupervisionModel.Unsaid;
+import dev.casty.processor.model.SupervisionModel.Unspecified;
 import dev.casty.processor.model.SupervisionModel.Value;
 import java.util.Optional;
 import java.util.Set;
@@ -30,9 +34,9 @@ final class SupervisionReader {
     }
 
     static SupervisionModel read(TypeReader types, TypeElement actor) {
-        return Annotations.find(actor, Names.SUPERVISED)
+        return Annotations.find(actor, KnownTypes.SUPERVISED)
                 .map(each -> new SupervisionReader(types, actor, each).read())
-                .orElse(new Unsaid());
+                .orElse(new Unspecified());
     }
 
     private SupervisionModel read() {
@@ -40,9 +44,9 @@ final class SupervisionReader {
         return new Supervised(
                 value("strategy", "RESTART", SupervisionReader::constant).value(),
                 value("maxRestarts", 3, number(Integer.class)),
-                value("within", Spans.parse("60s"), SupervisionReader::span),
-                backoff(backoff, "initial", Spans.parse("0ms"), SupervisionReader::span),
-                backoff(backoff, "max", Spans.parse("0ms"), SupervisionReader::span),
+                value("within", DurationParser.parse("60s"), SupervisionReader::span),
+                backoff(backoff, "initial", DurationParser.parse("0ms"), SupervisionReader::span),
+                backoff(backoff, "max", DurationParser.parse("0ms"), SupervisionReader::span),
                 backoff(backoff, "multiplier", 2.0, number(Double.class)),
                 backoff(backoff, "jitter", 0.2, number(Double.class)),
                 value("children", "ONE_FOR_ONE", SupervisionReader::constant).value());
@@ -60,12 +64,12 @@ final class SupervisionReader {
             return new Value<>(otherwise, Origin.of(actor, annotation));
         }
         if (!(backoff.get().getValue() instanceof AnnotationMirror nested)) {
-            types.unresolved();
+            types.markUnresolved();
             return new Value<>(otherwise, Origin.of(actor, annotation, backoff.get()));
         }
         var value = Annotations.value(nested, member);
         if (value.isEmpty() && REQUIRED.contains(member)) {
-            types.unresolved();
+            types.markUnresolved();
         }
         return value.map(each -> read(each, otherwise, reading))
                 .orElseGet(() -> new Value<>(otherwise, Origin.of(actor, annotation, backoff.get())));
@@ -75,7 +79,7 @@ final class SupervisionReader {
     private <T> Value<T> read(AnnotationValue value, T otherwise, Function<Object, Optional<T>> reading) {
         var read = reading.apply(value.getValue());
         if (read.isEmpty()) {
-            types.unresolved();
+            types.markUnresolved();
         }
         return new Value<>(read.orElse(otherwise), Origin.of(actor, annotation, value));
     }
@@ -86,8 +90,8 @@ final class SupervisionReader {
                 : Optional.empty();
     }
 
-    private static Optional<Span> span(Object value) {
-        return Annotations.text(value).map(Spans::parse);
+    private static Optional<DurationText> span(Object value) {
+        return Annotations.text(value).map(DurationParser::parse);
     }
 
     private static <T> Function<Object, Optional<T>> number(Class<T> type) {

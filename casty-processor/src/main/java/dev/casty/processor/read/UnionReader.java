@@ -1,13 +1,21 @@
 package dev.casty.processor.read;
 
+import dev.casty.processor.read.element.Annotations;
+import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.Declarations;
+import dev.casty.processor.read.element.GeneratedNames;
+import dev.casty.processor.read.element.KnownTypes;
+import dev.casty.processor.read.element.ShadowedNames;
+import dev.casty.processor.read.type.TypeReader;
+import dev.casty.processor.read.type.TypeUse;
 import com.palantir.javapoet.ClassName;
-import dev.casty.processor.model.Origin;
+import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.UnionModel;
 import dev.casty.processor.model.UnionModel.ActorMember;
 import dev.casty.processor.model.UnionModel.Circular;
 import dev.casty.processor.model.UnionModel.Member;
 import dev.casty.processor.model.UnionModel.NestedUnion;
-import dev.casty.processor.model.UnionModel.NoActor;
+import dev.casty.processor.model.UnionModel.InvalidMember;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -22,15 +30,15 @@ import javax.lang.model.type.TypeMirror;
 public final class UnionReader {
     private final Compilation compilation;
     private final TypeElement union;
-    private final Set<ClassName> around;
+    private final Set<ClassName> enclosingUnions;
     private final TypeReader types;
     private final Set<String> warnings = new TreeSet<>();
 
-    private UnionReader(Compilation compilation, TypeElement union, Set<ClassName> around) {
+    private UnionReader(Compilation compilation, TypeElement union, Set<ClassName> enclosingUnions) {
         this.compilation = compilation;
         this.union = union;
-        this.around = new HashSet<>(around);
-        this.around.add(ClassName.get(union));
+        this.enclosingUnions = new HashSet<>(enclosingUnions);
+        this.enclosingUnions.add(ClassName.get(union));
         this.types = new TypeReader(compilation, union);
     }
 
@@ -40,9 +48,9 @@ public final class UnionReader {
     }
 
     private UnionModel read() {
-        var annotation = Annotations.find(union, Names.UNION).orElseThrow();
+        var annotation = Annotations.find(union, KnownTypes.UNION).orElseThrow();
         if (Annotations.value(annotation, "value").isEmpty()) {
-            types.unresolved();
+            types.markUnresolved();
         }
         var members = new ArrayList<Member>();
         for (var value : Annotations.values(annotation, "value")) {
@@ -51,10 +59,10 @@ public final class UnionReader {
         warnings.addAll(types.warnings());
         return new UnionModel(
                 Declarations.read(union, types.origin(union)),
-                compilation.claim(union, GeneratedNames.Role.REF),
+                compilation.generatedName(union, GeneratedNames.Role.REF),
                 members,
                 types.isResolved(),
-                JavaLang.hiddenIn(compilation.elements(), union),
+                ShadowedNames.in(compilation.elements(), union),
                 warnings,
                 Origin.of(union, annotation));
     }
@@ -63,7 +71,7 @@ public final class UnionReader {
     private List<Member> member(AnnotationMirror annotation, AnnotationValue value) {
         var origin = Origin.of(union, annotation, value);
         if (!(value.getValue() instanceof TypeMirror type)) {
-            types.unresolved();
+            types.markUnresolved();
             return List.of();
         }
         var use = types.read(type, union);
@@ -71,7 +79,7 @@ public final class UnionReader {
                 ? List.of(compilation
                         .classOf(type)
                         .map(each -> member(each, use, origin))
-                        .orElseGet(() -> new NoActor(use.name(), origin)))
+                        .orElseGet(() -> new InvalidMember(use.name(), origin)))
                 : List.of();
     }
 
@@ -79,25 +87,25 @@ public final class UnionReader {
         if (ActorReader.isActor(type)) {
             return actor(type, origin);
         }
-        if (!Annotations.has(type, Names.UNION)) {
-            return new NoActor(use.name(), origin);
+        if (!Annotations.has(type, KnownTypes.UNION)) {
+            return new InvalidMember(use.name(), origin);
         }
-        return around.contains(ClassName.get(type)) ? new Circular(use.name(), origin) : union(type, origin);
+        return enclosingUnions.contains(ClassName.get(type)) ? new Circular(use.name(), origin) : union(type, origin);
     }
 
     private Member actor(TypeElement type, Origin origin) {
         var actor = ActorReader.read(compilation, type);
         if (!actor.resolved()) {
-            types.unresolved();
+            types.markUnresolved();
         }
         warnings.addAll(actor.warnings());
         return new ActorMember(actor, origin);
     }
 
     private Member union(TypeElement type, Origin origin) {
-        var nested = new UnionReader(compilation, type, around).read();
+        var nested = new UnionReader(compilation, type, enclosingUnions).read();
         if (!nested.resolved()) {
-            types.unresolved();
+            types.markUnresolved();
         }
         warnings.addAll(nested.warnings());
         return new NestedUnion(nested, origin);

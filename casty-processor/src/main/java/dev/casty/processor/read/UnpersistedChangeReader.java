@@ -1,5 +1,12 @@
 package dev.casty.processor.read;
 
+import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.Suppressions;
+import dev.casty.processor.read.element.TypeHierarchy;
+import dev.casty.processor.read.source.FieldUses;
+import dev.casty.processor.read.source.SourceFiles;
+import dev.casty.processor.read.source.SourceMember;
+import dev.casty.processor.read.source.Tokens;
 import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Durability.Durable;
@@ -39,8 +46,8 @@ public final class UnpersistedChangeReader {
     private UnpersistedChangeReader(Compilation compilation, TypeElement type) {
         this.compilation = compilation;
         this.type = type;
-        var files = new ImportScope(compilation.elements());
-        for (var each : Lineage.of(type).classes()) {
+        var files = new SourceFiles(compilation.elements());
+        for (var each : TypeHierarchy.of(type).classes()) {
             members.addAll(SourceMember.ofClass(
                     Tokens.of(files.textOf(each)), ClassName.get(each).simpleNames()));
         }
@@ -88,7 +95,7 @@ public final class UnpersistedChangeReader {
     }
 
     private Stream<TypeElement> classes() {
-        return StreamSupport.stream(Lineage.of(type).classes().spliterator(), false);
+        return StreamSupport.stream(TypeHierarchy.of(type).classes().spliterator(), false);
     }
 
     private boolean isConstructor(SourceMember member) {
@@ -102,7 +109,7 @@ public final class UnpersistedChangeReader {
             return Optional.of(FieldUses.Shape.CONTAINER);
         }
         return compilation.classOf(held).flatMap(each -> {
-            if (CONTAINERS.stream().anyMatch(Lineage.of(each)::contains)
+            if (CONTAINERS.stream().anyMatch(TypeHierarchy.of(each)::contains)
                     || Compilation.qualifiedName(each).startsWith("java.util.concurrent.atomic.")) {
                 return Optional.of(FieldUses.Shape.CONTAINER);
             }
@@ -117,7 +124,7 @@ public final class UnpersistedChangeReader {
     private static boolean isMeantToBeShared(ActorModel actor, Field field) {
         return field.type().withoutAnnotations().toString().startsWith("java.util.concurrent.")
                 || actor.constructors().stream()
-                        .flatMap(each -> each.provisions().stream())
+                        .flatMap(each -> each.providedParameters().stream())
                         .anyMatch(each -> each.parameter().name().equals(field.name()));
     }
 

@@ -37,10 +37,10 @@ final class KotlinAdvice {
         return new Violation(
                         specific.code(),
                         specific.origin(),
-                        specific.fact(),
-                        specific.evidence(),
-                        specific.cure().stream().map(KotlinAdvice::terms).toList(),
-                        KotlinSnippets.translate(specific.paste()))
+                        specific.summary(),
+                        specific.details(),
+                        specific.helpLines().stream().map(KotlinAdvice::terms).toList(),
+                        KotlinSnippets.translate(specific.withSnippet()))
                 .because("in Kotlin: " + describe(element));
     }
 
@@ -62,10 +62,10 @@ final class KotlinAdvice {
         }
         if (element.getKind() == ElementKind.METHOD
                 && (code == Code.STATIC_HANDLER || code == Code.MISPLACED_ANNOTATION && isInCompanion(element))) {
-            return replaced(violation, violation.fact()).help("move it from the companion object to the actor's class");
+            return replaced(violation, violation.summary()).help("move it from the companion object to the actor's class");
         }
         if (code == Code.INNER_ACTOR) {
-            return replaced(violation, violation.fact())
+            return replaced(violation, violation.summary())
                     .help("remove inner, and pass what it needs to its constructor");
         }
         return violation;

@@ -1,6 +1,6 @@
 package dev.casty.processor.report;
 
-import dev.casty.processor.model.Origin;
+import dev.casty.processor.model.declaration.Origin;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
@@ -31,19 +31,19 @@ public final class Reporter {
 
     private void print(Kind kind, Collection<Violation> violations) {
         violations.stream()
-                .filter(each -> printed.add(new Printed(each.origin(), each.code(), each.fact())))
+                .filter(each -> printed.add(new Printed(each.origin(), each.code(), each.summary())))
                 .forEach(each -> print(kind, KotlinAdvice.apply(each)));
     }
 
     private void print(Kind kind, Violation violation) {
         var origin = violation.origin();
-        messager.printMessage(kind, Rendering.of(violation), origin.element(), origin.annotation(), origin.value());
+        messager.printMessage(kind, DiagnosticFormatter.of(violation), origin.element(), origin.annotation(), origin.value());
     }
 
     /** Prints a violation as a note. It gets no position, because tools would show it as a problem there. */
     public void note(Violation violation) {
-        if (printed.add(new Printed(violation.origin(), violation.code(), violation.fact()))) {
-            messager.printMessage(Kind.NOTE, Rendering.of(violation));
+        if (printed.add(new Printed(violation.origin(), violation.code(), violation.summary()))) {
+            messager.printMessage(Kind.NOTE, DiagnosticFormatter.of(violation));
         }
     }
 

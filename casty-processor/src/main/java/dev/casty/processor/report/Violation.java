@@ -1,28 +1,28 @@
 package dev.casty.processor.report;
 
-import dev.casty.processor.model.Origin;
+import dev.casty.processor.model.declaration.Origin;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
  * An immutable description of a problem in the user's code, which a validator returns and the {@link Reporter} prints.
  *
- * @param fact the problem, in one line that makes sense on its own
- * @param evidence further lines that explain the problem
- * @param cure the lines of help text
- * @param paste suggested code, with the indentation it needs
+ * @param summary the problem, in one line that makes sense on its own
+ * @param details further lines that explain the problem
+ * @param helpLines the lines of help text
+ * @param withSnippet suggested code, with the indentation it needs
  */
 public record Violation(
-        Code code, Origin origin, String fact, List<String> evidence, List<String> cure, List<String> paste) {
+        Code code, Origin origin, String summary, List<String> details, List<String> helpLines, List<String> withSnippet) {
     public Violation {
-        evidence = List.copyOf(evidence);
-        cure = List.copyOf(cure);
-        paste = List.copyOf(paste);
+        details = List.copyOf(details);
+        helpLines = List.copyOf(helpLines);
+        withSnippet = List.copyOf(withSnippet);
     }
 
     /** Creates a violation without details or help. */
-    public static Violation of(Code code, Origin origin, String fact) {
-        return new Violation(code, origin, fact, List.of(), List.of(), List.of());
+    public static Violation of(Code code, Origin origin, String summary) {
+        return new Violation(code, origin, summary, List.of(), List.of(), List.of());
     }
 
     /** Returns a copy with these lines appended to the details. */
@@ -31,21 +31,21 @@ public record Violation(
     }
 
     public Violation because(List<String> lines) {
-        return new Violation(code, origin, fact, joined(evidence, lines), cure, paste);
+        return new Violation(code, origin, summary, joined(details, lines), helpLines, withSnippet);
     }
 
     /** Returns a copy with these lines appended to the help text. */
     public Violation help(String... lines) {
-        return new Violation(code, origin, fact, evidence, joined(cure, List.of(lines)), paste);
+        return new Violation(code, origin, summary, details, joined(helpLines, List.of(lines)), withSnippet);
     }
 
     /** Returns a copy with these lines appended to the suggested code. */
-    public Violation paste(List<String> lines) {
-        return new Violation(code, origin, fact, evidence, cure, joined(paste, lines));
+    public Violation withSnippet(List<String> lines) {
+        return new Violation(code, origin, summary, details, helpLines, joined(withSnippet, lines));
     }
 
-    public Violation paste(String... lines) {
-        return paste(List.of(lines));
+    public Violation withSnippet(String... lines) {
+        return withSnippet(List.of(lines));
     }
 
     private static List<String> joined(List<String> some, List<String> more) {

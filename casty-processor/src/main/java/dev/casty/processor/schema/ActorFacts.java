@@ -5,22 +5,22 @@ import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.WildcardTypeName;
 import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.model.Constructor;
+import dev.casty.processor.model.declaration.Constructor;
 import dev.casty.processor.model.Durability.Durable;
-import dev.casty.processor.model.Encodability;
-import dev.casty.processor.model.Labels;
+import dev.casty.processor.model.type.SerializabilityCheck;
+import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.Message;
 import dev.casty.processor.model.Migration;
-import dev.casty.processor.model.TypeShape.Addressee;
-import dev.casty.processor.model.TypeShape.AnyReference;
-import dev.casty.processor.model.TypeShape.Array;
-import dev.casty.processor.model.TypeShape.Custom;
-import dev.casty.processor.model.TypeShape.Enumeration;
-import dev.casty.processor.model.TypeShape.Plain;
-import dev.casty.processor.model.TypeShape.Product;
-import dev.casty.processor.model.TypeShape.Reference;
-import dev.casty.processor.model.TypeShape.Sum;
-import dev.casty.processor.model.Visibility;
+import dev.casty.processor.model.type.TypeShape.TypedRecipient;
+import dev.casty.processor.model.type.TypeShape.AnyReference;
+import dev.casty.processor.model.type.TypeShape.Array;
+import dev.casty.processor.model.type.TypeShape.Custom;
+import dev.casty.processor.model.type.TypeShape.Enumeration;
+import dev.casty.processor.model.type.TypeShape.Plain;
+import dev.casty.processor.model.type.TypeShape.Product;
+import dev.casty.processor.model.type.TypeShape.Reference;
+import dev.casty.processor.model.type.TypeShape.Sum;
+import dev.casty.processor.model.declaration.Visibility;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -32,7 +32,7 @@ public final class ActorFacts {
     private final ActorModel actor;
     private final boolean isClustered;
     private final String subject;
-    private final Encodability encodability;
+    private final SerializabilityCheck serializability;
     private final List<Fact> facts = new ArrayList<>();
     private final Set<String> described = new HashSet<>();
 
@@ -40,7 +40,7 @@ public final class ActorFacts {
         this.actor = actor;
         this.isClustered = isClustered;
         subject = subject(actor);
-        encodability = actor.serializability();
+        serializability = actor.serializability();
     }
 
     /** Returns the actor's name in a schema. */
@@ -103,10 +103,10 @@ public final class ActorFacts {
         for (var behavior : durable.behaviors()) {
             var type = behavior.declaration().name().reflectionName();
             add(subject, Verb.BECOMES, behavior.stableName(), type);
-            if (behavior.restored().isEmpty()) {
+            if (behavior.restoredFields().isEmpty()) {
                 facts.add(Fact.nothing(type, Verb.HAS));
             }
-            behavior.restored().forEach(each -> add(type, Verb.HAS, each.stableName(), text(each.type())));
+            behavior.restoredFields().forEach(each -> add(type, Verb.HAS, each.stableName(), text(each.type())));
         }
     }
 
@@ -114,7 +114,7 @@ public final class ActorFacts {
     // shop.Cart answers shop.Cart$GetTotal: double
     private void addMessages() {
         for (var each : actor.protocol().messages()) {
-            if (encodability.isSerializable(each.type())) {
+            if (serializability.isSerializable(each.type())) {
                 add(subject, Verb.TAKES, each.stableName(), text(each.type()));
                 if (isClustered) {
                     addReply(each);
@@ -126,8 +126,8 @@ public final class ActorFacts {
     /** Records void replies too, to distinguish them from a file that was written before the program was clustered. */
     private void addReply(Message message) {
         if (message.reply().equals(TypeName.VOID)) {
-            add(subject, Verb.ANSWERS, message.stableName(), WrittenType.NO_VALUE);
-        } else if (encodability.isSerializable(message.reply())) {
+            add(subject, Verb.ANSWERS, message.stableName(), SchemaType.NO_VALUE);
+        } else if (serializability.isSerializable(message.reply())) {
             add(subject, Verb.ANSWERS, message.stableName(), text(message.reply()));
         }
     }
@@ -136,7 +136,7 @@ public final class ActorFacts {
     private void addConstructor(Constructor constructor) {
         var parameters = constructor.arguments();
         if (constructor.visibility() != Visibility.PRIVATE
-                && parameters.stream().allMatch(each -> encodability.isSerializable(each.type()))) {
+                && parameters.stream().allMatch(each -> serializability.isSerializable(each.type()))) {
             add(
                     subject,
                     Verb.NEEDS,
@@ -154,22 +154,22 @@ public final class ActorFacts {
             return text(wildcard.upperBounds().get(0));
         }
         return switch (actor.types().shape(type)) {
-            case Array(var component) -> text(component) + WrittenType.ARRAY;
+            case Array(var component) -> text(component) + SchemaType.ARRAY;
             case Reference reference -> "ref";
             case AnyReference(var isUnion) -> isUnion ? "UnionRef" : "ActorRef";
-            case Addressee(var isAsker, var messages) ->
+            case TypedRecipient(var isAsker, var messages) ->
                 isAsker ? "ReplyTo<" + text(messages.get(0).type()) + ">" : "Recipient";
-            case Custom custom -> Labels.of(Labels.erased(type)) + "@" + Fact.escaped(custom.stableName());
+            case Custom custom -> TypeNames.of(TypeNames.erased(type)) + "@" + Fact.escaped(custom.stableName());
             case Plain plain -> plain.name().simpleName() + arguments(plain.arguments());
             case Enumeration(var constants) -> {
-                var name = ofProgram(type);
+                var name = userTypeName(type);
                 if (described.add(name)) {
                     constants.forEach(each -> add(name, Verb.IS, each.stableName(), ""));
                 }
                 yield name;
             }
             case Product(var components) -> {
-                var name = ofProgram(type);
+                var name = userTypeName(type);
                 if (described.add(name)) {
                     components.forEach(each -> add(name, Verb.HAS, each.stableName(), text(each.type())));
                     if (components.isEmpty()) {
@@ -179,7 +179,7 @@ public final class ActorFacts {
                 yield name;
             }
             case Sum(var alternatives, var isAbstract) -> {
-                var name = ofProgram(type);
+                var name = userTypeName(type);
                 if (described.add(name)) {
                     alternatives.forEach(each -> add(name, Verb.PERMITS, each.stableName(), text(each.type())));
                 }
@@ -193,7 +193,7 @@ public final class ActorFacts {
         return type instanceof ParameterizedTypeName generic ? generic.rawType() : (ClassName) type;
     }
 
-    private String ofProgram(TypeName type) {
+    private String userTypeName(TypeName type) {
         return raw(type).reflectionName()
                 + (type instanceof ParameterizedTypeName generic ? arguments(generic.typeArguments()) : "");
     }

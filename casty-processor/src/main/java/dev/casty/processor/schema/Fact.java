@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * @param subject an actor's stable name, or a type's binary name with its type arguments
  * @param verb the relation between the subject and its part
  * @param name the stable name of the part; empty if the verb takes only a type
- * @param type the type of the part, in the syntax of {@link WrittenType}; empty if the verb takes only a name
+ * @param type the type of the part, in the syntax of {@link SchemaType}; empty if the verb takes only a name
  */
 public record Fact(String subject, Verb verb, String name, String type) implements Comparable<Fact> {
     private static final Pattern LINE = Pattern.compile("(\\S+) ([a-z]+) (\\S.*)");
@@ -78,14 +78,14 @@ public record Fact(String subject, Verb verb, String name, String type) implemen
     }
 
     /** Returns the types in this line, including type arguments. An archived line mentions none. */
-    public Stream<WrittenType> mentionedTypes() {
+    public Stream<SchemaType> mentionedTypes() {
         var types = switch (verb) {
             case HAD, VERSION -> Stream.<String>empty();
             case NEEDS ->
                 Stream.of(type.replaceAll("^\\(|\\)$", "").split(", ")).map(each -> each.replaceFirst(".*: ", ""));
             default -> Stream.of(type);
         };
-        return types.filter(each -> !each.isEmpty()).map(WrittenType::parse).flatMap(WrittenType::withArguments);
+        return types.filter(each -> !each.isEmpty()).map(SchemaType::parse).flatMap(SchemaType::withArguments);
     }
 
     @Override

@@ -26,7 +26,7 @@ public final class Schema {
     }
 
     /** Returns whether the schema has any facts about a subject. */
-    public boolean knows(String subject) {
+    public boolean hasSubject(String subject) {
         return bySubject.containsKey(subject);
     }
 

@@ -6,18 +6,18 @@ import java.util.List;
 public final class SchemaException extends Exception {
     private static final long serialVersionUID = 1;
 
-    private final String fact;
+    private final String summary;
     private final transient List<String> help;
 
-    SchemaException(String fact, String... help) {
-        super(fact);
-        this.fact = fact;
+    SchemaException(String summary, String... help) {
+        super(summary);
+        this.summary = summary;
         this.help = List.of(help);
     }
 
     /** Returns the problem, in one line. */
-    public String fact() {
-        return fact;
+    public String summary() {
+        return summary;
     }
 
     /** Returns the lines of help text. */

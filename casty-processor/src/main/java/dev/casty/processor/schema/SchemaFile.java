@@ -26,10 +26,10 @@ public record SchemaFile(Path path) {
     /**
      * Reads the file.
      *
-     * @param isMade whether a missing file counts as empty, because an update will create it
+     * @param createIfMissing whether a missing file counts as empty, because an update will create it
      */
-    public Baseline read(boolean isMade) throws SchemaException {
-        if (!isMade && !exists()) {
+    public Baseline read(boolean createIfMissing) throws SchemaException {
+        if (!createIfMissing && !exists()) {
             throw new SchemaException(
                     "cannot find the schema file " + path.toAbsolutePath(),
                     "compile once with -Acasty.schema.update=true to create it, and commit it;",
@@ -105,9 +105,9 @@ public record SchemaFile(Path path) {
         }
     }
 
-    private SchemaException unusable(String what, IOException why) {
+    private SchemaException unusable(String what, IOException cause) {
         return new SchemaException(
-                "cannot " + what + " " + path.toAbsolutePath() + ": " + why,
+                "cannot " + what + " " + path.toAbsolutePath() + ": " + cause,
                 "set -Acasty.schema=... to a UTF-8 text file, or to a path where one can be created");
     }
 }

@@ -1,5 +1,39 @@
 package dev.casty.processor.validate;
 
+import dev.casty.processor.validate.actor.ActorClassRule;
+import dev.casty.processor.validate.actor.ActorConstructorRule;
+import dev.casty.processor.validate.actor.AmbiguousNameRule;
+import dev.casty.processor.validate.actor.BehaviorClassRule;
+import dev.casty.processor.validate.actor.GeneratedNameRule;
+import dev.casty.processor.validate.actor.HookMethodRule;
+import dev.casty.processor.validate.actor.HookParameterRule;
+import dev.casty.processor.validate.actor.HookReturnRule;
+import dev.casty.processor.validate.actor.KotlinDeclarationRule;
+import dev.casty.processor.validate.actor.NoHandlersRule;
+import dev.casty.processor.validate.actor.PrivateTypeRule;
+import dev.casty.processor.validate.actor.ProvidedParameterRule;
+import dev.casty.processor.validate.actor.SupervisionDurationRule;
+import dev.casty.processor.validate.actor.SupervisionRangeRule;
+import dev.casty.processor.validate.handler.AmbiguousHandlerRule;
+import dev.casty.processor.validate.handler.DuplicateHandlerRule;
+import dev.casty.processor.validate.handler.ErasureClashRule;
+import dev.casty.processor.validate.handler.HandlerInProtocolRule;
+import dev.casty.processor.validate.handler.HandlerModifierRule;
+import dev.casty.processor.validate.handler.HandlerParameterRule;
+import dev.casty.processor.validate.handler.HandlerReplyRule;
+import dev.casty.processor.validate.handler.MissingHandlerRule;
+import dev.casty.processor.validate.handler.ProtocolMemberRule;
+import dev.casty.processor.validate.handler.ReplyTypeRule;
+import dev.casty.processor.validate.handler.RetryConflictRule;
+import dev.casty.processor.validate.handler.RetryValueRule;
+import dev.casty.processor.validate.rule.Rule;
+import dev.casty.processor.validate.state.DurableBehaviorRule;
+import dev.casty.processor.validate.state.DurableFieldRule;
+import dev.casty.processor.validate.state.ExcludeRule;
+import dev.casty.processor.validate.state.MigrationMethodRule;
+import dev.casty.processor.validate.state.QueryableRule;
+import dev.casty.processor.validate.state.StableNameRule;
+import dev.casty.processor.validate.state.StateMethodRule;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.report.Violation;
 import java.util.List;
@@ -10,57 +44,57 @@ import java.util.stream.Stream;
  * because they would report follow-up errors.
  */
 public final class ActorValidator {
-    private static final List<Rule<ActorModel>> OF_CLASSES = List.of(new ActorClass(), new KotlinDeclarations());
+    private static final List<Rule<ActorModel>> CLASS_RULES = List.of(new ActorClassRule(), new KotlinDeclarationRule());
 
-    private static final List<Rule<ActorModel>> OF_ACTORS = List.of(
-            new ActorNames(),
-            new Constructors(),
-            new ProvidedParameters(),
-            new ProtocolMembers(),
-            new HandlerModifiers(),
-            new HandlerParameters(),
-            new HandlerReplies(),
-            new HandlersInProtocol(),
-            new OneHandlerEach(),
-            new OneTypePerClass(),
-            new ComparableHandlers(),
-            new EveryMessageHandled(),
-            new RepliesAgree(),
-            new Behaviors(),
-            new NameableTypes(),
-            new HookMethods(),
-            new HookParameters(),
-            new HookReturns(),
-            new SupervisionDurations(),
-            new SupervisionRanges(),
-            new RetryValues(),
-            new RetryConflicts(),
-            new Excludes(),
-            new DurableFields(),
-            new StateMethods(),
-            new MigrationMethods(),
-            new QueryableState(),
-            new StableNames(),
-            new DurableBehaviors());
+    private static final List<Rule<ActorModel>> MEMBER_RULES = List.of(
+            new GeneratedNameRule(),
+            new ActorConstructorRule(),
+            new ProvidedParameterRule(),
+            new ProtocolMemberRule(),
+            new HandlerModifierRule(),
+            new HandlerParameterRule(),
+            new HandlerReplyRule(),
+            new HandlerInProtocolRule(),
+            new DuplicateHandlerRule(),
+            new ErasureClashRule(),
+            new AmbiguousHandlerRule(),
+            new MissingHandlerRule(),
+            new ReplyTypeRule(),
+            new BehaviorClassRule(),
+            new PrivateTypeRule(),
+            new HookMethodRule(),
+            new HookParameterRule(),
+            new HookReturnRule(),
+            new SupervisionDurationRule(),
+            new SupervisionRangeRule(),
+            new RetryValueRule(),
+            new RetryConflictRule(),
+            new ExcludeRule(),
+            new DurableFieldRule(),
+            new StateMethodRule(),
+            new MigrationMethodRule(),
+            new QueryableRule(),
+            new StableNameRule(),
+            new DurableBehaviorRule());
 
-    private static final Rule<ActorModel> OF_NAMES = new ClearNames();
+    private static final Rule<ActorModel> NAME_RULE = new AmbiguousNameRule();
 
     /** Returns an actor's errors. If it has unresolved types, only the errors that explain them are returned. */
     public List<Violation> validate(ActorModel actor) {
         if (!actor.resolved()) {
-            return OF_NAMES.check(actor).toList();
+            return NAME_RULE.check(actor).toList();
         }
-        var unfit = check(OF_CLASSES, actor);
-        return unfit.isEmpty() ? check(OF_ACTORS, actor) : unfit;
+        var classErrors = check(CLASS_RULES, actor);
+        return classErrors.isEmpty() ? check(MEMBER_RULES, actor) : classErrors;
     }
 
     /** Returns the likely mistakes in a valid actor, which don't fail the build. */
     public List<Violation> warnings(ActorModel actor) {
-        return new SomethingToDo().check(actor).toList();
+        return new NoHandlersRule().check(actor).toList();
     }
 
     private static List<Violation> check(List<Rule<ActorModel>> rules, ActorModel actor) {
-        return Stream.concat(OF_NAMES.check(actor), rules.stream().flatMap(rule -> rule.check(actor)))
+        return Stream.concat(NAME_RULE.check(actor), rules.stream().flatMap(rule -> rule.check(actor)))
                 .toList();
     }
 }

@@ -4,11 +4,11 @@ import com.palantir.javapoet.TypeName;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Durability.Field;
-import dev.casty.processor.model.Encodability;
+import dev.casty.processor.model.type.SerializabilityCheck;
 import dev.casty.processor.model.KotlinProblem;
-import dev.casty.processor.model.KotlinType.Derived;
-import dev.casty.processor.model.Labels;
-import dev.casty.processor.model.Method;
+import dev.casty.processor.model.type.KotlinType.Derived;
+import dev.casty.processor.model.declaration.TypeNames;
+import dev.casty.processor.model.declaration.Method;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import java.util.List;
@@ -17,11 +17,11 @@ import java.util.stream.Stream;
 /** Finds Kotlin constructs that may lose state. They are warnings because correct programs use them too. */
 public final class KotlinWarnings {
     private final ActorModel actor;
-    private final Encodability encodability;
+    private final SerializabilityCheck serializability;
 
     private KotlinWarnings(ActorModel actor) {
         this.actor = actor;
-        this.encodability = actor.serializability();
+        this.serializability = actor.serializability();
     }
 
     /** Returns the warnings for an actor without errors. */
@@ -45,12 +45,12 @@ public final class KotlinWarnings {
             return Stream.empty();
         }
         var fields = Stream.concat(
-                durable.persisted().stream(), durable.behaviors().stream().flatMap(each -> each.restored().stream()));
+                durable.persisted().stream(), durable.behaviors().stream().flatMap(each -> each.restoredFields().stream()));
         return Stream.concat(fields.map(Field::type), durable.saves().stream().map(Method::returnType));
     }
 
     private Stream<Violation> derivedIn(TypeName root, boolean isState) {
-        return encodability.serializedTypes(root).stream()
+        return serializability.serializedTypes(root).stream()
                 .flatMap(type -> actor.types().dataClass(type).stream()
                         .flatMap(data -> data.derived().stream())
                         .filter(each -> !each.isVerified(actor.types()) || isState && !each.isInherited())
@@ -61,7 +61,7 @@ public final class KotlinWarnings {
         return Violation.of(
                         Code.RECOMPUTED_PROPERTY,
                         property.origin(),
-                        Labels.of(Labels.erased(type)) + "." + property.name()
+                        TypeNames.of(TypeNames.erased(type)) + "." + property.name()
                                 + " is not serialized; its initializer runs again when the value is read")
                 .because(
                         property.isVerified(actor.types())

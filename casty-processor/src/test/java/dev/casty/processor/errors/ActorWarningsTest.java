@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Slow;
 import dev.casty.processor.CastyProcessor;
-import dev.casty.processor.errors.UserCode.Complaint;
+import dev.casty.processor.errors.UserCode.CompilerMessage;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -41,11 +41,11 @@ class ActorWarningsTest {
 
     @Test
     void theMarkedLinesGetWarningsAndTheCodeStillCompiles() throws IOException {
-        var complaints = code().javac(folder);
+        var diagnostics = code().javac(folder);
 
-        assertThat(complaints).noneMatch(Complaint::isError);
-        assertThat(complaints).extracting(Complaint::line).containsExactlyInAnyOrderElementsOf(markedLines());
-        assertThat(complaints)
+        assertThat(diagnostics).noneMatch(CompilerMessage::isError);
+        assertThat(diagnostics).extracting(CompilerMessage::line).containsExactlyInAnyOrderElementsOf(markedLines());
+        assertThat(diagnostics)
                 .allSatisfy(each -> assertThat(each.message())
                         .contains(expectation(each.line()).split(" ", 2)));
         assertThat(folder.resolve("classes/SpringActorRef.class")).exists();
@@ -55,7 +55,7 @@ class ActorWarningsTest {
     @Slow
     void eclipsesCompilerReportsTheSameCodes() throws IOException {
         assertThat(code().ecj(folder))
-                .extracting(Complaint::code)
+                .extracting(CompilerMessage::code)
                 .filteredOn(each -> !each.isEmpty())
                 .containsExactlyInAnyOrderElementsOf(markedLines().stream()
                         .map(each -> expectation(each).split(" ", 2)[0])

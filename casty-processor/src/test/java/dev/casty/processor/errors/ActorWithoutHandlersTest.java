@@ -10,11 +10,11 @@ import org.junit.jupiter.api.io.TempDir;
 class ActorWithoutHandlersTest {
     @Test
     void compilesWithOneWarning(@TempDir Path folder) {
-        var complaints = ErrorPage.of(Code.IDLE_ACTOR).failing().javac(folder, "-Xlint:all,-processing");
+        var diagnostics = ErrorPage.of(Code.IDLE_ACTOR).failing().javac(folder, "-Xlint:all,-processing");
 
-        assertThat(complaints).singleElement().satisfies(complaint -> {
-            assertThat(complaint.isError()).isFalse();
-            assertThat(complaint.code()).isEqualTo("CASTY-0413");
+        assertThat(diagnostics).singleElement().satisfies(diagnostic -> {
+            assertThat(diagnostic.isError()).isFalse();
+            assertThat(diagnostic.code()).isEqualTo("CASTY-0413");
         });
         assertThat(folder.resolve("classes/CartRef.class")).exists();
     }

@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Slow;
-import dev.casty.processor.errors.UserCode.Complaint;
+import dev.casty.processor.errors.UserCode.CompilerMessage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class BadSourcesTest {
     private static final String EXPECT = "// expect: ";
-    private static final String COMPILERS_OWN = "javac";
+    private static final String JAVAC_CODE = "javac";
     private static final String SCHEMA = "// casty.schema: ";
 
     @TempDir
@@ -61,31 +61,31 @@ class BadSourcesTest {
             var expected = expected(source).stream().map(each -> each.get(0)).toList();
             if (code(source).schema().isPresent()) {
                 assertThat(code(source).ecj(folder.resolve(file.getFileName())))
-                        .extracting(Complaint::code)
+                        .extracting(CompilerMessage::code)
                         .containsExactlyInAnyOrderElementsOf(expected);
-            } else if (!expected.contains(COMPILERS_OWN)) {
+            } else if (!expected.contains(JAVAC_CODE)) {
                 sources.add(source);
                 codes.addAll(expected);
             }
         }
         assertThat(new UserCode(sources).ecj(folder))
-                .extracting(Complaint::code)
+                .extracting(CompilerMessage::code)
                 .filteredOn(code -> !code.isEmpty())
                 .containsExactlyInAnyOrderElementsOf(codes);
     }
 
-    private static void assertAsExpected(String source, List<Complaint> complaints) {
+    private static void assertAsExpected(String source, List<CompilerMessage> diagnostics) {
         var expected = expected(source);
-        assertThat(complaints).as(UserCode.shown(complaints)).hasSameSizeAs(expected);
+        assertThat(diagnostics).as(UserCode.format(diagnostics)).hasSameSizeAs(expected);
         for (int i = 0; i < expected.size(); i++) {
             var words = expected.get(i);
-            var complaint = complaints.get(i);
-            assertThat(complaint.code())
-                    .as(complaint.toString())
-                    .isEqualTo(words.get(0).replace(COMPILERS_OWN, ""));
-            assertThat(complaint.line()).as(complaint.toString()).contains(words.get(1));
-            assertThat(complaint.message()).contains(words.subList(2, words.size()));
-            assertThat(complaint.message()).matches("\\p{ASCII}*");
+            var diagnostic = diagnostics.get(i);
+            assertThat(diagnostic.code())
+                    .as(diagnostic.toString())
+                    .isEqualTo(words.get(0).replace(JAVAC_CODE, ""));
+            assertThat(diagnostic.line()).as(diagnostic.toString()).contains(words.get(1));
+            assertThat(diagnostic.message()).contains(words.subList(2, words.size()));
+            assertThat(diagnostic.message()).matches("\\p{ASCII}*");
         }
     }
 

@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Depth;
-import dev.casty.processor.errors.UserCode.Complaint;
+import dev.casty.processor.errors.UserCode.CompilerMessage;
 import dev.casty.processor.report.Code;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -63,11 +63,11 @@ class ErrorPagesTest {
     @MethodSource("compiled")
     void theFailingExampleProducesExactlyTheMessageOnThePage(Code code) {
         var page = ErrorPage.of(code);
-        var complaints = code == Code.AMBIGUOUS_NAME
+        var diagnostics = code == Code.AMBIGUOUS_NAME
                 ? page.failing().withoutSources(folder)
                 : page.failing().javac(folder);
-        var errors = UserCode.errors(complaints).isEmpty() ? complaints : UserCode.errors(complaints);
-        assertThat(errors).as(UserCode.shown(complaints)).hasSize(1);
+        var errors = UserCode.errors(diagnostics).isEmpty() ? diagnostics : UserCode.errors(diagnostics);
+        assertThat(errors).as(UserCode.format(diagnostics)).hasSize(1);
         var printed = errors.get(0).message().lines().map(String::stripTrailing).collect(joining("\n"));
         if (REWRITE) {
             page.rewrite(printed);
@@ -80,7 +80,7 @@ class ErrorPagesTest {
     @ParameterizedTest
     @MethodSource("compiled")
     void fixedCodeCompilesWithoutAWarning(Code code) {
-        List<Complaint> complaints = ErrorPage.of(code).fixed().javac(folder, "-Xlint:all,-processing", "-Werror");
-        assertThat(complaints).as(UserCode.shown(complaints)).isEmpty();
+        List<CompilerMessage> diagnostics = ErrorPage.of(code).fixed().javac(folder, "-Xlint:all,-processing", "-Werror");
+        assertThat(diagnostics).as(UserCode.format(diagnostics)).isEmpty();
     }
 }

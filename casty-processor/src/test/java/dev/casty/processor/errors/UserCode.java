@@ -54,22 +54,22 @@ record UserCode(List<String> files, Optional<String> schema) {
     }
 
     /** Compiles with javac and additional options such as {@code -Xlint:all}. */
-    List<Complaint> javac(Path folder, String... options) {
+    List<CompilerMessage> javac(Path folder, String... options) {
         return compile(JAVAC, each -> each, folder, options);
     }
 
     /** Compiles with ECJ. */
-    List<Complaint> ecj(Path folder) {
+    List<CompilerMessage> ecj(Path folder) {
         return compile(new EclipseCompiler(), each -> each, folder, "--release", "21");
     }
 
     /** Compiles with javac, but hides the source files from the processors, as other compilers may. */
-    List<Complaint> withoutSources(Path folder) {
+    List<CompilerMessage> withoutSources(Path folder) {
         return compile(JAVAC, WrappedProcessor::withoutSources, folder);
     }
 
     /** An error or a warning. */
-    record Complaint(boolean isError, String message, String line) {
+    record CompilerMessage(boolean isError, String message, String line) {
         private static final Pattern CODE = Pattern.compile("^\\[(CASTY-\\d{4})] ");
 
         /** Returns the Casty code at the start of the message; empty for the compiler's own diagnostics. */
@@ -84,7 +84,7 @@ record UserCode(List<String> files, Optional<String> schema) {
         }
     }
 
-    private List<Complaint> compile(
+    private List<CompilerMessage> compile(
             JavaCompiler compiler, UnaryOperator<Processor> wrap, Path folder, String... options) {
         var found = new DiagnosticCollector<JavaFileObject>();
         var processors = ServiceLoader.load(Processor.class).stream()
@@ -115,7 +115,7 @@ record UserCode(List<String> files, Optional<String> schema) {
         }
         return found.getDiagnostics().stream()
                 .filter(each -> each.getKind() != Diagnostic.Kind.NOTE)
-                .map(UserCode::complaint)
+                .map(UserCode::toMessage)
                 .toList();
     }
 
@@ -154,8 +154,8 @@ record UserCode(List<String> files, Optional<String> schema) {
         return matcher.find() ? matcher.group(1) : "";
     }
 
-    private static Complaint complaint(Diagnostic<? extends JavaFileObject> diagnostic) {
-        return new Complaint(
+    private static CompilerMessage toMessage(Diagnostic<? extends JavaFileObject> diagnostic) {
+        return new CompilerMessage(
                 diagnostic.getKind() == Diagnostic.Kind.ERROR, diagnostic.getMessage(Locale.ROOT), line(diagnostic));
     }
 
@@ -174,12 +174,12 @@ record UserCode(List<String> files, Optional<String> schema) {
         }
     }
 
-    static List<Complaint> errors(List<Complaint> complaints) {
-        return complaints.stream().filter(Complaint::isError).toList();
+    static List<CompilerMessage> errors(List<CompilerMessage> messages) {
+        return messages.stream().filter(CompilerMessage::isError).toList();
     }
 
     /** Formats diagnostics for an assertion message. */
-    static String shown(List<Complaint> complaints) {
-        return complaints.stream().map(Complaint::toString).collect(joining("\n\n"));
+    static String format(List<CompilerMessage> messages) {
+        return messages.stream().map(CompilerMessage::toString).collect(joining("\n\n"));
     }
 }

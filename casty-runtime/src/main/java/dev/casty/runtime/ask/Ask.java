@@ -7,14 +7,14 @@ import dev.casty.ReplyTo;
 import dev.casty.SystemEvent;
 import dev.casty.UnhandledMessageException;
 import dev.casty.runtime.event.EventBus;
-import dev.casty.runtime.host.Effect;
-import dev.casty.runtime.host.Failure;
-import dev.casty.runtime.host.LateFailure;
-import dev.casty.runtime.host.Participant;
+import dev.casty.runtime.host.DeferredEffect;
+import dev.casty.runtime.host.AskFailure;
+import dev.casty.runtime.host.AsyncFailure;
+import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.PendingAsk;
 import dev.casty.runtime.host.PermanentFailure;
 import dev.casty.runtime.host.StateLostException;
-import dev.casty.runtime.host.Wording;
+import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.mailbox.Envelope;
 import dev.casty.runtime.telemetry.ObservedMessage;
 import java.lang.invoke.MethodHandles;
@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
  * A mailbox element that carries a request and holds its outcome. The first outcome wins, whether it comes from the
  * handler, a holder of the {@link ReplyTo}, the actor's termination or the timeout.
  *
- * <p>The ask also serves as the effect that releases the handler's own {@linkplain #toAnswer reply}.
+ * <p>The ask also serves as the effect that releases the handler's own {@linkplain #replyEffect reply}.
  */
-public abstract class Ask extends Envelope implements PendingAsk, Effect {
+public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect {
     private static final int DEFERRED = 1;
     private static final int STASHED = 2;
     private static final VarHandle OUTCOME;
@@ -46,10 +46,10 @@ public abstract class Ask extends Envelope implements PendingAsk, Effect {
     private static final Object NULL = new Object();
 
     /** Marks an outcome with which the caller stopped waiting, such as a timeout. */
-    interface Departure extends Failure {}
+    interface CallerGaveUp extends AskFailure {}
 
     /** The outcome of an ask that its caller has given up. */
-    private enum Abandoned implements Departure {
+    private enum Abandoned implements CallerGaveUp {
         INSTANCE;
 
         @Override
@@ -64,29 +64,29 @@ public abstract class Ask extends Envelope implements PendingAsk, Effect {
     /** The message, or an {@link ObservedMessage} that wraps it. A separate field would make every ask larger. */
     private final Object content;
 
-    private final Participant asked;
+    private final ActorEndpoint asked;
     private volatile @Nullable Object outcome;
     /** Written only by the asked actor. One byte, because a second would make every ask 8 bytes larger. */
     private volatile byte flags;
     /**
-     * The handler's reply while it waits for the journal. Storing it in an {@link Answer}, like other replies, would
+     * The handler's reply while it waits for the journal. Storing it in an {@link SuccessReply}, like other replies, would
      * cost the journal's thread one more cache miss per ask.
      */
     private @Nullable Object answer;
 
-    protected Ask(Object content, Participant asked) {
+    protected Ask(Object content, ActorEndpoint asked) {
         this.content = content;
         this.asked = asked;
     }
 
     @Override
     public final Object message() {
-        return ObservedMessage.plain(content);
+        return ObservedMessage.unwrap(content);
     }
 
     @Override
-    public final Map<String, String> texts() {
-        return ObservedMessage.textsOf(content);
+    public final Map<String, String> headers() {
+        return ObservedMessage.headersOf(content);
     }
 
     /** Returns the message's telemetry wrapper, or null if no listener observes it. */
@@ -95,7 +95,7 @@ public abstract class Ask extends Envelope implements PendingAsk, Effect {
     }
 
     @Override
-    public final Participant asked() {
+    public final ActorEndpoint asked() {
         return asked;
     }
 
@@ -137,20 +137,20 @@ public abstract class Ask extends Envelope implements PendingAsk, Effect {
     @Override
     public final void answer(@Nullable Object reply) {
         if (!complete(reply)) {
-            tooLate(reply);
+            reportLateReply(reply);
         }
     }
 
     /** Like {@link #answer}, but returns false if there already was an outcome. */
     public final boolean complete(@Nullable Object reply) {
-        return conclude(reply == null ? NULL : reply);
+        return setOutcome(reply == null ? NULL : reply);
     }
 
     /** Returns the effect that releases the handler's reply. Call it on the asked actor's thread. */
-    public final Effect toAnswer(@Nullable Object reply) {
+    public final DeferredEffect replyEffect(@Nullable Object reply) {
         if (answer != null) {
             // The handler stashed the message after replying, and is now replying again.
-            return new Answer(this, reply);
+            return new SuccessReply(this, reply);
         }
         answer = reply == null ? NULL : reply;
         return this;
@@ -167,18 +167,18 @@ public abstract class Ask extends Envelope implements PendingAsk, Effect {
     }
 
     @Override
-    public final boolean fail(Failure failure) {
-        return conclude(failure);
+    public final boolean fail(AskFailure failure) {
+        return setOutcome(failure);
     }
 
-    private boolean conclude(Object result) {
+    private boolean setOutcome(Object result) {
         while (true) {
             var before = outcome;
             if (before != null && !(before instanceof Listener)) {
                 return false;
             }
             if (OUTCOME.compareAndSet(this, before, result)) {
-                concluded((Listener) before);
+                onOutcome((Listener) before);
                 return true;
             }
         }
@@ -206,47 +206,47 @@ public abstract class Ask extends Envelope implements PendingAsk, Effect {
     protected abstract EventBus events();
 
     /** Notifies the caller. Runs on the thread that set the outcome, which may be a worker. */
-    protected abstract void concluded(@Nullable Listener listener);
+    protected abstract void onOutcome(@Nullable Listener listener);
 
     /** Converts a failure to the form in which the caller gets it. */
-    protected AskException asSeen(AskException why) {
-        return why;
+    protected AskException normalize(AskException failure) {
+        return failure;
     }
 
     /** Returns the reply or throws the failure. The ask must be done. */
     protected final @Nullable Object result() {
         var result = Objects.requireNonNull(outcome, "outcome");
-        if (result instanceof Failure failure) {
-            throw asSeen(exceptionOf(failure));
+        if (result instanceof AskFailure failure) {
+            throw normalize(exceptionOf(failure));
         }
         return result == NULL ? null : result;
     }
 
     @Override
     public final void send(Object reply) {
-        asked.whenSafe(new Answer(this, reply));
+        asked.whenDurable(new SuccessReply(this, reply));
     }
 
     @Override
     public final void acknowledge() {
-        asked.whenSafe(new Answer(this, null));
+        asked.whenDurable(new SuccessReply(this, null));
     }
 
     @Override
-    public final void refuseWhenSafe(Failure failure) {
-        asked.whenSafe(new Unanswered(this, failure));
+    public final void failWhenDurable(AskFailure failure) {
+        asked.whenDurable(new FailureReply(this, failure));
     }
 
     /** Fails the ask, because a change that preceded it, in the caller or in the asked actor, was rolled back. */
     @Override
     public final void refuse(String reason, Throwable cause) {
         if (cause instanceof StateLostException lost) {
-            var text = asked.path() + " did not answer " + Wording.name(message()) + ": " + cause.getMessage();
+            var text = asked.path() + " did not answer " + Descriptions.name(message()) + ": " + cause.getMessage();
             fail(() -> lost.toAskException(text));
         } else {
             fail(() -> new ActorFailedException(
-                    asked.path() + " did not answer " + Wording.name(message()) + ": " + reason + ": "
-                            + Wording.describe(cause),
+                    asked.path() + " did not answer " + Descriptions.name(message()) + ": " + reason + ": "
+                            + Descriptions.describe(cause),
                     cause));
         }
     }
@@ -255,13 +255,13 @@ public abstract class Ask extends Envelope implements PendingAsk, Effect {
     public final void fail(Throwable cause) {
         Objects.requireNonNull(cause, "cause");
         var text =
-                asked.path() + " answered " + Wording.name(message()) + " with a failure: " + Wording.describe(cause);
-        asked.whenSafe(new Rejection(this, text, cause));
+                asked.path() + " answered " + Descriptions.name(message()) + " with a failure: " + Descriptions.describe(cause);
+        asked.whenDurable(new RefusalReply(this, text, cause));
     }
 
     /** Returns the failure, or null if there is a reply. The ask must be done. */
     final @Nullable Throwable failure() {
-        return outcome instanceof Failure failure ? exceptionOf(failure) : null;
+        return outcome instanceof AskFailure failure ? exceptionOf(failure) : null;
     }
 
     /** Records that a handler has run and stashed this ask, so that no failure may claim it to be unprocessed. */
@@ -269,7 +269,7 @@ public abstract class Ask extends Envelope implements PendingAsk, Effect {
         setFlag(STASHED);
     }
 
-    private AskException exceptionOf(Failure failure) {
+    private AskException exceptionOf(AskFailure failure) {
         var exception = failure.toException();
         if ((flags & STASHED) == 0 || exception.mayHaveBeenProcessed()) {
             return exception;
@@ -284,14 +284,14 @@ public abstract class Ask extends Envelope implements PendingAsk, Effect {
                 delivery() != null
                         ? exception
                         : new ActorFailedException(
-                                asked.path() + " stashed " + Wording.name(message()) + ", which was then rejected",
+                                asked.path() + " stashed " + Descriptions.name(message()) + ", which was then rejected",
                                 exception);
         };
     }
 
     /** Whether the ask failed after its handler had returned. */
-    public final boolean hasFailedLate() {
-        return outcome instanceof LateFailure;
+    public final boolean hasFailedAsync() {
+        return outcome instanceof AsyncFailure;
     }
 
     /** Whether another node has reported its failure as not worth retrying. */
@@ -300,23 +300,23 @@ public abstract class Ask extends Envelope implements PendingAsk, Effect {
     }
 
     /** Whether the caller stopped waiting before there was a result. */
-    final boolean hasDeparted() {
-        return outcome instanceof Departure;
+    final boolean hasCallerGivenUp() {
+        return outcome instanceof CallerGaveUp;
     }
 
     /** Publishes a reply that can no longer reach the caller as a dead letter. */
-    public final void tooLate(@Nullable Object reply) {
+    public final void reportLateReply(@Nullable Object reply) {
         if (reply != null) {
-            var reason = hasDeparted()
-                    ? "a reply to " + Wording.name(message()) + " of " + asked.path()
+            var reason = hasCallerGivenUp()
+                    ? "a reply to " + Descriptions.name(message()) + " of " + asked.path()
                             + ", but the asker has stopped waiting"
-                    : "a reply to " + Wording.name(message()) + " of " + asked.path() + ", which was answered before";
+                    : "a reply to " + Descriptions.name(message()) + " of " + asked.path() + ", which was answered before";
             events().publish(new SystemEvent.DeadLetter("/asker", reply, reason));
         }
     }
 
     @Override
     public String toString() {
-        return "ask " + Wording.name(message()) + " of " + asked.path();
+        return "ask " + Descriptions.name(message()) + " of " + asked.path();
     }
 }

@@ -2,22 +2,22 @@ package dev.casty.runtime.ask;
 
 import dev.casty.AskInterruptedException;
 import dev.casty.AskTimeoutException;
-import dev.casty.runtime.host.Participant;
-import dev.casty.runtime.host.Wording;
+import dev.casty.runtime.host.ActorEndpoint;
+import dev.casty.runtime.host.Descriptions;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** An ask whose calling thread blocks until the reply arrives. */
 public final class BlockingAsk extends TimedAsk implements BooleanSupplier {
-    private static final long LONGEST_SECONDS = Long.MAX_VALUE / 2 / 1_000_000_000;
+    private static final long MAX_SECONDS = Long.MAX_VALUE / 2 / 1_000_000_000;
 
     private final Thread asker = Thread.currentThread();
     private final Duration timeout;
     private final long deadline;
 
     /** Creates an ask for the current thread. The timeout starts now. */
-    public BlockingAsk(Object message, Participant asked, AskerSystem system, Duration timeout) {
+    public BlockingAsk(Object message, ActorEndpoint asked, AskEnvironment system, Duration timeout) {
         super(message, asked, system);
         this.timeout = timeout;
         deadline = system().clock().nanoTime() + saturatedNanos(timeout);
@@ -30,7 +30,7 @@ public final class BlockingAsk extends TimedAsk implements BooleanSupplier {
 
     /** Blocks until there is an outcome, then returns the reply or throws an {@link dev.casty.AskException}. */
     public @Nullable Object await() {
-        if (asked().awaitShortly(this)) {
+        if (asked().awaitBriefly(this)) {
             return result();
         }
         boolean isVirtual = asker.isVirtual();
@@ -41,28 +41,28 @@ public final class BlockingAsk extends TimedAsk implements BooleanSupplier {
         try {
             return awaitUntilDeadline(!isVirtual);
         } finally {
-            leavePlace();
+            cancelTimeout();
         }
     }
 
     /** Parks with a timeout if {@code timed}, and otherwise relies on {@link #expire} to unpark the thread. */
-    private @Nullable Object awaitUntilDeadline(boolean limited) {
+    private @Nullable Object awaitUntilDeadline(boolean timed) {
         while (!isDone()) {
             if (Thread.interrupted()) {
                 // Restore the interrupt flag for the caller.
                 Thread.currentThread().interrupt();
                 if (abandon()) {
                     throw new AskInterruptedException("interrupted while waiting for " + asked().path() + " to answer "
-                            + Wording.name(message()));
+                            + Descriptions.name(message()));
                 }
                 break;
             }
-            long left = deadline - system().clock().nanoTime();
-            if (left > 0) {
-                system().dispatcher().park(limited ? left : Long.MAX_VALUE);
+            long remaining = deadline - system().clock().nanoTime();
+            if (remaining > 0) {
+                system().dispatcher().park(timed ? remaining : Long.MAX_VALUE);
             } else if (abandon()) {
                 system().askTimedOut(this);
-                throw new AskTimeoutException(timedOut(this, timeout));
+                throw new AskTimeoutException(timeoutMessage(this, timeout));
             }
         }
         return result();
@@ -79,23 +79,23 @@ public final class BlockingAsk extends TimedAsk implements BooleanSupplier {
         return isDone();
     }
 
-    static String timedOut(Ask ask, Duration timeout) {
-        return ask.asked().path() + " did not answer " + Wording.name(ask.message()) + " within " + timeout.toMillis()
+    static String timeoutMessage(Ask ask, Duration timeout) {
+        return ask.asked().path() + " did not answer " + Descriptions.name(ask.message()) + " within " + timeout.toMillis()
                 + " ms. It may still be handling this message or an earlier one; use a longer timeout, or askAsync";
     }
 
     static long saturatedNanos(Duration timeout) {
         // Half of the range, so that deadlines still compare correctly.
-        return timeout.toSeconds() >= LONGEST_SECONDS ? Long.MAX_VALUE / 2 : timeout.toNanos();
+        return timeout.toSeconds() >= MAX_SECONDS ? Long.MAX_VALUE / 2 : timeout.toNanos();
     }
 
     @Override
-    protected void concluded(@Nullable Listener listener) {
+    protected void onOutcome(@Nullable Listener listener) {
         system().dispatcher().unpark(asker);
     }
 
     @Override
-    public long nanosToExpire() {
+    public long timeoutNanos() {
         return saturatedNanos(timeout);
     }
 

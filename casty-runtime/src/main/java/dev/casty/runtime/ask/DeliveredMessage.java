@@ -2,8 +2,8 @@ package dev.casty.runtime.ask;
 
 import dev.casty.MailboxFullException;
 import dev.casty.runtime.event.EventBus;
-import dev.casty.runtime.host.DeliveryNumber;
-import dev.casty.runtime.host.Participant;
+import dev.casty.runtime.host.DeliveryPosition;
+import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.retry.RetryPolicy;
 import dev.casty.spi.ActorType;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * and, if the receiver is durable, committed its change.
  */
 public final class DeliveredMessage extends Ask {
-    private final DeliveryNumber delivery;
+    private final DeliveryPosition delivery;
     private final EventBus events;
     private final Sender sender;
     /** The type whose {@code @Retry} settings classify a failure. Written before the outcome, and read after it. */
@@ -30,11 +30,11 @@ public final class DeliveredMessage extends Ask {
          * @param reply what the handler has returned, if anything
          * @param failure null if the message was handled
          */
-        void told(DeliveredMessage message, @Nullable Object reply, @Nullable Throwable failure);
+        void onOutcome(DeliveredMessage message, @Nullable Object reply, @Nullable Throwable failure);
     }
 
     public DeliveredMessage(
-            Object message, Participant receiver, DeliveryNumber delivery, EventBus events, Sender sender) {
+            Object message, ActorEndpoint receiver, DeliveryPosition delivery, EventBus events, Sender sender) {
         super(message, receiver);
         this.delivery = delivery;
         this.events = events;
@@ -42,7 +42,7 @@ public final class DeliveredMessage extends Ask {
     }
 
     @Override
-    public DeliveryNumber delivery() {
+    public DeliveryPosition delivery() {
         return delivery;
     }
 
@@ -69,12 +69,12 @@ public final class DeliveredMessage extends Ask {
     public void transmit() {
         var observed = observed();
         if (observed != null) {
-            observed.arrives();
+            observed.markEnqueued();
         }
         try {
             asked().deliver(this);
         } catch (RuntimeException e) { // the mailbox is full, or the message can't be sent to the receiver's node
-            sender.told(this, null, e);
+            sender.onOutcome(this, null, e);
         }
     }
 
@@ -145,8 +145,8 @@ public final class DeliveredMessage extends Ask {
     }
 
     @Override
-    protected void concluded(@Nullable Listener listener) {
+    protected void onOutcome(@Nullable Listener listener) {
         var failure = failure();
-        sender.told(this, failure == null ? result() : null, failure);
+        sender.onOutcome(this, failure == null ? result() : null, failure);
     }
 }

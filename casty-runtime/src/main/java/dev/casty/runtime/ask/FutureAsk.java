@@ -2,11 +2,11 @@ package dev.casty.runtime.ask;
 
 import dev.casty.AskException;
 import dev.casty.AskTimeoutException;
-import dev.casty.runtime.dispatch.Burst;
+import dev.casty.runtime.dispatch.WakeUpBatch;
 import dev.casty.runtime.dispatch.Dispatcher;
-import dev.casty.runtime.dispatch.Runner;
-import dev.casty.runtime.host.Participant;
-import dev.casty.runtime.host.Wording;
+import dev.casty.runtime.dispatch.TaskRunner;
+import dev.casty.runtime.host.ActorEndpoint;
+import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.telemetry.ObservedMessage;
 import dev.casty.runtime.time.Scheduler;
 import java.time.Duration;
@@ -41,20 +41,20 @@ public final class FutureAsk extends TimedAsk implements BooleanSupplier, Runnab
     private volatile boolean held;
 
     /** Creates an ask whose timeout has not started yet. */
-    public FutureAsk(Object message, Participant asked, AskerSystem system) {
+    public FutureAsk(Object message, ActorEndpoint asked, AskEnvironment system) {
         super(message, asked, system);
     }
 
     /** A listener that runs on the thread that sets the outcome. It must be short, and must not run user code. */
-    public interface Continued extends Listener {
-        void goOn(@Nullable Object reply, @Nullable Throwable failure);
+    public interface InlineListener extends Listener {
+        void onOutcome(@Nullable Object reply, @Nullable Throwable failure);
     }
 
     /** Unparks a thread that is blocked on the future. */
-    private record Waiter(Thread thread, Dispatcher dispatcher) implements Continued, Runnable {
+    private record Waiter(Thread thread, Dispatcher dispatcher) implements InlineListener, Runnable {
         @Override
-        public void goOn(@Nullable Object reply, @Nullable Throwable failure) {
-            Burst.wake(this);
+        public void onOutcome(@Nullable Object reply, @Nullable Throwable failure) {
+            WakeUpBatch.wake(this);
         }
 
         @Override
@@ -75,21 +75,21 @@ public final class FutureAsk extends TimedAsk implements BooleanSupplier, Runnab
     }
 
     @Override
-    public long nanosToExpire() {
+    public long timeoutNanos() {
         return BlockingAsk.saturatedNanos(timeout);
     }
 
     @Override
     public void expire() {
-        var exception = new AskTimeoutException(held ? neverSent() : BlockingAsk.timedOut(this, timeout));
-        Departure late = () -> exception;
+        var exception = new AskTimeoutException(held ? neverSentMessage() : BlockingAsk.timeoutMessage(this, timeout));
+        CallerGaveUp late = () -> exception;
         if (fail(late)) {
             system().askTimedOut(this);
         }
     }
 
-    private String neverSent() {
-        return asked().path() + " was not sent " + Wording.name(message()) + " within " + timeout.toMillis()
+    private String neverSentMessage() {
+        return asked().path() + " was not sent " + Descriptions.name(message()) + " within " + timeout.toMillis()
                 + " ms: a durable actor sends its asks only when its handler returns, or blocks in ask(...) or in"
                 + " join() or get() of the ask's future. Instead of waiting in another way, such as with"
                 + " CompletableFuture.allOf(...), join the futures one by one, or use ctx.pipeToSelf(...)";
@@ -112,25 +112,25 @@ public final class FutureAsk extends TimedAsk implements BooleanSupplier, Runnab
     }
 
     @Override
-    protected void concluded(@Nullable Listener listener) {
-        leavePlace();
+    protected void onOutcome(@Nullable Listener listener) {
+        cancelTimeout();
         var observed = observed();
         if (observed != null) {
-            tell(observed);
+            notifyListeners(observed);
         }
         // A timeout also uses the executor, to keep the scheduler's thread free.
-        if (listener == OBSERVED || hasDeparted() || future.getNumberOfDependents() > 0) {
-            runOnExecutor(listener instanceof Continued ? () -> completeFuture(listener, false) : this);
+        if (listener == OBSERVED || hasCallerGivenUp() || future.getNumberOfDependents() > 0) {
+            runOnExecutor(listener instanceof InlineListener ? () -> completeFuture(listener, false) : this);
         } else {
             completeFuture(listener, true);
         }
     }
 
     /** Notifies telemetry listeners. They may be slow, so any thread other than a worker hands this to the executor. */
-    private void tell(ObservedMessage observed) {
+    private void notifyListeners(ObservedMessage observed) {
         var failure = failure();
         var reply = failure == null ? result() : null;
-        if (Runner.current() == null) {
+        if (TaskRunner.current() == null) {
             runOnExecutor(() -> observed.answered(reply, failure));
         } else {
             observed.answered(reply, failure);
@@ -163,10 +163,10 @@ public final class FutureAsk extends TimedAsk implements BooleanSupplier, Runnab
         }
         boolean accepted = inline ? completeInline(reply, failure) : future.completeWith(reply, failure);
         if (failure == null && !accepted && !future.has(reply)) {
-            tooLate(reply);
+            reportLateReply(reply);
         }
-        if (listener instanceof Continued continued) {
-            continued.goOn(reply, failure);
+        if (listener instanceof InlineListener inlineListener) {
+            inlineListener.onOutcome(reply, failure);
         }
     }
 
@@ -184,7 +184,7 @@ public final class FutureAsk extends TimedAsk implements BooleanSupplier, Runnab
     }
 
     /** The future that the caller holds. Cancelling it ends the wait, but does not recall the message. */
-    public final class Reply extends AwaitedFuture<@Nullable Object> {
+    public final class Reply extends FlushingFuture<@Nullable Object> {
         private Reply() {}
 
         public Ask ask() {
@@ -192,8 +192,8 @@ public final class FutureAsk extends TimedAsk implements BooleanSupplier, Runnab
         }
 
         /** Registers a listener in place of a callback. If this returns false, the caller must attach a callback. */
-        public boolean continueWith(Continued continued) {
-            return !isDone() && listen(null, continued);
+        public boolean continueWith(InlineListener inlineListener) {
+            return !isDone() && listen(null, inlineListener);
         }
 
         /** Blocks until completion or an interrupt, without attaching a callback to the future. */
@@ -203,7 +203,7 @@ public final class FutureAsk extends TimedAsk implements BooleanSupplier, Runnab
                 return;
             }
             var dispatcher = system().dispatcher();
-            if (asked().awaitShortly(FutureAsk.this) || !listen(null, new Waiter(Thread.currentThread(), dispatcher))) {
+            if (asked().awaitBriefly(FutureAsk.this) || !listen(null, new Waiter(Thread.currentThread(), dispatcher))) {
                 return;
             }
             while (!isDone() && !Thread.currentThread().isInterrupted()) {
@@ -237,8 +237,8 @@ public final class FutureAsk extends TimedAsk implements BooleanSupplier, Runnab
                     break;
                 }
                 if (listen(before, OBSERVED)) {
-                    if (before instanceof Continued continued) {
-                        var unused = whenComplete(continued::goOn);
+                    if (before instanceof InlineListener inlineListener) {
+                        var unused = whenComplete(inlineListener::onOutcome);
                     }
                     return;
                 }
@@ -268,7 +268,7 @@ public final class FutureAsk extends TimedAsk implements BooleanSupplier, Runnab
         public boolean cancel(boolean mayInterruptIfRunning) {
             observe();
             if (abandon()) {
-                leavePlace();
+                cancelTimeout();
             }
             return super.cancel(mayInterruptIfRunning);
         }

@@ -1,9 +1,9 @@
 package dev.casty.runtime.ask;
 
 import dev.casty.AskCycleException;
-import dev.casty.runtime.host.Participant;
+import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.PendingAsk;
-import dev.casty.runtime.host.Wording;
+import dev.casty.runtime.host.Descriptions;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -26,22 +26,22 @@ public final class LocalDeadlockDetector {
      *
      * @throws AskCycleException if the receiver is waiting for the asker, directly or indirectly
      */
-    public static void check(Participant asker, BlockingAsk ask) {
-        var circle = walk(asker, ask);
-        if (!circle.isEmpty() && circle.equals(walk(asker, ask))) {
-            throw new AskCycleException(describe(asker, circle), false);
+    public static void check(ActorEndpoint asker, BlockingAsk ask) {
+        var cycle = walk(asker, ask);
+        if (!cycle.isEmpty() && cycle.equals(walk(asker, ask))) {
+            throw new AskCycleException(describe(asker, cycle), false);
         }
     }
 
     /** Returns the asks that lead from the asker back to itself, or an empty list if there is no cycle. */
-    private static List<PendingAsk> walk(Participant asker, BlockingAsk first) {
+    private static List<PendingAsk> walk(ActorEndpoint asker, BlockingAsk first) {
         var asks = new ArrayList<PendingAsk>();
         for (PendingAsk ask = first; asks.size() < MAX_LENGTH; ) {
             asks.add(ask);
             if (ask.asked().equals(asker)) { // not ==, because the receiver may be a handle that resolves a path
                 return asks;
             }
-            var next = ask.asked().waitsIn();
+            var next = ask.asked().blockingAsk();
             if (next == null || next.isDone() || next.isDeferred()) {
                 return List.of();
             }
@@ -50,13 +50,13 @@ public final class LocalDeadlockDetector {
         return List.of();
     }
 
-    private static String describe(Participant asker, List<PendingAsk> circle) {
+    private static String describe(ActorEndpoint asker, List<PendingAsk> cycle) {
         var text = new StringBuilder("deadlock in a cycle of actors that wait for each other: ").append(asker.path());
-        for (var ask : circle) {
+        for (var ask : cycle) {
             text.append(" asks ")
                     .append(ask.asked().path())
                     .append(" (")
-                    .append(Wording.name(ask.message()))
+                    .append(Descriptions.name(ask.message()))
                     .append(')');
         }
         return text.append(". Break the cycle: have one of them use send instead of ask, or askAsync with"

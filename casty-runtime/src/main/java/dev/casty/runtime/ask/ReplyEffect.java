@@ -1,9 +1,9 @@
 package dev.casty.runtime.ask;
 
-import dev.casty.runtime.host.Effect;
+import dev.casty.runtime.host.DeferredEffect;
 
 /** An outcome of an ask that is held back until the replying actor's changes are durable. */
-interface ReplyEffect extends Effect {
+interface ReplyEffect extends DeferredEffect {
     Ask ask();
 
     @Override

@@ -1,11 +1,11 @@
 /**
  * Request-reply messaging. An ask is a mailbox element that also holds its outcome, so it needs no temporary actor.
  *
- * <p>{@code Asking} creates a {@link dev.casty.runtime.ask.BlockingAsk} or a {@link dev.casty.runtime.ask.FutureAsk},
+ * <p>{@code Sending} creates a {@link dev.casty.runtime.ask.BlockingAsk} or a {@link dev.casty.runtime.ask.FutureAsk},
  * checks a blocking ask for deadlock, and enqueues it in the receiver's mailbox. A worker runs the handler, whose
  * result becomes the reply. A durable actor holds the reply back until the journal has committed its changes. The first
  * outcome (reply, failure or timeout) then unparks the caller or completes its future. An ask from another node is an
- * {@link dev.casty.runtime.ask.ArrivedAsk}, and takes the same path from the mailbox on.
+ * {@link dev.casty.runtime.ask.ReceivedAsk}, and takes the same path from the mailbox on.
  */
 @NullMarked
 package dev.casty.runtime.ask;

@@ -11,10 +11,10 @@ public final class ActorTree {
     /** Limits the recursion, so that an unreasonably deep tree can't overflow the stack. */
     private static final int MAX_DEPTH = 1_000;
 
-    private final TopLevelActors top;
+    private final TopLevelActors topLevel;
 
-    public ActorTree(TopLevelActors top) {
-        this.top = top;
+    public ActorTree(TopLevelActors topLevel) {
+        this.topLevel = topLevel;
     }
 
     /** A callback for each actor of a traversal. */
@@ -26,7 +26,7 @@ public final class ActorTree {
 
     /** Visits all actors, parents before their children. */
     public void visitAll(Visitor visitor) {
-        top.visit(each -> visit(each, "", visitor, 0));
+        topLevel.visit(each -> visit(each, "", visitor, 0));
     }
 
     private static void visit(Cell actor, String parent, Visitor visitor, int depth) {
@@ -39,8 +39,8 @@ public final class ActorTree {
     }
 
     /** Visits only the top-level actors. */
-    public void visitTop(Visitor visitor) {
-        top.visit(each -> visitor.visit(each, ""));
+    public void visitTopLevel(Visitor visitor) {
+        topLevel.visit(each -> visitor.visit(each, ""));
     }
 
     public static void visitChildren(Cell parent, Visitor visitor) {
@@ -57,7 +57,7 @@ public final class ActorTree {
         boolean plain = path.startsWith("/");
         int start = plain ? 1 : path.indexOf(":/") + 2;
         int end = endOf(path, start);
-        var found = findTop(path.substring(plain ? 1 : 0, end));
+        var found = findTopLevel(path.substring(plain ? 1 : 0, end));
         while (found != null && end < path.length()) {
             start = end + 1;
             end = endOf(path, start);
@@ -71,13 +71,13 @@ public final class ActorTree {
         return slash < 0 ? path.length() : slash;
     }
 
-    private @Nullable Cell findTop(String name) {
-        var found = top.get(name);
+    private @Nullable Cell findTopLevel(String name) {
+        var found = topLevel.get(name);
         if (found != null || !NamedCell.isGenerated(name)) {
             return found;
         }
         var anonymous = new @Nullable Cell[1];
-        top.visit(each -> {
+        topLevel.visit(each -> {
             if (name.equals(each.nameIfAny())) {
                 anonymous[0] = each;
             }

@@ -1,5 +1,7 @@
 package dev.casty.runtime.cell;
 
+import dev.casty.runtime.spawn.Reactivation;
+import dev.casty.runtime.spawn.SpawnRules;
 import dev.casty.ActorRef;
 import dev.casty.ActorSpec;
 import dev.casty.Behavior;
@@ -10,14 +12,14 @@ import dev.casty.runtime.ask.Ask;
 import dev.casty.runtime.ask.DeliveredMessage;
 import dev.casty.runtime.behavior.BehaviorStack;
 import dev.casty.runtime.behavior.Stash;
-import dev.casty.runtime.dispatch.Runner;
+import dev.casty.runtime.dispatch.TaskRunner;
 import dev.casty.runtime.durable.PersistentActor;
 import dev.casty.runtime.effects.ActorEffects;
 import dev.casty.runtime.effects.EffectMessage;
 import dev.casty.runtime.host.Barrier;
 import dev.casty.runtime.host.ForwardingAddress;
 import dev.casty.runtime.host.HostedActor;
-import dev.casty.runtime.host.Reconciliation;
+import dev.casty.runtime.host.StateMergeRequest;
 import dev.casty.runtime.host.Watchable;
 import dev.casty.runtime.host.Watcher;
 import dev.casty.runtime.mailbox.Envelope;
@@ -321,7 +323,7 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
     }
 
     boolean isOnOwnThread() {
-        return Runner.currentTask() == this;
+        return TaskRunner.currentTask() == this;
     }
 
     void checkAlive(String operation) {
@@ -344,7 +346,7 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
     // ---- stopping
 
     @Override
-    public boolean endsSoon() {
+    public boolean isTerminating() {
         return stopRequested || isStopping();
     }
 
@@ -368,7 +370,7 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
     }
 
     @Override
-    public void turnAway() {
+    public void beginRetirement() {
         STOP_REQUESTED.setRelease(this, true);
     }
 
@@ -398,17 +400,17 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
     }
 
     /** Handles a repeated spawn; see {@link Passivation#updateSpec}. */
-    public void spawnedAgain(ActorSpec<?> spec) {
+    public void updateSpec(ActorSpec<?> spec) {
         Passivation.updateSpec(this, spec);
     }
 
     /** Records that another actor stores a ref to this one. */
-    public void referenced() {
+    public void markReferenced() {
         Passivation.markReferenced(this);
     }
 
     /** Stops this cell. Its messages and refs lead to the successor, if that has the same actor class. */
-    public void replaceBy(Cell successor) {
+    public void replaceWith(Cell successor) {
         Dormancy.replace(this, successor);
     }
 
@@ -440,17 +442,17 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
     }
 
     @Override
-    public void reconcile(Reconciliation versions) {
+    public void reconcile(StateMergeRequest versions) {
         enqueue(versions);
     }
 
     @Override
-    public void deliverBehind(Barrier barrier) {
+    public void enqueueBarrier(Barrier barrier) {
         enqueue(barrier);
     }
 
     @Override
-    public void remind(List<String> names) {
+    public void checkReminders(List<String> names) {
         CellEffects.wakeDescendant(this, names);
     }
 
@@ -477,7 +479,7 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
     }
 
     @Override
-    public Remains beforeDeletion() {
+    public TombstoneData beforeDeletion() {
         return CellEffects.beforeDeletion(this);
     }
 
@@ -493,7 +495,7 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
     }
 
     @Override
-    public void refused(@Nullable JournalException cause) {
+    public void writeRejected(@Nullable JournalException cause) {
         if (cause != null) {
             Supervisor.writeFailed(this, cause);
         }

@@ -1,5 +1,6 @@
 package dev.casty.runtime.cell;
 
+import dev.casty.runtime.spawn.SpawnRules;
 import dev.casty.ActorRef;
 import dev.casty.ActorSpec;
 import dev.casty.Behavior;
@@ -184,7 +185,7 @@ interface CellContext extends ActorCell {
         }
         var continuation = new Continuation<R, T>(cell, done, failed);
         if (!(stage instanceof FutureAsk.Reply reply && reply.continueWith(continuation))) {
-            stage.whenComplete(continuation::goOn);
+            stage.whenComplete(continuation::onOutcome);
         }
     }
 

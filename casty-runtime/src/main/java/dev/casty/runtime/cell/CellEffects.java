@@ -9,12 +9,12 @@ import dev.casty.runtime.durable.PersistentActor;
 import dev.casty.runtime.effects.ActorEffects;
 import dev.casty.runtime.effects.EffectHost;
 import dev.casty.runtime.effects.EffectMessage;
-import dev.casty.runtime.effects.Receivers;
+import dev.casty.runtime.effects.ReceiverLocator;
 import dev.casty.runtime.effects.ReminderSchedule;
 import dev.casty.runtime.host.Barrier;
-import dev.casty.runtime.host.Effect;
+import dev.casty.runtime.host.DeferredEffect;
 import dev.casty.runtime.host.HostedActor;
-import dev.casty.runtime.host.Participant;
+import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.spi.ActorPlan;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.Target;
@@ -125,7 +125,7 @@ final class CellEffects implements EffectHost {
         }
     }
 
-    static PersistentActor.Remains beforeDeletion(Cell cell) {
+    static PersistentActor.TombstoneData beforeDeletion(Cell cell) {
         var cold = cell.cold();
         if (cold.effects != null) {
             cold.effects.deleted();
@@ -134,10 +134,10 @@ final class CellEffects implements EffectHost {
         if (cell.parent() != null) {
             Children.of(StoredSpecs.rootOf(cell)).setPendingWork(cell.path(), false);
             reportReminders(cell, false);
-            return new PersistentActor.Remains(false, StoredSpecs.ownIfEncodable(cell));
+            return new PersistentActor.TombstoneData(false, StoredSpecs.ownIfEncodable(cell));
         }
         var children = cold.children;
-        return new PersistentActor.Remains(children != null && children.havePendingWork(), null);
+        return new PersistentActor.TombstoneData(children != null && children.havePendingWork(), null);
     }
 
     /** Passes the wake time of an entry that is being written to the system's waker. */
@@ -147,7 +147,7 @@ final class CellEffects implements EffectHost {
         reportPendingWork(cell);
     }
 
-    /** Implements {@link HostedActor#remind}. Thread-safe. */
+    /** Implements {@link HostedActor#checkReminders}. Thread-safe. */
     static void wakeDescendant(Cell ancestor, List<String> names) {
         Children.find(ancestor, names, found -> {
             if (found != null) {
@@ -195,7 +195,7 @@ final class CellEffects implements EffectHost {
     public Status status() {
         return switch (cell.state()) {
             case STARTING -> Status.STARTING;
-            case THROTTLED -> Status.HELD_UP;
+            case THROTTLED -> Status.THROTTLED;
             case RUNNING -> cell.instanceIfAny() == null ? Status.DORMANT : Status.RUNNING;
             default -> Status.SUSPENDED;
         };
@@ -222,12 +222,12 @@ final class CellEffects implements EffectHost {
     }
 
     @Override
-    public Receivers receivers() {
+    public ReceiverLocator receivers() {
         return new LocalReceivers(cell.environment());
     }
 
     @Override
-    public byte @Nullable [] recipe() {
+    public byte @Nullable [] storedSpec() {
         return StoredSpecs.own(cell);
     }
 
@@ -252,7 +252,7 @@ final class CellEffects implements EffectHost {
     }
 
     @Override
-    public void holdUp(boolean on) {
+    public void setThrottled(boolean on) {
 
         throttle(cell, on && cell.instanceIfAny() != null);
     }
@@ -266,7 +266,7 @@ final class CellEffects implements EffectHost {
     public Runnable reactivation() {
         var root = StoredSpecs.rootOf(cell);
         if (root.isClustered()) {
-            var clustered = (Participant) root.target();
+            var clustered = (ActorEndpoint) root.target();
             return () -> clustered.deliver(new Barrier(() -> {}));
         }
         var environment = cell.environment();
@@ -275,7 +275,7 @@ final class CellEffects implements EffectHost {
     }
 
     @Override
-    public void commit(@Nullable Effect then) {
+    public void commit(@Nullable DeferredEffect then) {
         try {
             persistence.commit(cell.isRunning() ? cell.instanceIfAny() : null, then);
         } catch (RuntimeException e) { // from a codec, or from a @SaveState method

@@ -4,8 +4,8 @@ import dev.casty.inspect.ActorReport.Failure;
 import dev.casty.inspect.ActorReport.Timer;
 import dev.casty.inspect.ActorSummary;
 import dev.casty.inspect.StateField;
-import dev.casty.runtime.host.Wording;
-import dev.casty.runtime.insight.ReadableState;
+import dev.casty.runtime.host.Descriptions;
+import dev.casty.runtime.inspection.StateDisplay;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +34,7 @@ public record CellInspection(
     }
 
     /** Runs a short task on the actor's thread, between two messages. */
-    public static void inTurn(Cell actor, Runnable task) {
+    public static void runInTurn(Cell actor, Runnable task) {
         actor.runInTurn(task);
     }
 
@@ -43,7 +43,7 @@ public record CellInspection(
             return read(actor);
         } catch (RuntimeException | StackOverflowError e) { // from application code that encodes the state
             return new CellInspection(
-                    List.of(), 0, List.of(), List.of(), "the state can't be shown: " + Wording.describe(e));
+                    List.of(), 0, List.of(), List.of(), "the state can't be shown: " + Descriptions.describe(e));
         }
     }
 
@@ -54,12 +54,12 @@ public record CellInspection(
         var timers = cold == null ? null : cold.timers;
         var stash = cold == null ? null : cold.stash;
         return new CellInspection(
-                actor.behaviors().stream().map(Wording::name).toList(),
+                actor.behaviors().stream().map(Descriptions::name).toList(),
                 stash == null ? 0 : stash.size(),
                 timers == null ? List.of() : timers.report(),
                 type == null || instance == null
                         ? List.of()
-                        : ReadableState.of(type, instance, actor.type().sensitive()),
+                        : StateDisplay.of(type, instance, actor.type().sensitive()),
                 stateNoteOf(actor, instance));
     }
 
@@ -84,18 +84,18 @@ public record CellInspection(
                 actor.path(),
                 actor.type().name(),
                 actor.phase(),
-                waiting(actor, isHandling),
-                current == null ? "" : Wording.name(current),
+                mailboxSize(actor, isHandling),
+                current == null ? "" : Descriptions.name(current),
                 children != null && !children.isEmpty());
     }
 
     /** Returns the number of messages in the mailbox, excluding the current message. */
-    public static int waiting(Cell actor, boolean isHandling) {
+    public static int mailboxSize(Cell actor, boolean isHandling) {
         if (actor.coldIfAny() == null && actor.isIdle()) {
             return 0;
         }
-        int waiting = actor.mailboxSize(ActorSummary.MOST_COUNTED);
-        return isHandling && waiting > 0 && !actor.isBounded() && actor.current() != null ? waiting - 1 : waiting;
+        int mailboxSize = actor.mailboxSize(ActorSummary.MOST_COUNTED);
+        return isHandling && mailboxSize > 0 && !actor.isBounded() && actor.current() != null ? mailboxSize - 1 : mailboxSize;
     }
 
     /** Returns the mailbox's capacity, or 0 if it is unbounded. */
@@ -112,7 +112,7 @@ public record CellInspection(
             return null;
         }
         var message = last.message();
-        return new Failure(Wording.describe(last.cause()), message == null ? "" : Wording.name(message));
+        return new Failure(Descriptions.describe(last.cause()), message == null ? "" : Descriptions.name(message));
     }
 
     /** Whether the actor's path or class name contains the text, ignoring case. */

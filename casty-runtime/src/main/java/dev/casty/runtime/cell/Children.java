@@ -75,7 +75,7 @@ final class Children {
         if (existing != null && existing.isPlaceholder()) {
             existing.requestStop();
         }
-        if (existing != null && !existing.endsSoon()) {
+        if (existing != null && !existing.isTerminating()) {
             return existing;
         }
         var child = new Cell(parent.environment(), parent, name, spec);

@@ -1,5 +1,6 @@
 package dev.casty.runtime.cell;
 
+import dev.casty.runtime.spawn.Reactivation;
 import dev.casty.runtime.ask.BlockingAsk;
 import dev.casty.runtime.behavior.Stash;
 import dev.casty.runtime.durable.Persistence;

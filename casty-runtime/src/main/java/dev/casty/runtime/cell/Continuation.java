@@ -3,7 +3,7 @@ package dev.casty.runtime.cell;
 import dev.casty.SystemEvent;
 import dev.casty.runtime.ask.FutureAsk;
 import dev.casty.runtime.behavior.BehaviorStack;
-import dev.casty.runtime.durable.Incarnation;
+import dev.casty.runtime.durable.ActorInstance;
 import dev.casty.runtime.mailbox.Envelope;
 import dev.casty.runtime.telemetry.ObservedMessage;
 import dev.casty.telemetry.MessageInfo;
@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
  * @param <R> the actor's ref type
  * @param <T> the stage's result type
  */
-final class Continuation<R, T extends @Nullable Object> extends Envelope implements FutureAsk.Continued {
+final class Continuation<R, T extends @Nullable Object> extends Envelope implements FutureAsk.InlineListener {
     private final Cell cell;
     private final BiConsumer<R, T> done;
     private final BiConsumer<R, Throwable> failed;
     /** The instance whose fields the callbacks may have captured, or null if the actor is not durable. */
-    private final @Nullable Incarnation creator;
+    private final @Nullable ActorInstance creator;
 
     private final @Nullable ObservedMessage observed;
     /** The stage's result or exception. */
@@ -36,17 +36,17 @@ final class Continuation<R, T extends @Nullable Object> extends Envelope impleme
         this.done = done;
         this.failed = failed;
         var persistence = cell.persistence();
-        creator = persistence == null ? null : persistence.formerInstances().running(cell.instance());
+        creator = persistence == null ? null : persistence.staleInstanceGuard().running(cell.instance());
         observed = cell.observe(MessageInfo.Kind.CONTINUATION, "");
     }
 
     /** Enqueues this continuation. Called once, on any thread. */
     @Override
-    public void goOn(@Nullable Object reply, @Nullable Throwable thrown) {
+    public void onOutcome(@Nullable Object reply, @Nullable Throwable thrown) {
         hasFailed = thrown != null;
         outcome = thrown == null ? reply : Replier.unwrap(thrown);
         if (observed != null) {
-            observed.arrives(message());
+            observed.markEnqueued(message());
         }
         cell.enqueue(this);
     }
@@ -64,12 +64,12 @@ final class Continuation<R, T extends @Nullable Object> extends Envelope impleme
             return;
         }
         var before = cell.behaviorStack();
-        var lostChange = persistence.formerInstances().run(creator, this::runCallback);
+        var lostChange = persistence.staleInstanceGuard().run(creator, this::runCallback);
         if (lostChange == null) {
             cell.behaviorStack(BehaviorStack.rebind(
                     cell.behaviorStack(),
                     before,
-                    behavior -> persistence.formerInstances().remake(behavior, cell.instance())));
+                    behavior -> persistence.staleInstanceGuard().recreate(behavior, cell.instance())));
         } else {
             // Not a failure: the current instance is intact, and a restart would make its continuations stale too.
             cell.behaviorStack(before);

@@ -1,12 +1,13 @@
 package dev.casty.runtime.cell;
 
+import dev.casty.runtime.spawn.Reactivation;
 import dev.casty.ActorSpec;
 import dev.casty.runtime.ask.DeliveredMessage;
 import dev.casty.runtime.host.Barrier;
-import dev.casty.runtime.host.Effect;
+import dev.casty.runtime.host.DeferredEffect;
 import dev.casty.runtime.host.ForwardingAddress;
 import dev.casty.runtime.host.PendingAsk;
-import dev.casty.runtime.host.Reconciliation;
+import dev.casty.runtime.host.StateMergeRequest;
 import dev.casty.runtime.host.Watcher;
 import dev.casty.runtime.timer.ReceiveTimeout;
 import dev.casty.spi.ActorType;
@@ -44,7 +45,7 @@ final class Dormancy {
             }
             case Barrier barrier -> barrier.reach();
             case ReceiveTimeout timeout -> HandlerInvoker.handleInternal(cell, timeout);
-            case Reconciliation versions -> cell.reject(versions);
+            case StateMergeRequest versions -> cell.reject(versions);
             // A local ref ends with its incarnation, but a clustered ref addresses the name.
             default -> {
                 if (cell.isClustered()) {
@@ -86,7 +87,7 @@ final class Dormancy {
             checkLater(cell, BUSY_CHECK_NANOS);
             return;
         }
-        cell.turnAway();
+        cell.beginRetirement();
         if (persistence != null && parts != null && parts.isExpiredTombstone()) {
             CellEffects.close(cell, false);
             persistence.removeTombstone();
@@ -118,7 +119,7 @@ final class Dormancy {
 
     private static void addPlaceholder(Cell parent, String name, ActorType<?, ?> type) {
         var existing = Children.named(parent, name);
-        if (parent.isAlive() && (existing == null || existing.endsSoon())) {
+        if (parent.isAlive() && (existing == null || existing.isTerminating())) {
             var reactivation = Reactivation.placeholder(type);
             var child = new Cell(parent.environment(), parent, name, reactivation.spec());
             child.cold().reactivation = reactivation;
@@ -166,12 +167,12 @@ final class Dormancy {
         }
 
         @Override
-        public @Nullable PendingAsk waitsIn() {
-            return cell.waitsIn();
+        public @Nullable PendingAsk blockingAsk() {
+            return cell.blockingAsk();
         }
 
         @Override
-        public void whenSafe(Effect effect) {
+        public void whenDurable(DeferredEffect effect) {
             cell.afterOwnCommit(effect);
         }
 

@@ -1,7 +1,7 @@
 package dev.casty.runtime.cell;
 
 import dev.casty.runtime.host.Barrier;
-import dev.casty.runtime.host.Effect;
+import dev.casty.runtime.host.DeferredEffect;
 import java.util.Collection;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class Drain {
     private final AtomicInteger pending = new AtomicInteger(1);
     private final Runnable done;
-    private volatile boolean hasFoundMail;
+    private volatile boolean hasFoundMessages;
 
     private Drain(Runnable done) {
         this.done = done;
@@ -27,8 +27,8 @@ public final class Drain {
     }
 
     /** Whether any mailbox contained a message. If none did, the drain has caused no further messages either. */
-    public boolean hasFoundMail() {
-        return hasFoundMail;
+    public boolean hasFoundMessages() {
+        return hasFoundMessages;
     }
 
     public boolean isDone() {
@@ -40,7 +40,7 @@ public final class Drain {
         actor.runInTurn(() -> {
             Children.list(actor).forEach(this::visit);
             if (actor.hasMessages() || actor.hasUnstashed()) {
-                hasFoundMail = true;
+                hasFoundMessages = true;
                 actor.enqueue(new Barrier(() -> countDownAfterCommit(actor)));
             } else {
                 countDownAfterCommit(actor);
@@ -50,7 +50,7 @@ public final class Drain {
 
     /** The messages that a durable actor has sent wait for its journal. */
     private void countDownAfterCommit(Cell actor) {
-        actor.afterOwnCommit(new Effect() {
+        actor.afterOwnCommit(new DeferredEffect() {
             @Override
             public void release() {
                 countDown();

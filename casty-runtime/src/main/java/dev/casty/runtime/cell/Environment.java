@@ -1,5 +1,6 @@
 package dev.casty.runtime.cell;
 
+import dev.casty.runtime.spawn.SpawnRules;
 import dev.casty.ActorSystem;
 import dev.casty.codec.Surroundings;
 import dev.casty.journal.OpenJournal;
@@ -38,15 +39,15 @@ public interface Environment extends SenderSystem, SpawnRules.Resources {
      * Reactivates the receiver of a delivery, if it is not running. Any thread.
      *
      * @param names the names on its path
-     * @param recipe the encoded spec of its top-level ancestor, if the sender has one
+     * @param storedSpec the encoded spec of its top-level ancestor, if the sender has one
      * @param done called once, on any thread
      */
-    default void reactivate(List<String> names, ActorType<?, ?> type, byte @Nullable [] recipe, Runnable done) {
+    default void reactivate(List<String> names, ActorType<?, ?> type, byte @Nullable [] storedSpec, Runnable done) {
         done.run();
     }
 
     /** Called when a due actor is not found below its running ancestor. Any thread. */
-    default void wakeMissing(Cell ancestor, List<String> below) {}
+    default void wakeMissing(Cell ancestor, List<String> descendantNames) {}
 
     /** Reactivates the actor of a local path, as if the journal had reported it as due. Any thread. */
     default void wake(String path) {}
@@ -61,8 +62,8 @@ public interface Environment extends SenderSystem, SpawnRules.Resources {
      * Reactivates the passivated top-level actor of a path. The callback receives the cell that has the name, or null
      * if there is none, either now or soon on another thread.
      */
-    default void bringBack(String path, Consumer<@Nullable Cell> back) {
-        back.accept(null);
+    default void reactivateTopLevel(String path, Consumer<@Nullable Cell> result) {
+        result.accept(null);
     }
 
     /** Returns the context for encoding and decoding the state at this path, which resolves the refs in it. */
@@ -82,10 +83,10 @@ public interface Environment extends SenderSystem, SpawnRules.Resources {
     }
 
     /** Called by a passivated cell before it can be reactivated. From then on, only its refs may retain it. */
-    default void asleep(Cell cell) {}
+    default void passivated(Cell cell) {}
 
     /** Called before a passivated cell is reactivated. Returns false if the system's shutdown forbids that. */
-    default boolean awake(Cell cell) {
+    default boolean beforeReactivation(Cell cell) {
         return true;
     }
 
@@ -93,5 +94,5 @@ public interface Environment extends SenderSystem, SpawnRules.Resources {
     void stopped(Cell cell);
 
     /** Called by a cell whose state now has another owner. */
-    void lost(Cell cell);
+    void stateLost(Cell cell);
 }

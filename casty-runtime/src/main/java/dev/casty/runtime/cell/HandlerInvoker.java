@@ -10,11 +10,11 @@ import dev.casty.runtime.durable.Persistence;
 import dev.casty.runtime.effects.EffectMessage;
 import dev.casty.runtime.effects.TransientReceiver;
 import dev.casty.runtime.host.Barrier;
-import dev.casty.runtime.host.Reconciliation;
-import dev.casty.runtime.host.Wording;
+import dev.casty.runtime.host.StateMergeRequest;
+import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.mailbox.Envelope;
 import dev.casty.runtime.telemetry.ObservedMessage;
-import dev.casty.runtime.telemetry.Tally;
+import dev.casty.runtime.telemetry.MessageCounterTable;
 import dev.casty.runtime.timer.ReceiveTimeout;
 import dev.casty.runtime.timer.StashedTimerMessage;
 import dev.casty.runtime.timer.Timer;
@@ -135,7 +135,7 @@ final class HandlerInvoker {
         Lifecycle.rollBack(cell, thrown);
         if (ask != null) {
             var text =
-                    cell.path() + " failed while handling " + Wording.name(message) + ": " + Wording.describe(thrown);
+                    cell.path() + " failed while handling " + Descriptions.name(message) + ": " + Descriptions.describe(thrown);
             Replier.fail(cell, ask, () -> new ActorFailedException(text, thrown));
         }
         cell.enterHook();
@@ -155,11 +155,11 @@ final class HandlerInvoker {
     static void stashCurrent(Cell cell) {
         var message = cell.currentMessage("stash");
         if (cell.isMarked(Marks.STASHED)) {
-            throw new IllegalStateException(cell.path() + " has already stashed " + Wording.name(message));
+            throw new IllegalStateException(cell.path() + " has already stashed " + Descriptions.name(message));
         }
         var stash = cell.ensureStash();
         if (stash.isFull()) {
-            throw new IllegalStateException(cell.path() + " can't stash " + Wording.name(message) + ": "
+            throw new IllegalStateException(cell.path() + " can't stash " + Descriptions.name(message) + ": "
                     + cell.plan().stashCapacity() + " messages are stashed, which is its spec's stashCapacity");
         }
         var entry = cell.element() instanceof EffectMessage effect
@@ -211,7 +211,7 @@ final class HandlerInvoker {
     private static void commitEffect(Cell cell, Persistence persistence, @Nullable Object outcome) {
         var effect = (EffectMessage) Objects.requireNonNull(cell.element(), "element");
         if (outcome == Outcome.UNHANDLED) {
-            persistence.state().parts().undo();
+            persistence.state().parts().rollBack();
             persistence.end(cell.instance());
             var text = Replier.unhandledText(cell, cell.currentHandlers(), effect.message());
             effect.failed(new UnhandledMessageException(text));
@@ -250,7 +250,7 @@ final class HandlerInvoker {
     /** Handles a timer, a death watch notice, a barrier or a state merge. Cancelled ones are skipped. */
     static void handleInternal(Cell cell, Envelope envelope) {
         switch (envelope) {
-            case Reconciliation versions -> Lifecycle.mergeState(cell, versions);
+            case StateMergeRequest versions -> Lifecycle.mergeState(cell, versions);
             case Barrier barrier -> barrier.reach();
             case DeathWatch.Notice notice -> {
                 var message = DeathWatch.consume(cell, notice);
@@ -289,7 +289,7 @@ final class HandlerInvoker {
      *
      * @param last the result of the previous call in this turn, which saves a lookup if the class is the same
      */
-    static Tally.@Nullable Line count(Object element, ActorType<?, ?> type, Tally counters, Tally.@Nullable Line last) {
+    static MessageCounterTable.@Nullable Counter count(Object element, ActorType<?, ?> type, MessageCounterTable counters, MessageCounterTable.@Nullable Counter last) {
         if (last != null && last.isOf(element.getClass())) {
             last.increment();
             return last;
@@ -297,7 +297,7 @@ final class HandlerInvoker {
         if (!(element instanceof Envelope envelope)) {
             return counters.add(type, element.getClass());
         }
-        if (envelope instanceof Barrier || envelope instanceof Reconciliation) {
+        if (envelope instanceof Barrier || envelope instanceof StateMergeRequest) {
             return last;
         }
         var message = envelope instanceof Continuation<?, ?> ? envelope : envelope.message();
@@ -322,7 +322,7 @@ final class HandlerInvoker {
             case Ask ask -> ask.fail(() -> stoppedException(cell, ask.message()));
             case Continuation<?, ?> continuation -> cell.deadLetter(continuation.message(), STOPPED);
             case DeathWatch.Notice notice -> cell.deadLetter(notice.message(), STOPPED);
-            case Reconciliation versions -> versions.done(stoppedException(cell, versions.message()));
+            case StateMergeRequest versions -> versions.done(stoppedException(cell, versions.message()));
             case Barrier barrier -> barrier.reach();
             case ObservedMessage observed -> cell.deadLetter(observed.message(), STOPPED);
             case Envelope timer -> {}
@@ -337,6 +337,6 @@ final class HandlerInvoker {
         // A journal's reason is Casty's own text, whereas an application's exception may contain data.
         var reason = cause instanceof JournalException ? ": " + cause.getMessage() : "";
         return new ActorStoppedException(
-                cell.path() + status + " and did not handle " + Wording.name(message) + reason, cause, false);
+                cell.path() + status + " and did not handle " + Descriptions.name(message) + reason, cause, false);
     }
 }

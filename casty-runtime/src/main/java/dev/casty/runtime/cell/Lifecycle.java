@@ -3,11 +3,11 @@ package dev.casty.runtime.cell;
 import dev.casty.SystemEvent;
 import dev.casty.journal.Entry;
 import dev.casty.runtime.behavior.BehaviorStack;
-import dev.casty.runtime.durable.NoState;
+import dev.casty.runtime.durable.EmptyStateType;
 import dev.casty.runtime.durable.Persistence;
-import dev.casty.runtime.flight.Flight;
+import dev.casty.runtime.jfr.JfrEvents;
 import dev.casty.runtime.host.ForwardingAddress;
-import dev.casty.runtime.host.Reconciliation;
+import dev.casty.runtime.host.StateMergeRequest;
 import dev.casty.spi.StateType;
 import java.util.List;
 import java.util.Objects;
@@ -35,7 +35,7 @@ final class Lifecycle {
         if (cell.plan().durable()) {
             state = cell.type().state();
         } else if (name != null && cell.parent() == null && environment.isOwned(name)) {
-            state = new NoState(cell.type().stableName());
+            state = new EmptyStateType(cell.type().stableName());
         }
         var journal = state == null ? null : environment.journal(cell.path());
         if (state != null && journal != null) {
@@ -90,7 +90,7 @@ final class Lifecycle {
         }
         if (restart != null) {
             var cause = restart.failure().cause();
-            Flight.restarted(cell.path(), cause);
+            JfrEvents.restarted(cell.path(), cause);
             cell.publish(new SystemEvent.ActorRestarted(cell.path(), cause, restart.count()));
         }
     }
@@ -152,7 +152,7 @@ final class Lifecycle {
     }
 
     /** Merges a diverged version of the state into the current instance. An exception fails the actor. */
-    static void mergeState(Cell cell, Reconciliation versions) {
+    static void mergeState(Cell cell, StateMergeRequest versions) {
         cell.enterHook();
         try {
             var instance = cell.instance();
@@ -252,7 +252,7 @@ final class Lifecycle {
         if (persistence == null) {
             return;
         }
-        cell.refused(persistence.settle());
+        cell.writeRejected(persistence.settle());
         if (persistence.isAwaitedByStop() && persistence.isSettled()) {
             persistence.setAwaitedByStop(false);
             terminateUnlessPassivating(cell);
@@ -274,7 +274,7 @@ final class Lifecycle {
         cell.environment().listeners().actorStopped(cell, cell.hasPassivated());
         var persistence = cell.persistence();
         if (persistence != null) {
-            cell.refused(persistence.stopped());
+            cell.writeRejected(persistence.stopped());
         }
         var parent = cell.parent();
         if (parent == null) {

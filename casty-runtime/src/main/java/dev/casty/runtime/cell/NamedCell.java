@@ -8,7 +8,7 @@ import dev.casty.codec.Surroundings;
 import dev.casty.runtime.behavior.Stash;
 import dev.casty.runtime.durable.EffectHolder;
 import dev.casty.runtime.durable.Persistence;
-import dev.casty.runtime.host.Effect;
+import dev.casty.runtime.host.DeferredEffect;
 import dev.casty.runtime.host.ForwardingAddress;
 import dev.casty.runtime.send.ReceivingCell;
 import dev.casty.runtime.spawn.WritableFactory;
@@ -115,7 +115,7 @@ abstract class NamedCell extends ReceivingCell implements Target, EffectHolder {
 
     @Override
     public final void deadLetter(Object message, String reason) {
-        publish(new SystemEvent.DeadLetter(path(), ObservedMessage.plain(message), reason));
+        publish(new SystemEvent.DeadLetter(path(), ObservedMessage.unwrap(message), reason));
     }
 
     // ---- name and path
@@ -256,28 +256,28 @@ abstract class NamedCell extends ReceivingCell implements Target, EffectHolder {
     }
 
     @Override
-    public final void hold(Effect effect) {
+    public final void hold(DeferredEffect effect) {
         Objects.requireNonNull(persistence(), "persistence").effects().hold(effect);
     }
 
     @Override
-    public final void letOut() {
+    public final void beforeBlocking() {
         var persistence = persistence();
         if (persistence != null) {
-            persistence.effects().letOut();
+            persistence.effects().beforeBlocking();
         }
     }
 
     @Override
-    public final void comeBack() {
+    public final void afterBlocking() {
         var persistence = persistence();
         if (persistence != null) {
-            persistence.effects().comeBack();
+            persistence.effects().afterBlocking();
         }
     }
 
     @Override
-    public final void whenSafe(Effect effect) {
+    public final void whenDurable(DeferredEffect effect) {
         var holder = EffectHolder.current();
         if (holder == this) {
             hold(effect);
@@ -288,29 +288,29 @@ abstract class NamedCell extends ReceivingCell implements Target, EffectHolder {
         }
     }
 
-    /** Like {@link #whenSafe}, but ignores the actor whose handler the current thread is running. */
-    final void afterOwnCommit(Effect effect) {
+    /** Like {@link #whenDurable}, but ignores the actor whose handler the current thread is running. */
+    final void afterOwnCommit(DeferredEffect effect) {
         var persistence = persistence();
         if (hasPassivated()) {
             // The ask arrived during passivation, and the next activation has handled it.
-            forwarding().whenSafe(effect);
+            forwarding().whenDurable(effect);
         } else if (persistence == null) {
             effect.release();
         } else {
-            persistence.effects().whenSafe(effect);
+            persistence.effects().whenDurable(effect);
         }
     }
 
     @Override
-    public final boolean awaitShortly(BooleanSupplier done) {
+    public final boolean awaitBriefly(BooleanSupplier done) {
         var persistence = persistence();
-        return persistence == null || persistence.help(done)
-                ? environment.dispatcher().awaitShortly(done)
+        return persistence == null || persistence.helpWrite(done)
+                ? environment.dispatcher().awaitBriefly(done)
                 : done.getAsBoolean();
     }
 
     /** An effect that another actor caused on the cell's behalf. It waits for that actor's commit, then the cell's. */
-    private record RelayedEffect(NamedCell cell, Effect effect) implements Effect {
+    private record RelayedEffect(NamedCell cell, DeferredEffect effect) implements DeferredEffect {
         @Override
         public void release() {
             cell.afterOwnCommit(effect);

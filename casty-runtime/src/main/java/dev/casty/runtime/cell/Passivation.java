@@ -119,9 +119,9 @@ final class Passivation {
         boolean hasState = persistence.isStored() && !persistence.isTombstone();
         storedNothing = !hasState;
         if (hasState || isReferenced) {
-            persistence.state().parts().recipe().writeSoon();
+            persistence.state().parts().activationRecord().writeSoon();
         }
-        persistence.leave();
+        persistence.beforePassivation();
     }
 
     /** Completes the passivation at the end of a turn, after the last changes have been committed. */
@@ -135,19 +135,19 @@ final class Passivation {
         Lifecycle.reset(cell);
         cell.enter(CellState.PASSIVATED);
         if (cold.persistence != null) {
-            cell.refused(cold.persistence.stopped());
+            cell.writeRejected(cold.persistence.stopped());
         }
         if (cold.passivation != null) {
             cold.passivation.cancelTimer();
         }
         cell.environment().listeners().actorStopped(cell, true);
         cell.shrinkForPassivation();
-        cell.environment().asleep(cell);
+        cell.environment().passivated(cell);
     }
 
     /** Implements {@link ScheduledCell#reactivate}, on the thread that has woken the cell. */
     static boolean reactivate(Cell cell) {
-        if (!cell.environment().awake(cell)) {
+        if (!cell.environment().beforeReactivation(cell)) {
             cell.enter(CellState.STOPPED);
             return false;
         }

@@ -1,14 +1,15 @@
 package dev.casty.runtime.cell;
 
+import dev.casty.runtime.send.Sending;
 import dev.casty.ActorStoppedException;
 import dev.casty.ActorSystem;
 import dev.casty.SystemEvent;
 import dev.casty.runtime.ask.Ask;
 import dev.casty.runtime.ask.BlockingAsk;
-import dev.casty.runtime.host.Effect;
+import dev.casty.runtime.host.DeferredEffect;
 import dev.casty.runtime.host.HostedPath;
 import dev.casty.runtime.host.Watcher;
-import dev.casty.runtime.host.Wording;
+import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.telemetry.ObservedMessage;
 import dev.casty.spi.ActorType;
 import java.time.Duration;
@@ -72,22 +73,22 @@ public final class PathTarget implements HostedPath {
 
     @Override
     public void tell(Object message) {
-        Asking.tell(environment, this, message);
+        Sending.tell(environment, this, message);
     }
 
     @Override
     public @Nullable Object ask(Object message, @Nullable Duration timeout) {
-        return Asking.ask(environment, this, message, timeout);
+        return Sending.ask(environment, this, message, timeout);
     }
 
     @Override
     public <T extends @Nullable Object> CompletableFuture<T> askAsync(Object message, @Nullable Duration timeout) {
-        return Asking.askAsync(environment, this, message, timeout);
+        return Sending.askAsync(environment, this, message, timeout);
     }
 
     @Override
     public void deliver(Object element) {
-        var cell = open();
+        var cell = resolve();
         if (cell != null) {
             cell.deliver(element);
         } else {
@@ -130,7 +131,7 @@ public final class PathTarget implements HostedPath {
 
     private void refuse(Object element) {
         if (element instanceof Ask ask) {
-            var text = path + " did not handle " + Wording.name(ask.message()) + ": " + NO_ACTOR;
+            var text = path + " did not handle " + Descriptions.name(ask.message()) + ": " + NO_ACTOR;
             ask.fail(() -> new ActorStoppedException(text, null, false));
         } else {
             deadLetter(element, NO_ACTOR);
@@ -139,22 +140,22 @@ public final class PathTarget implements HostedPath {
 
     @Override
     public void deadLetter(Object message, String reason) {
-        environment.eventBus().publish(new SystemEvent.DeadLetter(path, ObservedMessage.plain(message), reason));
+        environment.eventBus().publish(new SystemEvent.DeadLetter(path, ObservedMessage.unwrap(message), reason));
     }
 
     @Override
-    public @Nullable BlockingAsk waitsIn() {
+    public @Nullable BlockingAsk blockingAsk() {
         var cell = cell();
-        return cell == null ? null : cell.waitsIn();
+        return cell == null ? null : cell.blockingAsk();
     }
 
     @Override
-    public void whenSafe(Effect effect) {
+    public void whenDurable(DeferredEffect effect) {
         var cell = cell();
         if (cell == null) {
-            Asking.whenSafe(effect);
+            Sending.afterCommit(effect);
         } else {
-            cell.whenSafe(effect);
+            cell.whenDurable(effect);
         }
     }
 
@@ -179,7 +180,7 @@ public final class PathTarget implements HostedPath {
     }
 
     @Override
-    public boolean hasTop() {
+    public boolean isTopLevelRunning() {
         return environment.topLevel(names.getFirst()) != null;
     }
 
@@ -200,7 +201,7 @@ public final class PathTarget implements HostedPath {
     }
 
     @Override
-    public @Nullable Cell open() {
+    public @Nullable Cell resolve() {
         var cell = cell();
         if (cell != null && buffered != null) {
             deliverBuffered(cell);
@@ -226,7 +227,7 @@ public final class PathTarget implements HostedPath {
     private void find(Consumer<@Nullable Cell> found) {
         var top = environment.topLevel(names.getFirst());
         if (top == null) {
-            environment.bringBack(path, cell -> findBelow(cell, found));
+            environment.reactivateTopLevel(path, cell -> findBelow(cell, found));
         } else {
             findBelow(top, found);
         }

@@ -4,15 +4,15 @@ import dev.casty.NoReplyException;
 import dev.casty.ReplyTo;
 import dev.casty.SystemEvent;
 import dev.casty.UnhandledMessageException;
-import dev.casty.runtime.ask.Answer;
+import dev.casty.runtime.ask.SuccessReply;
 import dev.casty.runtime.ask.Ask;
-import dev.casty.runtime.ask.Deferral;
+import dev.casty.runtime.ask.DeferredReply;
 import dev.casty.runtime.ask.DeliveredMessage;
-import dev.casty.runtime.ask.Rejection;
-import dev.casty.runtime.ask.Unanswered;
+import dev.casty.runtime.ask.RefusalReply;
+import dev.casty.runtime.ask.FailureReply;
 import dev.casty.runtime.event.EventBus;
-import dev.casty.runtime.host.Failure;
-import dev.casty.runtime.host.Wording;
+import dev.casty.runtime.host.AskFailure;
+import dev.casty.runtime.host.Descriptions;
 import dev.casty.spi.Handlers;
 import dev.casty.spi.Outcome;
 import java.util.Objects;
@@ -48,17 +48,17 @@ final class Replier {
 
     static void answer(Cell cell, Ask ask, @Nullable Object reply) {
         if (cell.isHolding()) {
-            cell.hold(ask.toAnswer(reply));
+            cell.hold(ask.replyEffect(reply));
         } else {
             ask.answer(reply);
         }
     }
 
-    static void fail(Cell cell, Ask ask, Failure failure) {
+    static void fail(Cell cell, Ask ask, AskFailure failure) {
         if (cell.persistence() == null) {
             ask.fail(failure);
         } else {
-            cell.whenSafe(new Unanswered(ask, failure));
+            cell.whenDurable(new FailureReply(ask, failure));
         }
     }
 
@@ -67,13 +67,13 @@ final class Replier {
     }
 
     static String unhandledText(Cell cell, Handlers<?> handlers, Object message) {
-        return cell.path() + " does not handle " + Wording.name(message) + " now: " + handlers.name()
+        return cell.path() + " does not handle " + Descriptions.name(message) + " now: " + handlers.name()
                 + " has no @On method for it";
     }
 
     private static void failUnanswered(Cell cell, Ask ask, Handlers<?> handlers, Object message) {
         int index = handlers.numberOf(message);
-        var text = cell.path() + " did not answer " + Wording.name(message) + ": " + handlers.name() + "."
+        var text = cell.path() + " did not answer " + Descriptions.name(message) + ": " + handlers.name() + "."
                 + handlers.handlerOf(index)
                 + " is void, so it must call ctx.reply(...) or ctx.refuse(...) for a message whose reply type is "
                 + cell.type().messages().replyOf(index).getSimpleName();
@@ -101,14 +101,14 @@ final class Replier {
         if (ask != null) {
             ask.fail(cause);
         } else if (cell.isMarked(Marks.EFFECT)) {
-            Objects.requireNonNull(cell.cold().effects, "effects").refused(message, cause);
+            Objects.requireNonNull(cell.cold().effects, "effects").reportRejected(message, cause);
         }
     }
 
     private static Object unansweredMessage(Cell cell, String operation) {
         var message = cell.currentMessage(operation);
         if (cell.isMarked(Marks.ANSWERED)) {
-            throw new IllegalStateException(cell.path() + " has already answered " + Wording.name(message));
+            throw new IllegalStateException(cell.path() + " has already answered " + Descriptions.name(message));
         }
         return message;
     }
@@ -117,7 +117,7 @@ final class Replier {
         var messages = cell.type().messages();
         var expected = messages.replyOf(messages.indexOf(message.getClass()));
         if (reply != null && !expected.isInstance(reply)) {
-            throw new IllegalArgumentException(cell.path() + " can't answer " + Wording.name(message) + " with a "
+            throw new IllegalArgumentException(cell.path() + " can't answer " + Descriptions.name(message) + " with a "
                     + reply.getClass().getName() + ": "
                     + (expected == void.class
                             ? "the message is only acknowledged, because none of its handlers returns a value"
@@ -147,7 +147,7 @@ final class Replier {
         var message = cell.currentMessage("a CompletionStage");
         if (stage == null) {
             throw new NullPointerException(
-                    "the handler of " + Wording.name(message) + " returned null instead of a CompletionStage");
+                    "the handler of " + Descriptions.name(message) + " returned null instead of a CompletionStage");
         }
         if (cell.isMarked(Marks.STASHED)) {
             return;
@@ -163,7 +163,7 @@ final class Replier {
             if (failure != null) {
                 stageFailed(cell, ask, message, unwrap(failure));
             } else if (ask != null) {
-                cell.whenSafe(new Answer(ask, reply));
+                cell.whenDurable(new SuccessReply(ask, reply));
             }
         });
     }
@@ -185,12 +185,12 @@ final class Replier {
 
     /** A failed stage fails the ask rather than the actor. Without an ask, it is reported as an event. */
     private static void stageFailed(Cell cell, @Nullable Ask ask, Object message, Throwable failure) {
-        var name = Wording.name(message);
+        var name = Descriptions.name(message);
         if (ask == null) {
             cell.publish(new SystemEvent.HookFailed(cell.path(), "the CompletionStage for " + name, failure));
         } else {
-            var text = cell.path() + " failed to answer " + name + ": " + Wording.describe(failure);
-            cell.whenSafe(new Rejection(ask, text, failure));
+            var text = cell.path() + " failed to answer " + name + ": " + Descriptions.describe(failure);
+            cell.whenDurable(new RefusalReply(ask, text, failure));
         }
     }
 
@@ -208,7 +208,7 @@ final class Replier {
             cold.owedReplies.add(ask);
         }
         if (cell.isHolding()) {
-            cell.hold(new Deferral(ask));
+            cell.hold(new DeferredReply(ask));
         }
     }
 
@@ -229,7 +229,7 @@ final class Replier {
 
         private void drop(Object reply) {
             events.publish(new SystemEvent.DeadLetter(
-                    path, reply, "a reply to " + Wording.name(message) + ", which was sent, not asked"));
+                    path, reply, "a reply to " + Descriptions.name(message) + ", which was sent, not asked"));
         }
     }
 }

@@ -1,26 +1,27 @@
 package dev.casty.runtime.cell;
 
+import dev.casty.runtime.send.Sending;
 import dev.casty.ActorSpec;
 import dev.casty.Mailbox;
 import dev.casty.Mailbox.WhenFull;
 import dev.casty.SystemEvent;
 import dev.casty.runtime.ask.BlockingAsk;
 import dev.casty.runtime.ask.LocalDeadlockDetector;
-import dev.casty.runtime.dispatch.Burst;
-import dev.casty.runtime.dispatch.Runner;
+import dev.casty.runtime.dispatch.WakeUpBatch;
+import dev.casty.runtime.dispatch.TaskRunner;
 import dev.casty.runtime.dispatch.Task;
 import dev.casty.runtime.durable.EffectHolder;
-import dev.casty.runtime.flight.Flight;
+import dev.casty.runtime.jfr.JfrEvents;
 import dev.casty.runtime.host.HostedActor;
-import dev.casty.runtime.host.Participant;
-import dev.casty.runtime.host.Wording;
+import dev.casty.runtime.host.ActorEndpoint;
+import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.mailbox.BoundedQueue;
 import dev.casty.runtime.mailbox.Envelope;
 import dev.casty.runtime.mailbox.LinkedQueue;
 import dev.casty.runtime.send.Admission;
-import dev.casty.runtime.telemetry.Attention;
+import dev.casty.runtime.telemetry.ListenerEpoch;
 import dev.casty.runtime.telemetry.ObservedMessage;
-import dev.casty.runtime.telemetry.Tally;
+import dev.casty.runtime.telemetry.MessageCounterTable;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.time.Duration;
@@ -128,23 +129,23 @@ abstract class ScheduledCell extends NamedCell implements Task {
     @Override
     public final void tell(Object element) {
         // Duplicates the fast path of Asking.tell, to save one level of inlining between two turns.
-        int epoch = Attention.now();
-        if ((epoch == Attention.NONE || isUnobserved(epoch)) && EffectHolder.current() == null) {
+        int epoch = ListenerEpoch.current();
+        if ((epoch == ListenerEpoch.NONE || isUnobserved(epoch)) && EffectHolder.current() == null) {
             deliver(element);
         } else {
-            Asking.tell(environment(), this, element);
+            Sending.tell(environment(), this, element);
         }
     }
 
     @Override
     public final @Nullable Object ask(Object message, @Nullable Duration timeout) {
-        return Asking.ask(environment(), this, message, timeout);
+        return Sending.ask(environment(), this, message, timeout);
     }
 
     @Override
     public final <T extends @Nullable Object> CompletableFuture<T> askAsync(
             Object message, @Nullable Duration timeout) {
-        return Asking.askAsync(environment(), this, message, timeout);
+        return Sending.askAsync(environment(), this, message, timeout);
     }
 
     @Override
@@ -190,7 +191,7 @@ abstract class ScheduledCell extends NamedCell implements Task {
     private void wakeForBoundedMessage() {
         if (tryWake()) {
             submit();
-            Burst.wakeNow(); // a deferred wake-up would let the mailbox fill up needlessly
+            WakeUpBatch.flushCurrent(); // a deferred wake-up would let the mailbox fill up needlessly
         }
     }
 
@@ -235,7 +236,7 @@ abstract class ScheduledCell extends NamedCell implements Task {
             environment().dispatcher().execute(this);
         } else {
             // Workers must not wait for the journal: at startup, more actors recover than there are workers.
-            persistence.readAhead(() -> environment().dispatcher().execute(this));
+            persistence.prefetch(() -> environment().dispatcher().execute(this));
         }
     }
 
@@ -243,20 +244,20 @@ abstract class ScheduledCell extends NamedCell implements Task {
 
     @Override
     public final void run() {
-        run(Runner.current());
+        run(TaskRunner.current());
     }
 
     @Override
-    public final void run(@Nullable Runner runner) {
+    public final void run(@Nullable TaskRunner runner) {
         // An interrupt is meant for the running handler, and must not reach the next one.
         var interruptible = runner != null && runner.ownsThread() ? Thread.currentThread() : null;
-        int remaining = environment().dispatcher().batch();
-        var counters = Attention.now() == Attention.NONE
+        int remaining = environment().dispatcher().batchSize();
+        var counters = ListenerEpoch.current() == ListenerEpoch.NONE
                 ? null
-                : environment().listeners().tally(runner);
+                : environment().listeners().counterTable(runner);
         // Read once, because the plan is next to the tail, which senders write constantly.
         var type = counters == null ? null : plan().type();
-        Tally.Line counter = null;
+        MessageCounterTable.Counter counter = null;
         try {
             beginTurn();
             handleSystemMail();
@@ -280,7 +281,7 @@ abstract class ScheduledCell extends NamedCell implements Task {
                     Thread.interrupted();
                 }
                 handleSystemMail();
-                if (runner != null && runner.givesWay()) {
+                if (runner != null && runner.shouldYield()) {
                     break;
                 }
             }
@@ -445,22 +446,22 @@ abstract class ScheduledCell extends NamedCell implements Task {
     // ---- blocking asks: the handler waits within its turn
 
     @Override
-    public final @Nullable Object awaitReply(BlockingAsk ask, Participant asked) {
+    public final @Nullable Object awaitReply(BlockingAsk ask, ActorEndpoint asked) {
         var cold = cold();
         cold.blockedOn = ask;
         try {
             LocalDeadlockDetector.check(this, ask);
-            letOut();
+            beforeBlocking();
             asked.deliver(ask);
             return ask.await();
         } finally {
             cold.blockedOn = null;
-            comeBack();
+            afterBlocking();
         }
     }
 
     @Override
-    public final @Nullable BlockingAsk waitsIn() {
+    public final @Nullable BlockingAsk blockingAsk() {
         var cold = coldIfAny();
         return cold == null ? null : cold.blockedOn;
     }
@@ -483,15 +484,15 @@ abstract class ScheduledCell extends NamedCell implements Task {
     }
 
     /** Takes a snapshot for metrics. Thread-safe. */
-    public final Sight sight() {
+    public final CellStats stats() {
         var cold = coldIfAny();
         var timers = cold == null ? null : cold.timers;
         var effects = cold == null ? null : cold.effects;
         int size = isIdle() ? 0 : mailboxSize(HIGH_WATER);
         var oldest = size == 0 || isBounded() ? null : first(ObservedMessage.class, HIGH_WATER);
-        return new Sight(
+        return new CellStats(
                 size,
-                oldest == null ? 0 : Math.max(0, environment().clock().nanoTime() - oldest.arrivedAt()),
+                oldest == null ? 0 : Math.max(0, environment().clock().nanoTime() - oldest.enqueuedAt()),
                 timers == null ? 0 : timers.size(),
                 effects == null ? 0 : effects.pendingDeliveries());
     }
@@ -515,10 +516,10 @@ abstract class ScheduledCell extends NamedCell implements Task {
     }
 
     @Override
-    public final void runsLong(long nanos) {
+    public final void onLongRun(long nanos) {
         var message = current();
         if (nanos < 2 * SECOND_NANOS) {
-            Flight.runsLong(this, message == null ? "" : Wording.name(message));
+            JfrEvents.longHandler(this, message == null ? "" : Descriptions.name(message));
         }
         environment().listeners().handlerRunsLong(this, message, Duration.ofNanos(nanos));
         if (!isBounded()) {

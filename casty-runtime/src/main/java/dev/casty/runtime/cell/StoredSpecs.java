@@ -2,7 +2,7 @@ package dev.casty.runtime.cell;
 
 import dev.casty.codec.CodecException;
 import dev.casty.runtime.durable.Persistence;
-import dev.casty.runtime.host.WrittenSpec;
+import dev.casty.runtime.spec.StoredSpec;
 import dev.casty.runtime.spawn.WritableFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -52,13 +52,13 @@ final class StoredSpecs {
         var passivation = actor.cold().passivation;
         var parts = persistence.state().partsIfAny();
         boolean passivates = passivation != null && passivation.isLocal();
-        boolean isStored = parts != null && parts.recipe().bytes() != null && !parts.isDeleted();
+        boolean isStored = parts != null && parts.activationRecord().bytes() != null && !parts.isDeleted();
         var current = passivates || isStored ? ownIfEncodable(actor) : null;
         if (current != null) {
-            var stored = persistence.state().parts().recipe();
+            var stored = persistence.state().parts().activationRecord();
             stored.set(current);
             if (passivates) {
-                stored.keep();
+                stored.pin();
             }
             if (isStored) {
                 stored.writeSoon();
@@ -72,7 +72,7 @@ final class StoredSpecs {
         }
         var passivation = root.cold().passivation;
         long idleNanos = passivation == null ? 0 : passivation.idleNanos();
-        return WrittenSpec.write(
+        return StoredSpec.write(
                 root.plan(), WritableFactory.argumentsOf(root.factory()), idleNanos, reader.surroundings());
     }
 }

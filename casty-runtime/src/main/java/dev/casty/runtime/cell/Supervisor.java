@@ -8,7 +8,7 @@ import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalFullException;
 import dev.casty.journal.JournalUnavailableException;
 import dev.casty.runtime.host.StateLostException;
-import dev.casty.runtime.supervision.Decision;
+import dev.casty.runtime.supervision.SupervisionDecision;
 import dev.casty.runtime.supervision.FailureHistory;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
@@ -103,7 +103,7 @@ final class Supervisor {
         if (cell.parent() != null && cell.instanceIfAny() != null) {
             beginRestart(new Restart(failure, 0, 0));
         } else {
-            cell.environment().lost(cell);
+            cell.environment().stateLost(cell);
         }
     }
 
@@ -128,7 +128,7 @@ final class Supervisor {
         var parent = cell.parent();
         if (parent != null
                 && !cell.isPlaceholder()
-                && (decidesForChildren(parent) || own instanceof Decision.Escalate)) {
+                && (decidesForChildren(parent) || own instanceof SupervisionDecision.Escalate)) {
             var ifRestarted = stopIfUnreadable(history.restart(policy(failure), now(), environment.random()));
             parent.tellSystem(new SystemMessage.ChildFailed(cell, failure, own, ifRestarted));
         } else {
@@ -152,10 +152,10 @@ final class Supervisor {
                 || failure.cause() instanceof JournalUnavailableException;
     }
 
-    private Decision stopIfUnreadable(Decision decision) {
+    private SupervisionDecision stopIfUnreadable(SupervisionDecision decision) {
         var persistence = cell.persistence();
-        return decision instanceof Decision.Restart && persistence != null && persistence.isUnreadable()
-                ? new Decision.Stop("its state can't be read, and a restart would not change that")
+        return decision instanceof SupervisionDecision.Restart && persistence != null && persistence.isUnreadable()
+                ? new SupervisionDecision.Stop("its state can't be read, and a restart would not change that")
                 : decision;
     }
 
@@ -164,14 +164,14 @@ final class Supervisor {
     }
 
     /** Carries out a decision, unless the failure that it concerns has been superseded. */
-    void apply(ActorFailure failure, Decision decision) {
+    void apply(ActorFailure failure, SupervisionDecision decision) {
         if (!cell.is(CellState.FAILED) || lastFailure != failure) {
             return;
         }
         switch (decision) {
-            case Decision.Restart(long delayNanos) -> beginRestart(countRestart(failure, delayNanos));
-            case Decision.Stop(String reason) -> giveUp(failure, reason);
-            case Decision.Escalate() -> giveUp(failure, "its failure was escalated, but it has no parent");
+            case SupervisionDecision.Restart(long delayNanos) -> beginRestart(countRestart(failure, delayNanos));
+            case SupervisionDecision.Stop(String reason) -> giveUp(failure, reason);
+            case SupervisionDecision.Escalate() -> giveUp(failure, "its failure was escalated, but it has no parent");
         }
     }
 
@@ -200,19 +200,19 @@ final class Supervisor {
         var decision = switch (directive) {
             case null -> report.own();
             case RESTART -> report.ifRestarted();
-            case STOP -> new Decision.Stop("its parent decided to stop it");
-            case ESCALATE -> new Decision.Escalate();
+            case STOP -> new SupervisionDecision.Stop("its parent decided to stop it");
+            case ESCALATE -> new SupervisionDecision.Escalate();
         };
         var verdict = new SystemMessage.Verdict(report.failure(), decision);
         switch (decision) {
-            case Decision.Restart(long delayNanos) -> {
+            case SupervisionDecision.Restart(long delayNanos) -> {
                 var strategy = parent.plan().supervision().children();
                 for (var each : Children.of(parent).affectedBy(child, strategy)) {
                     each.tellSystem(each == child ? verdict : new SystemMessage.RestartWithSibling(cause, delayNanos));
                 }
             }
-            case Decision.Stop stop -> child.tellSystem(verdict);
-            case Decision.Escalate() -> fail(parent, cause);
+            case SupervisionDecision.Stop stop -> child.tellSystem(verdict);
+            case SupervisionDecision.Escalate() -> fail(parent, cause);
         }
     }
 

@@ -3,7 +3,7 @@ package dev.casty.runtime.cell;
 import dev.casty.runtime.host.ForwardingAddress;
 import dev.casty.runtime.host.Watchable;
 import dev.casty.runtime.host.Watcher;
-import dev.casty.runtime.supervision.Decision;
+import dev.casty.runtime.supervision.SupervisionDecision;
 import org.jspecify.annotations.Nullable;
 
 /** A lifecycle signal to an actor. It overtakes ordinary messages and is handled in every {@link CellState}. */
@@ -31,9 +31,9 @@ sealed interface SystemMessage {
      * @param own the decision of the child's own policy
      * @param ifRestarted the decision that applies if the parent chooses a restart
      */
-    record ChildFailed(Cell child, ActorFailure failure, Decision own, Decision ifRestarted) implements SystemMessage {}
+    record ChildFailed(Cell child, ActorFailure failure, SupervisionDecision own, SupervisionDecision ifRestarted) implements SystemMessage {}
 
-    record Verdict(ActorFailure failure, Decision decision) implements SystemMessage {}
+    record Verdict(ActorFailure failure, SupervisionDecision decision) implements SystemMessage {}
 
     record RestartWithSibling(Throwable cause, long delayNanos) implements SystemMessage {}
 

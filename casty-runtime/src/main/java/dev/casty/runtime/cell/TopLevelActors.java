@@ -64,7 +64,7 @@ public final class TopLevelActors {
     }
 
     /** Weakens the reference to a passivated actor. The actor must not be reactivated before this method returns. */
-    public void letSleep(Cell cell) {
+    public void markPassivated(Cell cell) {
         named.replace(cell.name(), cell, new PassivatedActor(cell, collected));
         for (var each = collected.poll(); each != null; each = collected.poll()) {
             named.remove(((PassivatedActor) each).name, each);
@@ -72,21 +72,21 @@ public final class TopLevelActors {
     }
 
     /** Restores the strong reference to a reactivated actor. */
-    public void wake(Cell cell) {
+    public void markReactivated(Cell cell) {
         named.put(cell.name(), cell);
     }
 
     /** Removes all passivated actors. */
-    public void forgetSleepers() {
+    public void removePassivated() {
         named.values().removeIf(PassivatedActor.class::isInstance);
     }
 
     /** Gives an actor's name to its successor. Returns false if that actor no longer has the name. */
-    public boolean replace(Cell before, Cell cell) {
-        return named.replace(cell.name(), before, cell);
+    public boolean replace(Cell predecessor, Cell cell) {
+        return named.replace(cell.name(), predecessor, cell);
     }
 
-    public void addNameless(Cell cell) {
+    public void addAnonymous(Cell cell) {
         while (!addTo(currentTable, cell)) {
             int count = tableCount();
             if (addToAnyTable(count, cell)) {

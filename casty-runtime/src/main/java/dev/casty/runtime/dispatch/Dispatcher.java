@@ -13,7 +13,7 @@ public interface Dispatcher {
     void executeLater(Task task);
 
     /** Returns the maximum number of messages that a task may handle in one turn. */
-    int batch();
+    int batchSize();
 
     /**
      * Blocks the current thread until {@link #unpark}, an interrupt or the timeout. Like
@@ -41,7 +41,7 @@ public interface Dispatcher {
      * Passes the task that the current thread has just submitted to a free worker, and spins for the few microseconds
      * that it takes. Returns false if no worker is free or the task takes longer; the caller should then {@link #park}.
      */
-    default boolean awaitShortly(BooleanSupplier done) {
+    default boolean awaitBriefly(BooleanSupplier done) {
         return done.getAsBoolean();
     }
 
@@ -64,8 +64,8 @@ public interface Dispatcher {
     List<Task> running();
 
     /** Returns the {@link #running} tasks with their threads and run times, for inspection. */
-    default List<Occupation> occupations() {
-        return running().stream().map(each -> new Occupation(each, null, 0)).toList();
+    default List<RunningTask> runningTasks() {
+        return running().stream().map(each -> new RunningTask(each, null, 0)).toList();
     }
 
     /** Returns the running tasks that have called {@code System.exit}, and will therefore never finish. */

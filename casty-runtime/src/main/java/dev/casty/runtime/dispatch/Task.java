@@ -11,7 +11,7 @@ public interface Task {
     void run();
 
     /** Like {@link #run()}, but saves the lookup of the current runner. */
-    default void run(Runner runner) {
+    default void run(TaskRunner runner) {
         run();
     }
 
@@ -24,5 +24,5 @@ public interface Task {
     }
 
     /** Called once per second while the same handler keeps running. Runs on another thread, and must not block. */
-    default void runsLong(long nanos) {}
+    default void onLongRun(long nanos) {}
 }

@@ -1,6 +1,6 @@
 package dev.casty.runtime.dispatch;
 
-import dev.casty.runtime.dispatch.Affinity.Loot;
+import dev.casty.runtime.dispatch.StealThrottle.Steal;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.concurrent.locks.LockSupport;
@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * (parked until it gets a position or is <b>dismissed</b>). Any thread may detach a worker at any point in a run. All
  * other transitions are made by the worker itself, or by the thread that wakes it.
  */
-final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
+final class Worker extends TaskRunner implements Runnable, IdleWorkers.Parkable {
     private static final VarHandle STATE;
     private static final VarHandle NEXT;
     private static final VarHandle RUNS;
@@ -47,17 +47,17 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
      * The number of consecutive failed spins after which the worker parks at once, as when every message follows a disk
      * sync. Shorter streaks also occur in workloads where spinning pays off.
      */
-    private static final int MOST_IN_VAIN = 64;
+    private static final int MAX_SPIN_MISSES = 64;
 
     private final WorkerPool pool;
     private final Thread thread;
     private final RunQueue queue = new RunQueue();
     /** A separate object, because thieves write to it, which must not invalidate this worker's cache lines. */
-    private final Affinity affinity = new Affinity();
+    private final StealThrottle stealThrottle = new StealThrottle();
 
-    private final Patience patience = new Patience(MOST_IN_VAIN);
+    private final SpinPolicy spinPolicy = new SpinPolicy(MAX_SPIN_MISSES);
     /** The worker's most recent steal. */
-    private @Nullable Loot loot;
+    private @Nullable Steal lastSteal;
 
     private volatile int state;
     /**
@@ -70,7 +70,7 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
 
     private volatile boolean yieldRequested;
     /** The batch to which this worker adds callbacks. */
-    private @Nullable Callbacks callbacks;
+    private @Nullable CallbackBatch callbacks;
 
     private int position;
     private int handOffs;
@@ -79,7 +79,7 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
     private boolean wasShared;
     private final String name;
     private final ClassLoader loader;
-    private final boolean substitute;
+    private final boolean compensating;
     /** Whether the thread is currently named after its task. */
     private boolean renamed;
 
@@ -87,21 +87,21 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
      * Creates a worker whose thread is not yet started.
      *
      * @param loader the context class loader for all tasks
-     * @param substitute whether to use a platform thread, to compensate for starved virtual threads
+     * @param compensating whether to use a platform thread, to compensate for starved virtual threads
      */
-    Worker(WorkerPool pool, String name, ClassLoader loader, boolean substitute) {
+    Worker(WorkerPool pool, String name, ClassLoader loader, boolean compensating) {
         this.pool = pool;
         this.name = name;
         this.loader = loader;
-        this.substitute = substitute;
-        var builder = substitute ? Thread.ofPlatform().daemon() : Thread.ofVirtual();
+        this.compensating = compensating;
+        var builder = compensating ? Thread.ofPlatform().daemon() : Thread.ofVirtual();
         thread = builder.name(name).inheritInheritableThreadLocals(false).unstarted(this);
         thread.setContextClassLoader(loader);
     }
 
     @Override
     public void run() {
-        settle();
+        bindDedicated();
         try {
             while (true) {
                 var task = ownTask();
@@ -114,19 +114,19 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
                     return;
                 }
                 if (state == DETACHED) {
-                    bearOwnName();
-                    giveAway();
-                    if (pool.isClosed() || !pool.threads().rest(this)) {
+                    restoreThreadName();
+                    shareAll();
+                    if (pool.isClosed() || !pool.threads().parkAsSpare(this)) {
                         return;
                     }
                 } else if (yieldRequested) {
                     yieldRequested = false;
-                    bearOwnName();
-                    letOthersRun();
+                    restoreThreadName();
+                    yieldCarrier();
                 }
             }
         } finally {
-            leave();
+            unbind();
             pool.threads().ended(this);
         }
     }
@@ -136,8 +136,8 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
      * ever preempted. {@code Thread.yield} is not enough: on JDK 25 it requeues the thread on its own carrier, which
      * doesn't look elsewhere while it has local work, so threads that were woken from outside would never run.
      */
-    private void letOthersRun() {
-        if (!substitute) {
+    private void yieldCarrier() {
+        if (!compensating) {
             LockSupport.parkNanos(pool, 1);
         } else if (!pool.threads().isStarved()) {
             pool.replace(this);
@@ -145,7 +145,7 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
     }
 
     /** Names the thread after its task for the rest of this run, so that the task shows in thread dumps. */
-    synchronized void bearNameOf(long run, Object task) {
+    synchronized void nameThreadAfter(long run, Object task) {
         if (runs == run) {
             thread.setName(name + " " + task);
             renamed = true;
@@ -153,7 +153,7 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
         }
     }
 
-    private synchronized void bearOwnName() {
+    private synchronized void restoreThreadName() {
         if (renamed) {
             thread.setName(name);
             renamed = false;
@@ -168,12 +168,12 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
             report(e);
         } finally {
             RUNS.setRelease(this, runs + 1);
-            dropLeftovers();
+            resetThread();
         }
     }
 
     /** Resets the thread state that a handler may have changed, so that it doesn't leak to the next actor. */
-    void dropLeftovers() {
+    void resetThread() {
         if (thread.isInterrupted()) {
             Thread.interrupted();
         }
@@ -222,15 +222,15 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
         return task == null ? pool.pollShared() : task;
     }
 
-    void hasRobbed(Worker victim) {
-        loot = new Loot(victim.affinity, System.nanoTime());
+    void recordSteal(Worker victim) {
+        lastSteal = new Steal(victim.stealThrottle, System.nanoTime());
     }
 
-    void hasRunDry() {
-        var last = loot;
+    void recordOutOfWork() {
+        var last = lastSteal;
         if (last != null) {
-            loot = null;
-            last.usedUp();
+            lastSteal = null;
+            last.finished();
         }
     }
 
@@ -241,24 +241,24 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
      */
     @SuppressWarnings("ThreadPriorityCheck") // the yield is only an optimization
     @Nullable
-    Task lookAround(boolean patient) {
-        var task = look();
-        if (task != null || !patient || substitute) {
+    Task findTask(boolean maySpin) {
+        var task = pollAll();
+        if (task != null || !maySpin || compensating) {
             return task;
         }
-        if (patience.isWorthIt()) {
+        if (spinPolicy.shouldSpin()) {
             // A virtual thread that is waiting for this carrier may be about to submit a task.
             Thread.yield();
             for (int spins = 0; task == null && spins < SPINS && !pool.isClosed(); spins++) {
                 Thread.onSpinWait();
-                task = look();
+                task = pollAll();
             }
         }
-        patience.note(task != null);
+        spinPolicy.record(task != null);
         return task;
     }
 
-    private @Nullable Task look() {
+    private @Nullable Task pollAll() {
         var task = queue.poll();
         if (task == null) {
             task = pool.pollShared();
@@ -280,7 +280,7 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
             Object displaced = NEXT.getAndSet(this, task);
             if (displaced != null) {
                 addToQueue((Task) displaced);
-                offerHelp();
+                signalThieves();
             }
         }
         shareIfDetached();
@@ -295,16 +295,16 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
         addToQueue(task);
         // This worker will run a lone task next; waking another worker would only move the task to another core.
         if (queue.size() > 1) {
-            offerHelp();
+            signalThieves();
         }
         shareIfDetached();
     }
 
     /** Adds a callback to the batch for the current task. Call it on the worker's thread. */
-    void call(Runnable callback) {
+    void addCallback(Runnable callback) {
         var open = callbacks;
         if (open == null || !open.add(callback)) {
-            open = new Callbacks(open);
+            open = new CallbackBatch(open);
             open.add(callback);
             callbacks = open;
             handOff(open);
@@ -313,14 +313,14 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
 
     /** Lets other workers run the callbacks that are queued behind a slow one. Thread-safe. */
     void shareCallbacks() {
-        if (task() instanceof Callbacks busy && busy.letGo()) {
+        if (task() instanceof CallbackBatch busy && busy.closeForSharing()) {
             pool.share(busy);
         }
     }
 
     /** Wakes a worker that may steal some of this worker's tasks. */
-    private void offerHelp() {
-        if (!affinity.isStrong()) {
+    private void signalThieves() {
+        if (!stealThrottle.isPaused()) {
             pool.signal();
         }
     }
@@ -344,12 +344,12 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
     /** A thread that detached this worker while it was adding a task may have missed that task. */
     private void shareIfDetached() {
         if (state == DETACHED) {
-            giveAway();
+            shareAll();
         }
     }
 
     /** Moves all of this worker's tasks to the shared queue. Thread-safe. */
-    void giveAway() {
+    void shareAll() {
         shareNext();
         for (var task = queue.poll(); task != null; task = queue.poll()) {
             pool.share(task);
@@ -373,8 +373,8 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
         return (Task) task;
     }
 
-    void take(int place) {
-        position = place;
+    void setPosition(int assigned) {
+        position = assigned;
     }
 
     void activate() {
@@ -387,7 +387,7 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
 
     /** Returns false if the worker is detached. The monitor may detach it late, after its handler has resumed. */
     @Override
-    public boolean fallIdle() {
+    public boolean markIdle() {
         return STATE.compareAndSet(this, ACTIVE, IDLE);
     }
 
@@ -434,7 +434,7 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
     }
 
     @Override
-    public boolean givesWay() {
+    public boolean shouldYield() {
         return state == DETACHED;
     }
 
@@ -452,8 +452,8 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
     }
 
     /** Whether this worker runs on a platform thread, to compensate for starved virtual threads. */
-    boolean isSubstitute() {
-        return substitute;
+    boolean isCompensating() {
+        return compensating;
     }
 
     boolean isIdle() {
@@ -468,13 +468,13 @@ final class Worker extends Runner implements Runnable, WakeUps.Sleeper {
         return position;
     }
 
-    Affinity affinity() {
-        return affinity;
+    StealThrottle stealThrottle() {
+        return stealThrottle;
     }
 
     /** Whether the local queue has tasks that other workers may steal. */
-    boolean hasSpareTasks() {
-        return !affinity.isStrong() && !queue.isEmpty();
+    boolean hasStealableTasks() {
+        return !stealThrottle.isPaused() && !queue.isEmpty();
     }
 
     RunQueue queue() {

@@ -21,21 +21,21 @@ import org.jspecify.annotations.Nullable;
  * first. A worker polls its hand-off slot, its local queue and the shared queue, and finally steals. Periodically it
  * polls the shared queue first, so that no task starves behind a busy worker.
  *
- * <p><b>Locality.</b> Actors that message each other are faster on one core; see {@link Affinity}.
+ * <p><b>Locality.</b> Actors that message each other are faster on one core; see {@link StealThrottle}.
  *
  * <p><b>Idle workers.</b> A worker without work spins briefly and then parks. Adding a task wakes one worker, unless
- * one is already searching, which then wakes the next; see {@link WakeUps}.
+ * one is already searching, which then wakes the next; see {@link IdleWorkers}.
  *
  * <p><b>Blocking handlers.</b> A blocked virtual thread occupies no core, but the worker's other tasks must not wait
  * for it. The worker is therefore <i>detached</i>: its tasks move to the shared queue, and a spare or new worker takes
  * its position. When it resumes, it finishes the current message, resubmits its actor and becomes a spare. A worker
- * that blocks in {@code ask} detaches itself. The {@link Monitor} detects any other blocking from the thread's state,
+ * that blocks in {@code ask} detaches itself. The {@link WorkerMonitor} detects any other blocking from the thread's state,
  * so blocking calls need no hook. A worker may resume just as it is detached, so its tasks are only ever taken with
  * thread-safe operations.
  *
  * <p><b>Handlers that occupy a carrier.</b> During a long computation, native code, or file or process I/O, no other
  * virtual thread can run on that carrier. If all carriers are occupied, workers on platform threads take over; see
- * {@link Relief}.
+ * {@link StarvationMonitor}.
  */
 public final class WorkerPool implements Dispatcher {
     private static final int BATCH = 64;
@@ -44,13 +44,13 @@ public final class WorkerPool implements Dispatcher {
     /** Yields before a waiting virtual thread parks. One of the threads it yields to may produce the reply. */
     private static final int WAITING_YIELDS = 4;
     /** The closed pool whose remaining tasks the current thread is running. */
-    private static final ThreadLocal<@Nullable WorkerPool> CLEARED = new ThreadLocal<>();
+    private static final ThreadLocal<@Nullable WorkerPool> DRAINING = new ThreadLocal<>();
 
     private final AtomicReferenceArray<Worker> active;
     private final Queue<Task> shared = new ConcurrentLinkedQueue<>();
-    private final WakeUps wakeUps = new WakeUps(this::hasWork, this::wakeAny);
+    private final IdleWorkers idleWorkers = new IdleWorkers(this::hasWork, this::wakeAny);
     private final WorkerThreads threads;
-    private final Monitor monitor;
+    private final WorkerMonitor monitor;
     private volatile boolean closed;
 
     /** Starts a pool with this many active workers. */
@@ -60,7 +60,7 @@ public final class WorkerPool implements Dispatcher {
         for (int position = 0; position < parallelism; position++) {
             activate(threads.next(), position);
         }
-        monitor = new Monitor(name, this, threads.all());
+        monitor = new WorkerMonitor(name, this, threads.all());
         for (int position = 0; position < parallelism; position++) {
             active.get(position).thread().start();
         }
@@ -69,7 +69,7 @@ public final class WorkerPool implements Dispatcher {
 
     /** Sets the position before the state, so that an active worker can always be found for waking or stealing. */
     private void activate(Worker worker, int position) {
-        worker.take(position);
+        worker.setPosition(position);
         active.set(position, worker);
         worker.activate();
     }
@@ -79,8 +79,8 @@ public final class WorkerPool implements Dispatcher {
         var worker = currentWorker();
         if (worker != null) {
             worker.handOff(task);
-        } else if (Burst.isOpen()) {
-            Burst.wake(() -> share(task));
+        } else if (WakeUpBatch.isOpen()) {
+            WakeUpBatch.wake(() -> share(task));
         } else {
             share(task);
         }
@@ -97,19 +97,19 @@ public final class WorkerPool implements Dispatcher {
     }
 
     /** Runs a user callback, such as a future's stage or an event subscriber. Any number of callbacks may block. */
-    public void call(Runnable callback) {
+    public void executeCallback(Runnable callback) {
         var worker = currentWorker();
         if (worker != null) {
-            worker.call(callback);
+            worker.addCallback(callback);
         } else {
-            var alone = new Callbacks(null);
-            alone.add(callback);
-            execute(alone);
+            var batch = new CallbackBatch(null);
+            batch.add(callback);
+            execute(batch);
         }
     }
 
     private @Nullable Worker currentWorker() {
-        return Runner.current() instanceof Worker worker && worker.pool() == this ? worker : null;
+        return TaskRunner.current() instanceof Worker worker && worker.pool() == this ? worker : null;
     }
 
     /** Adds a task to the shared queue, and ensures that a worker will find it. */
@@ -127,14 +127,14 @@ public final class WorkerPool implements Dispatcher {
         if (threads.isStarved()) {
             wakeAnother();
         } else {
-            wakeUps.signal();
+            idleWorkers.signal();
         }
     }
 
     /** Wakes a worker even if another is searching, because the searcher may have lost its carrier to a computation. */
     private void wakeAnother() {
-        if (wakeUps.idle() > 0) {
-            wakeUps.signalAnyway();
+        if (idleWorkers.idle() > 0) {
+            idleWorkers.signalAnyway();
         }
     }
 
@@ -162,20 +162,20 @@ public final class WorkerPool implements Dispatcher {
      */
     @Nullable
     Task search(Worker worker) {
-        worker.hasRunDry();
-        wakeUps.beginSearch();
+        worker.recordOutOfWork();
+        idleWorkers.beginSearch();
         while (true) {
             // One spinning worker is enough. It wakes others if there is more work, and a second would only take a core
             // from the producers.
-            var task = worker.lookAround(wakeUps.isOneSearching());
+            var task = worker.findTask(idleWorkers.isOneSearching());
             if (task != null) {
-                wakeUps.endSearch();
+                idleWorkers.endSearch();
                 return task;
             }
-            if (worker.isSubstitute() && !threads.isStarved()) {
+            if (worker.isCompensating() && !threads.isStarved()) {
                 replace(worker);
             }
-            if (!wakeUps.sleep(worker)) {
+            if (!idleWorkers.sleep(worker)) {
                 return null;
             }
             monitor.wake();
@@ -187,10 +187,10 @@ public final class WorkerPool implements Dispatcher {
     Task steal(Worker thief, int start) {
         for (int i = 0; i < active.length(); i++) {
             var victim = active.get(Math.floorMod(start + i, active.length()));
-            if (victim != thief && victim.hasSpareTasks()) {
+            if (victim != thief && victim.hasStealableTasks()) {
                 var task = victim.queue().poll();
                 if (task != null) {
-                    thief.hasRobbed(victim);
+                    thief.recordSteal(victim);
                     for (int more = victim.queue().size() / 2; more > 0; more--) {
                         var another = victim.queue().poll();
                         if (another == null) {
@@ -211,7 +211,7 @@ public final class WorkerPool implements Dispatcher {
             return true;
         }
         for (int position = 0; position < active.length(); position++) {
-            if (active.get(position).hasSpareTasks()) {
+            if (active.get(position).hasStealableTasks()) {
                 return true;
             }
         }
@@ -220,7 +220,7 @@ public final class WorkerPool implements Dispatcher {
 
     /** Whether all workers are idle. */
     boolean isIdle() {
-        return wakeUps.idle() >= active.length();
+        return idleWorkers.idle() >= active.length();
     }
 
     int parallelism() {
@@ -239,7 +239,7 @@ public final class WorkerPool implements Dispatcher {
         int position = blocked.position();
         var successor = threads.next();
         activate(successor, position);
-        blocked.giveAway();
+        blocked.shareAll();
         blocked.shareCallbacks();
         threads.wake(successor);
         monitor.wake();
@@ -254,14 +254,14 @@ public final class WorkerPool implements Dispatcher {
         threads.recover();
         for (int position = 0; position < active.length(); position++) {
             var worker = active.get(position);
-            if (worker.isSubstitute() && wakeUps.wake(worker)) {
+            if (worker.isCompensating() && idleWorkers.wake(worker)) {
                 LockSupport.unpark(worker.thread());
             }
         }
     }
 
     /** Wakes a worker if tasks are waiting, in case the current searcher has no carrier. */
-    void wakeNeglected() {
+    void wakeIfWorkWaits() {
         if (hasWork()) {
             wakeAnother();
         }
@@ -272,19 +272,19 @@ public final class WorkerPool implements Dispatcher {
     }
 
     @Override
-    public int batch() {
+    public int batchSize() {
         return BATCH;
     }
 
     @Override
-    public boolean awaitShortly(BooleanSupplier done) {
-        if (wakeUps.isAnySearching()) {
+    public boolean awaitBriefly(BooleanSupplier done) {
+        if (idleWorkers.isAnySearching()) {
             var worker = currentWorker();
             if (worker != null) {
                 worker.shareNext();
             }
             if (Thread.currentThread().isVirtual()) {
-                letOthersRun(done);
+                yieldUntil(done);
             } else if (!threads.isStarved()) {
                 // During starvation, the thread that has to reply may be waiting for this very core.
                 spin(done);
@@ -295,7 +295,7 @@ public final class WorkerPool implements Dispatcher {
 
     /** A spinning virtual thread keeps its carrier from the actors it waits for; hundreds would stall the pool. */
     @SuppressWarnings("ThreadPriorityCheck") // the yield is only an optimization
-    private static void letOthersRun(BooleanSupplier done) {
+    private static void yieldUntil(BooleanSupplier done) {
         for (int yields = 0; yields < WAITING_YIELDS && !done.getAsBoolean(); yields++) {
             Thread.yield();
         }
@@ -331,7 +331,7 @@ public final class WorkerPool implements Dispatcher {
         int waiting = 0;
         for (var worker : threads.all()) {
             long run = worker.runs();
-            if (Monitor.isRun(run)) {
+            if (WorkerMonitor.isRunning(run)) {
                 if (worker.isBlockedIn(run)) {
                     waiting++;
                 } else {
@@ -344,30 +344,30 @@ public final class WorkerPool implements Dispatcher {
 
     @Override
     public List<Task> running() {
-        return occupations().stream().map(Occupation::task).toList();
+        return runningTasks().stream().map(RunningTask::task).toList();
     }
 
     @Override
-    public List<Occupation> occupations() {
-        var occupations = new ArrayList<Occupation>();
+    public List<RunningTask> runningTasks() {
+        var tasks = new ArrayList<RunningTask>();
         for (var worker : threads.all()) {
             var task = worker.task();
-            if (task != null && !(task instanceof Callbacks)) {
-                occupations.add(new Occupation(task, worker.thread(), monitor.nanosOf(worker)));
+            if (task != null && !(task instanceof CallbackBatch)) {
+                tasks.add(new RunningTask(task, worker.thread(), monitor.nanosOf(worker)));
             }
         }
-        return occupations;
+        return tasks;
     }
 
     @Override
     public List<Task> exiting() {
-        return occupations().stream()
+        return runningTasks().stream()
                 .filter(WorkerPool::hasCalledExit)
-                .map(Occupation::task)
+                .map(RunningTask::task)
                 .toList();
     }
 
-    private static boolean hasCalledExit(Occupation running) {
+    private static boolean hasCalledExit(RunningTask running) {
         return Arrays.stream(Objects.requireNonNull(running.thread()).getStackTrace())
                 .anyMatch(each -> each.getClassName().equals(Runtime.class.getName())
                         && each.getMethodName().equals("exit"));
@@ -377,7 +377,7 @@ public final class WorkerPool implements Dispatcher {
     public void interruptRunning() {
         for (var worker : threads.all()) {
             var task = worker.task();
-            if (task != null && !(task instanceof Callbacks)) {
+            if (task != null && !(task instanceof CallbackBatch)) {
                 worker.thread().interrupt();
             }
         }
@@ -398,27 +398,27 @@ public final class WorkerPool implements Dispatcher {
      * Uses the caller's thread, because no worker is left.
      */
     private void runLeftovers() {
-        var outer = CLEARED.get();
+        var outer = DRAINING.get();
         if (outer == this) {
             return; // the loop in the outer call will run the new task
         }
-        CLEARED.set(this);
+        DRAINING.set(this);
         try {
             for (var task = shared.poll(); task != null; task = shared.poll()) {
                 runLeftover(task);
             }
         } finally {
-            CLEARED.set(outer);
+            DRAINING.set(outer);
         }
     }
 
     private static void runLeftover(Task task) {
-        if (task instanceof Callbacks callbacks) {
+        if (task instanceof CallbackBatch callbacks) {
             callbacks.runWithoutWorkers();
             return;
         }
         try {
-            Runner.Visitor.runHere(task);
+            TaskRunner.Borrowed.runHere(task);
         } catch (Throwable e) {
             Worker.report(e);
         }

@@ -12,22 +12,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * Creates and tracks the workers of a pool, whether active, detached or spare. Thread-safe.
  *
- * <p>Workers are virtual threads. While {@link Relief} finds that those get no carrier, the pool is <i>starved</i>, and
+ * <p>Workers are virtual threads. While {@link StarvationMonitor} finds that those get no carrier, the pool is <i>starved</i>, and
  * new workers are <i>compensation workers</i> on platform threads.
  */
 final class WorkerThreads {
     private static final int MAX_SPARES = 64;
     /** The JDK's default limit for carrier threads, which exists for the same reason. */
-    private static final int MAX_SUBSTITUTES = 256;
+    private static final int MAX_COMPENSATING = 256;
 
     private final WorkerPool pool;
     private final String name;
-    private final ClassLoader loader = ProgramClassLoader.find();
+    private final ClassLoader loader = ApplicationClassLoader.find();
     private final Set<Worker> all = ConcurrentHashMap.newKeySet();
     private final Queue<Worker> spares = new ConcurrentLinkedQueue<>();
     private final AtomicInteger spareCount = new AtomicInteger();
-    private final Queue<Worker> spareSubstitutes = new ConcurrentLinkedQueue<>();
-    private final AtomicInteger substitutes = new AtomicInteger();
+    private final Queue<Worker> compensatingSpares = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger compensatingCount = new AtomicInteger();
     private final AtomicInteger created = new AtomicInteger();
     private volatile boolean starved;
 
@@ -42,8 +42,8 @@ final class WorkerThreads {
     }
 
     /** Returns the number of compensation workers. */
-    int substitutes() {
-        return substitutes.get();
+    int compensatingCount() {
+        return compensatingCount.get();
     }
 
     /** Whether virtual threads currently get no carrier. */
@@ -51,14 +51,14 @@ final class WorkerThreads {
         return starved;
     }
 
-    void starve() {
+    void markStarved() {
         starved = true;
     }
 
     /** Ends starvation, and dismisses the spare compensation workers. */
     void recover() {
         starved = false;
-        for (var spare = spareSubstitutes.poll(); spare != null; spare = spareSubstitutes.poll()) {
+        for (var spare = compensatingSpares.poll(); spare != null; spare = compensatingSpares.poll()) {
             spare.dismiss();
             LockSupport.unpark(spare.thread());
         }
@@ -66,8 +66,8 @@ final class WorkerThreads {
 
     /** Returns a spare or new worker for a free position. The caller must activate it and then {@link #wake} it. */
     Worker next() {
-        var spare = starved ? spareSubstitutes.poll() : takeSpare();
-        return spare == null ? create(starved && mayHaveSubstitute()) : spare;
+        var spare = starved ? compensatingSpares.poll() : takeSpare();
+        return spare == null ? create(starved && tryReserveCompensating()) : spare;
     }
 
     private @Nullable Worker takeSpare() {
@@ -78,16 +78,16 @@ final class WorkerThreads {
         return spare;
     }
 
-    private boolean mayHaveSubstitute() {
-        if (substitutes.incrementAndGet() <= MAX_SUBSTITUTES) {
+    private boolean tryReserveCompensating() {
+        if (compensatingCount.incrementAndGet() <= MAX_COMPENSATING) {
             return true;
         }
-        substitutes.decrementAndGet();
+        compensatingCount.decrementAndGet();
         return false;
     }
 
-    private Worker create(boolean substitute) {
-        var worker = new Worker(pool, name + "-worker-" + created.incrementAndGet(), loader, substitute);
+    private Worker create(boolean compensating) {
+        var worker = new Worker(pool, name + "-worker-" + created.incrementAndGet(), loader, compensating);
         all.add(worker);
         return worker;
     }
@@ -105,13 +105,13 @@ final class WorkerThreads {
      * Parks a detached worker as a spare until it gets a position. Returns false if it isn't needed, and its thread
      * should end. Call it on the worker's thread.
      */
-    boolean rest(Worker worker) {
-        if (worker.isSubstitute()) {
+    boolean parkAsSpare(Worker worker) {
+        if (worker.isCompensating()) {
             if (!starved) {
                 return false;
             }
             worker.becomeSpare();
-            spareSubstitutes.add(worker);
+            compensatingSpares.add(worker);
             if (!starved) {
                 recover(); // a concurrent recovery may have missed this worker
             }
@@ -128,8 +128,8 @@ final class WorkerThreads {
 
     void ended(Worker worker) {
         all.remove(worker);
-        if (worker.isSubstitute()) {
-            substitutes.decrementAndGet();
+        if (worker.isCompensating()) {
+            compensatingCount.decrementAndGet();
         }
     }
 }

@@ -1,7 +1,7 @@
 package dev.casty.runtime.durable;
 
-import dev.casty.runtime.dispatch.Runner;
-import dev.casty.runtime.host.Effect;
+import dev.casty.runtime.dispatch.TaskRunner;
+import dev.casty.runtime.host.DeferredEffect;
 import org.jspecify.annotations.Nullable;
 
 /** A task that can defer its side effects, which in practice is a durable actor while its handler runs. */
@@ -10,21 +10,21 @@ public interface EffectHolder {
     boolean isHolding();
 
     /** Defers an effect. Allowed only while {@link #isHolding} is true. */
-    void hold(Effect effect);
+    void hold(DeferredEffect effect);
 
-    /** Releases the handler's messages before it blocks on an actor that may need them; see {@link #comeBack}. */
-    void letOut();
+    /** Releases the handler's messages before it blocks on an actor that may need them; see {@link #afterBlocking}. */
+    void beforeBlocking();
 
     /** Signals that the handler is running again. */
-    void comeBack();
+    void afterBlocking();
 
     /** Returns the holder whose handler is running on the current thread, or null if effects are not being deferred. */
     static @Nullable EffectHolder current() {
-        return InUse.inUse && Runner.currentTask() instanceof EffectHolder holder && holder.isHolding() ? holder : null;
+        return InUse.inUse && TaskRunner.currentTask() instanceof EffectHolder holder && holder.isHolding() ? holder : null;
     }
 
     /** Enables {@link #current}. Called before a durable actor first runs. */
-    static void announce() {
+    static void enable() {
         InUse.inUse = true;
     }
 

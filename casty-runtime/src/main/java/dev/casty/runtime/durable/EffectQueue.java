@@ -1,6 +1,6 @@
 package dev.casty.runtime.durable;
 
-import dev.casty.runtime.host.Effect;
+import dev.casty.runtime.host.DeferredEffect;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,39 +17,39 @@ final class EffectQueue {
     static final String HANDLER_FAILED = "the handler that sent it has failed";
 
     /** The reason given for effects that depend on a change that the journal has rejected. */
-    static final String UNWRITTEN = "an earlier state change could not be written";
+    static final String WRITE_FAILED = "an earlier state change could not be written";
 
     /** Larger batches are released on the actor's thread, so that they don't delay the journal's other callbacks. */
-    private static final int MOST_SIMPLE = 64;
+    private static final int MAX_SIMPLE_EFFECTS = 64;
 
     /** Starts small, because most actors are idle. */
-    private final Queue<Effect> current = new ArrayDeque<>(1);
+    private final Queue<DeferredEffect> current = new ArrayDeque<>(1);
 
     private final Queue<Waiting> waiting = new ArrayDeque<>(1);
 
     /** An effect, and the change that must be durable first. */
-    private record Waiting(long change, Effect effect) {}
+    private record Waiting(long change, DeferredEffect effect) {}
 
     /** Adds an effect of the running handler. */
-    void add(Effect effect) {
+    void add(DeferredEffect effect) {
         current.add(effect);
     }
 
     /** Adds an effect that waits for the latest change. */
-    void add(long change, Effect effect) {
+    void add(long change, DeferredEffect effect) {
         waiting.add(new Waiting(change, effect));
     }
 
     /**
      * Removes and returns the running handler's effects if any thread may release them: they are few, {@linkplain
-     * Effect#needsNoTurn need no turn} of the actor, and no earlier effect is waiting. Otherwise returns an empty list.
+     * DeferredEffect#mayReleaseOnAnyThread need no turn} of the actor, and no earlier effect is waiting. Otherwise returns an empty list.
      */
-    List<Effect> takeSimple() {
-        if (!waiting.isEmpty() || current.isEmpty() || current.size() > MOST_SIMPLE) {
+    List<DeferredEffect> takeSimple() {
+        if (!waiting.isEmpty() || current.isEmpty() || current.size() > MAX_SIMPLE_EFFECTS) {
             return List.of();
         }
         for (var effect : current) {
-            if (!effect.needsNoTurn()) {
+            if (!effect.mayReleaseOnAnyThread()) {
                 return List.of();
             }
         }
@@ -59,8 +59,8 @@ final class EffectQueue {
     }
 
     /** In this order, an actor that gets both a confirmation and a message processes them in one turn. */
-    private List<Effect> repliesFirst() {
-        var all = new ArrayList<Effect>(current.size());
+    private List<DeferredEffect> repliesFirst() {
+        var all = new ArrayList<DeferredEffect>(current.size());
         for (var effect : current) {
             if (effect.isReply()) {
                 all.add(effect);
@@ -75,10 +75,10 @@ final class EffectQueue {
     }
 
     /** Ends the running handler. Its effects wait for {@code change}, unless that is already durable. */
-    void close(long change, long safe) {
-        boolean atOnce = waiting.isEmpty() && change <= safe;
+    void endHandler(long change, long durable) {
+        boolean immediately = waiting.isEmpty() && change <= durable;
         for (var effect = current.poll(); effect != null; effect = current.poll()) {
-            if (atOnce) {
+            if (immediately) {
                 effect.releaseOrRefuse();
             } else {
                 add(change, effect);
@@ -87,10 +87,10 @@ final class EffectQueue {
     }
 
     /** Releases the effects that may go ahead while the handler blocks. Requires that no earlier effect is waiting. */
-    void letOut() {
+    void releaseBeforeBlocking() {
         for (int left = current.size(); left > 0; left--) {
             var effect = current.remove();
-            if (effect.mayGoAhead()) {
+            if (effect.mayReleaseEarly()) {
                 effect.releaseOrRefuse();
             } else {
                 current.add(effect);
@@ -106,24 +106,24 @@ final class EffectQueue {
     }
 
     /** Releases the effects that wait for changes up to the given durable one. */
-    void release(long safe) {
-        for (var first = waiting.peek(); first != null && first.change() <= safe; first = waiting.peek()) {
+    void release(long durable) {
+        for (var first = waiting.peek(); first != null && first.change() <= durable; first = waiting.peek()) {
             waiting.remove();
             first.effect().releaseOrRefuse();
         }
     }
 
     /** Discards the waiting effects, because their changes could not be written. */
-    void refuse(String reason, Throwable cause) {
+    void reject(String reason, Throwable cause) {
         for (var first = waiting.poll(); first != null; first = waiting.poll()) {
             first.effect().refuse(reason, cause);
         }
     }
 
     /** Whether {@link #release} would release an effect. */
-    boolean hasSafe(long safe) {
+    boolean hasReleasable(long durable) {
         var first = waiting.peek();
-        return first != null && first.change() <= safe;
+        return first != null && first.change() <= durable;
     }
 
     /** Returns the number of waiting effects. */

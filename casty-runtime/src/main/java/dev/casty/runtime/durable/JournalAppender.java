@@ -1,12 +1,13 @@
 package dev.casty.runtime.durable;
 
+import dev.casty.runtime.durable.format.ChangeEntry;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.QueryableState;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.dispatch.Dispatcher;
-import dev.casty.runtime.host.Effect;
+import dev.casty.runtime.host.DeferredEffect;
 import dev.casty.runtime.host.StateLostException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -25,29 +26,29 @@ final class JournalAppender {
     private final OpenJournal journal;
     private final Dispatcher dispatcher;
     /** Called after a failure, and after each receipt while notifications are enabled. */
-    private final Runnable answered;
+    private final Runnable onReceipt;
 
     /** The number of the last appended entry. */
-    private long last;
+    private long lastAppended;
     /** The number of the last appended change. A snapshot may follow it. */
-    private volatile long changed;
+    private volatile long lastChange;
     /** The number of outstanding receipts. They are counted because a closing journal may send them out of order. */
-    private final AtomicInteger unanswered = new AtomicInteger();
+    private final AtomicInteger outstandingReceipts = new AtomicInteger();
     /** All entries up to this number are durable. */
-    private volatile long safe;
+    private volatile long lastDurable;
 
     private volatile @Nullable JournalException failure;
     /** Whether successful receipts are reported too. */
-    private volatile boolean expecting;
+    private volatile boolean notifiesOfReceipts;
 
     private volatile @Nullable Thread waiter;
     /** The last entry, if it may still be coalesced. */
-    private @Nullable JointEntry latest;
+    private @Nullable CoalescedEntry latest;
 
-    JournalAppender(OpenJournal journal, Dispatcher dispatcher, Runnable answered) {
+    JournalAppender(OpenJournal journal, Dispatcher dispatcher, Runnable onReceipt) {
         this.journal = journal;
         this.dispatcher = dispatcher;
-        this.answered = answered;
+        this.onReceipt = onReceipt;
     }
 
     /**
@@ -56,42 +57,42 @@ final class JournalAppender {
      * @param effects the effects that wait only for this entry. The thread that delivers the receipt releases them,
      *     without having to wake the actor
      */
-    void append(String path, Entry.Kind kind, byte[] payload, List<Effect> effects) {
+    void append(String path, Entry.Kind kind, byte[] payload, List<DeferredEffect> effects) {
         append(path, kind, payload, null, effects);
     }
 
     /** Appends a snapshot that is itself a change, so that later effects wait for it. */
     void replace(String path, byte[] snapshot, @Nullable Supplier<QueryableState> state) {
         append(path, Entry.Kind.SNAPSHOT, snapshot, queryableState(state), List.of());
-        changed = last;
+        lastChange = lastAppended;
     }
 
     private void append(
-            String path, Entry.Kind kind, byte[] payload, @Nullable QueryableState state, List<Effect> effects) {
+            String path, Entry.Kind kind, byte[] payload, @Nullable QueryableState state, List<DeferredEffect> effects) {
         latest = null;
-        var entry = begin(null, state, effects);
-        journal.append(path, last, kind, payload, entry);
+        var entry = newEntry(null, state, effects);
+        journal.append(path, lastAppended, kind, payload, entry);
         if (kind != Entry.Kind.SNAPSHOT) {
-            changed = last;
+            lastChange = lastAppended;
         }
     }
 
-    /** Appends changes that later ones may be {@linkplain #join coalesced} with. */
-    void append(String path, ChangeEntry changes, List<Effect> effects) {
+    /** Appends changes that later ones may be {@linkplain #coalesce coalesced} with. */
+    void append(String path, ChangeEntry changes, List<DeferredEffect> effects) {
         var state = queryableState(changes.queryable());
         if (!changes.isSmall()) {
             append(path, Entry.Kind.CHANGE, changes.payload(), state, effects);
             return;
         }
-        var entry = begin(changes, state, effects);
+        var entry = newEntry(changes, state, effects);
         latest = entry;
-        journal.append(path, last, entry);
-        changed = last;
+        journal.append(path, lastAppended, entry);
+        lastChange = lastAppended;
     }
 
-    private JointEntry begin(@Nullable ChangeEntry changes, @Nullable QueryableState state, List<Effect> effects) {
-        unanswered.incrementAndGet();
-        return new JointEntry(this, ++last, changes, state, effects);
+    private CoalescedEntry newEntry(@Nullable ChangeEntry changes, @Nullable QueryableState state, List<DeferredEffect> effects) {
+        outstandingReceipts.incrementAndGet();
+        return new CoalescedEntry(this, ++lastAppended, changes, state, effects);
     }
 
     /** Computes the state on the actor's thread, rather than on the journal's, which all actors share. */
@@ -101,64 +102,64 @@ final class JournalAppender {
 
     /** Returns the pending changes that the next ones may be coalesced with, or null. */
     @Nullable
-    ChangeEntry waiting() {
+    ChangeEntry pendingChanges() {
         return latest == null ? null : latest.changes();
     }
 
     /** Makes the next change start a new entry. */
-    void endJoining() {
+    void stopCoalescing() {
         latest = null;
     }
 
-    /** Replaces the {@linkplain #waiting pending} changes with a superset. Returns false if it is too late. */
-    boolean join(ChangeEntry joint, List<Effect> effects) {
+    /** Replaces the {@linkplain #pendingChanges pending} changes with a superset. Returns false if it is too late. */
+    boolean coalesce(ChangeEntry merged, List<DeferredEffect> effects) {
         return latest != null
                 && latest.changes() != null
-                && latest.join(joint, queryableState(joint.queryable()), effects);
+                && latest.coalesce(merged, queryableState(merged.queryable()), effects);
     }
 
     // ---- receipts, on any thread
 
-    void safe(long sequence, List<Effect> effects) {
+    void onDurable(long sequence, List<DeferredEffect> effects) {
         try {
-            effects.forEach(Effect::releaseOrRefuse);
+            effects.forEach(DeferredEffect::releaseOrRefuse);
         } finally {
             // Published last, so that effects released on the actor's thread can't overtake these.
-            safe = sequence;
+            lastDurable = sequence;
             received();
         }
     }
 
-    void failed(JournalException cause, List<Effect> effects) {
+    void onFailure(JournalException cause, List<DeferredEffect> effects) {
         var first = failure == null ? cause : failure;
         failure = first;
         // Entries after a rejected one fail with a generic error, so report the first cause. A lost state is the
         // exception: the journal then reports each entry's own outcome.
-        var why = cause instanceof StateLostException ? cause : first;
+        var reported = cause instanceof StateLostException ? cause : first;
         try {
-            effects.forEach(each -> each.refuse(EffectQueue.UNWRITTEN, why));
+            effects.forEach(each -> each.refuse(EffectQueue.WRITE_FAILED, reported));
         } finally {
             received();
         }
     }
 
     /** Records that the state is lost, which invalidates everything that was read or appended. */
-    void lose(JournalException cause) {
+    void onStateLost(JournalException cause) {
         if (failure == null) {
             failure = cause;
         }
-        answered.run();
+        onReceipt.run();
     }
 
     private void received() {
-        unanswered.decrementAndGet();
+        outstandingReceipts.decrementAndGet();
         var thread = waiter;
         if (thread != null) {
             dispatcher.unpark(thread);
         }
         // Read the flag after publishing the receipt. expect()'s callers do the reverse, so one side sees the other.
-        if (expecting || failure != null) {
-            answered.run();
+        if (notifiesOfReceipts || failure != null) {
+            onReceipt.run();
         }
     }
 
@@ -167,20 +168,20 @@ final class JournalAppender {
      * would double the actor's work. After enabling this, the caller must check whether the receipt has already
      * arrived.
      */
-    void expect(boolean receipts) {
-        if (expecting != receipts) {
-            expecting = receipts;
+    void notifyOfReceipts(boolean receipts) {
+        if (notifiesOfReceipts != receipts) {
+            notifiesOfReceipts = receipts;
         }
     }
 
     /** Returns the number of the last appended change, which keeps growing across restarts. Thread-safe. */
-    long changed() {
-        return changed;
+    long lastChange() {
+        return lastChange;
     }
 
     /** Returns the number up to which all entries are durable. Thread-safe. */
-    long safe() {
-        return safe;
+    long lastDurable() {
+        return lastDurable;
     }
 
     /** Returns why an entry was rejected, or null. All later entries are rejected too. Thread-safe. */
@@ -190,14 +191,14 @@ final class JournalAppender {
     }
 
     /** Whether every appended entry has its receipt. */
-    boolean areAnswered() {
-        return unanswered.get() == 0;
+    boolean hasAllReceipts() {
+        return outstandingReceipts.get() == 0;
     }
 
     /** Blocks uninterruptibly until every entry has its receipt, which takes no longer than a write. */
     void await() {
         waiter = Thread.currentThread();
-        parkUntil(this::areAnswered);
+        parkUntil(this::hasAllReceipts);
         waiter = null;
     }
 
@@ -220,11 +221,11 @@ final class JournalAppender {
     }
 
     /** Resumes numbering after the journal's last entry, and clears any failure. All receipts must have arrived. */
-    void goOnAfter(long sequence) {
-        last = sequence;
+    void resumeAfter(long sequence) {
+        lastAppended = sequence;
         latest = null;
-        safe = sequence;
+        lastDurable = sequence;
         failure = null;
-        changed = sequence;
+        lastChange = sequence;
     }
 }

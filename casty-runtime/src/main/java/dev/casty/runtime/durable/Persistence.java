@@ -1,10 +1,11 @@
 package dev.casty.runtime.durable;
 
+import dev.casty.runtime.durable.fields.StateTracker;
 import dev.casty.StateException;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.dispatch.Dispatcher;
-import dev.casty.runtime.host.Effect;
+import dev.casty.runtime.host.DeferredEffect;
 import dev.casty.spi.Restored;
 import dev.casty.spi.StateType;
 import java.util.List;
@@ -16,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * Makes one actor durable: it recovers the state, appends each handler's changes to the journal, and defers the
  * handler's effects until those changes are durable. The actor keeps processing messages in the meantime.
  *
- * <p>This class coordinates the steps. {@link StateReading} reads the journal, {@link StateWriter} writes it,
- * {@link KnownState} holds the state in memory, and {@link HeldEffects} holds the effects.
+ * <p>This class coordinates the steps. {@link StateRead} reads the journal, {@link StateWriter} writes it,
+ * {@link LoadedState} holds the state in memory, and {@link DeferredEffects} holds the effects.
  *
  * <p>Confined to the actor's thread.
  */
@@ -27,20 +28,20 @@ public final class Persistence {
     private final String key;
 
     private final OpenJournal journal;
-    private final JournalAppender appends;
-    private final Snapshots snapshots;
-    private final KnownState state;
+    private final JournalAppender appender;
+    private final SnapshotWriter snapshots;
+    private final LoadedState state;
     private final StateWriter writer;
-    private final HeldEffects effects;
+    private final DeferredEffects effects;
     /** Created on first use, because most actors register no callbacks. */
-    private @Nullable FormerInstances formerInstances;
+    private @Nullable StaleInstanceGuard staleInstanceGuard;
 
     /** The read that was started before the first turn; null once its result has been used. */
-    private @Nullable StateReading reading;
+    private @Nullable StateRead pendingRead;
 
     private boolean unreadable;
     /** Whether the last handler failed, so that the instance holds rolled-back changes. */
-    private boolean undone;
+    private boolean rolledBack;
     /** Whether the state will be deleted when the handler ends. */
     private boolean deleting;
     /** Whether the state was deleted without leaving a tombstone. */
@@ -48,7 +49,7 @@ public final class Persistence {
     /** Whether the state has been loaded but not yet restored into an instance. */
     private boolean isUnused;
     /** Whether the running hook is the last one before passivation. */
-    private boolean leaving;
+    private boolean passivating;
 
     private boolean isAwaitedByStop;
 
@@ -57,46 +58,46 @@ public final class Persistence {
         key = actor.path();
         this.journal = journal;
         var request = new SettleRequest(actor);
-        appends = new JournalAppender(journal, dispatcher, request);
-        snapshots = new Snapshots(key, journal, appends, dispatcher, request);
-        state = new KnownState(actor, type);
-        writer = new StateWriter(actor, key, journal, appends, snapshots);
-        effects = new HeldEffects(key, journal, appends, request);
-        EffectHolder.announce();
+        appender = new JournalAppender(journal, dispatcher, request);
+        snapshots = new SnapshotWriter(key, journal, appender, dispatcher, request);
+        state = new LoadedState(actor, type);
+        writer = new StateWriter(actor, key, journal, appender, snapshots);
+        effects = new DeferredEffects(key, journal, appender, request);
+        EffectHolder.enable();
     }
 
-    public KnownState state() {
+    public LoadedState state() {
         return state;
     }
 
-    public HeldEffects effects() {
+    public DeferredEffects effects() {
         return effects;
     }
 
-    public FormerInstances formerInstances() {
-        var known = formerInstances;
-        if (known == null) {
-            known = new FormerInstances(actor, state, this::discard);
-            formerInstances = known;
+    public StaleInstanceGuard staleInstanceGuard() {
+        var current = staleInstanceGuard;
+        if (current == null) {
+            current = new StaleInstanceGuard(actor, state, this::discard);
+            staleInstanceGuard = current;
         }
-        return known;
+        return current;
     }
 
     // ---- recovery
 
     /** Starts reading the state before the actor's first turn, and runs the callback when the read has completed. */
-    public void readAhead(Runnable whenRead) {
-        var begun = new StateReading(journal, key);
-        reading = begun;
-        begun.whenDone(whenRead);
+    public void prefetch(Runnable whenRead) {
+        var started = new StateRead(journal, key);
+        pendingRead = started;
+        started.whenDone(whenRead);
     }
 
     /** Restores the state into a new instance, and returns its behavior stack, bottom first. */
     public List<Restored<?>> recover(Object instance) {
-        var known = loaded();
-        undone = false;
+        var current = loaded();
+        rolledBack = false;
         isUnused = false;
-        return readably(() -> known.restore(instance));
+        return recoveryStep(() -> current.restore(instance));
     }
 
     /** Reads the state, unless a new instance can be restored from memory. */
@@ -106,22 +107,22 @@ public final class Persistence {
 
     /** Whether the state has been read, and has been neither deleted nor invalidated by a failed write since. */
     public boolean isLoaded() {
-        return state.memory() != null;
+        return state.tracker() != null;
     }
 
-    private StateMemory<Object> loaded() {
-        var known = state.memory();
-        if (known == null || !known.isWhole() && !isUnused) {
-            known = readably(this::read);
-            state.know(known);
+    private StateTracker<Object> loaded() {
+        var current = state.tracker();
+        if (current == null || !current.isSelfContained() && !isUnused) {
+            current = recoveryStep(this::read);
+            state.set(current);
             isUnused = true;
         }
-        return known;
+        return current;
     }
 
-    private <T> T readably(Supplier<T> reading) {
+    private <T> T recoveryStep(Supplier<T> step) {
         try {
-            var result = reading.get();
+            var result = step.get();
             unreadable = false;
             return result;
         } catch (StateException e) {
@@ -132,8 +133,8 @@ public final class Persistence {
 
     /** Whether the loaded state is a tombstone. */
     public boolean isTombstone() {
-        var known = state.memory();
-        return known != null && known.isDeleted();
+        var current = state.tracker();
+        return current != null && current.isDeleted();
     }
 
     /** Whether the journal has an entry for this actor, or is about to. */
@@ -146,23 +147,23 @@ public final class Persistence {
         return unreadable;
     }
 
-    private StateMemory<Object> read() {
+    private StateTracker<Object> read() {
         // Cancel before waiting. Otherwise a snapshot that finishes encoding now could be appended during the read.
-        snapshots.forget();
+        snapshots.reset();
         // Entries appended before a failure must get their receipts before the journal is read.
-        appends.await();
-        actor.refused(settle());
-        var begun = reading == null ? new StateReading(journal, key) : reading;
-        reading = null;
-        var stored = begun.await(appends);
-        var read = state.of(stored.entries());
-        var previous = state.memory();
+        appender.await();
+        actor.writeRejected(settle());
+        var started = pendingRead == null ? new StateRead(journal, key) : pendingRead;
+        pendingRead = null;
+        var stored = started.await(appender);
+        var read = state.decode(stored.entries());
+        var previous = state.tracker();
         if (previous != null) {
             read.keepPartsOf(previous); // no entry was rejected, so they are at least as new as the journal's
         }
-        writer.goOnAfter(stored.entries());
-        effects.forgetRefused();
-        appends.goOnAfter(stored.sequence());
+        writer.resumeAfter(stored.entries());
+        effects.invalidateRejected();
+        appender.resumeAfter(stored.sequence());
         return read;
     }
 
@@ -180,46 +181,46 @@ public final class Persistence {
         } else {
             write(instance);
         }
-        effects.end(state.memory() != null);
+        effects.end(state.tracker() != null);
     }
 
     private void write(Object instance) {
-        var known = state.memory();
+        var current = state.tracker();
         // The stop hook after a failed handler sees that handler's changes, which must not be written.
-        if (known != null && !undone && state.isKept()) {
-            writer.write(known, instance, effects);
-            if (leaving) {
-                writer.condense(known, instance);
+        if (current != null && !rolledBack && state.hasDurableState()) {
+            writer.write(current, instance, effects);
+            if (passivating) {
+                writer.compact(current, instance);
             }
         }
-        leaving = false;
+        passivating = false;
     }
 
     private void delete() {
         deleting = false;
-        var known = state.memory();
-        deleted = known == null || !leaveTombstone(known);
-        if (state.forget() && deleted) {
+        var current = state.tracker();
+        deleted = current == null || !leaveTombstone(current);
+        if (state.unload() && deleted) {
             writer.delete();
         }
-        snapshots.forget();
+        snapshots.reset();
         // Before the reply is released, so that its receiver finds the name free.
         actor.requestStop();
     }
 
     /** Returns false if there is nothing to keep. */
-    private boolean leaveTombstone(StateMemory<Object> known) {
-        var remains = actor.beforeDeletion();
-        if (known.partsIfAny() == null && !remains.isPermanent()) {
+    private boolean leaveTombstone(StateTracker<Object> current) {
+        var tombstoneData = actor.beforeDeletion();
+        if (current.partsIfAny() == null && !tombstoneData.isPermanent()) {
             return false;
         }
-        known.parts().accept();
-        known.parts().delete(remains.isPermanent(), remains.recipe());
-        if (known.parts().isExpiredTombstone()) {
+        current.parts().accept();
+        current.parts().delete(tombstoneData.isPermanent(), tombstoneData.storedSpec());
+        if (current.parts().isExpiredTombstone()) {
             return false;
         }
         actor.beforeTombstone();
-        writer.writeTombstone(known, state.isQueryable());
+        writer.writeTombstone(current, state.isQueryable());
         return true;
     }
 
@@ -229,37 +230,37 @@ public final class Persistence {
      * @param instance the running instance, from which a snapshot can be taken if one is due; null if there is none
      * @param then released when the entry, and every entry before it, is durable
      */
-    public void commit(@Nullable Object instance, @Nullable Effect then) {
+    public void commit(@Nullable Object instance, @Nullable DeferredEffect then) {
         begin();
         if (then != null) {
             effects.hold(then);
         }
-        var known = state.memory();
-        if (known != null && (instance == null || undone || known.isDeleted())) {
-            writer.writeParts(known);
+        var current = state.tracker();
+        if (current != null && (instance == null || rolledBack || current.isDeleted())) {
+            writer.writeParts(current);
         } else if (instance != null) {
             write(instance);
         }
-        effects.end(known != null);
+        effects.end(current != null);
     }
 
     /** Deletes a tombstone that has nothing left to keep. The actor must stop afterwards. */
     public void removeTombstone() {
-        state.forget();
+        state.unload();
         writer.delete();
         deleted = true;
     }
 
     /** Called when a handler or hook has failed. Discards its effects; its changes are discarded with the instance. */
     public void fail(Throwable cause) {
-        undone = true;
+        rolledBack = true;
         discard(cause);
         effects.endFailed();
     }
 
     private void discard(Throwable cause) {
         deleting = false;
-        state.undo();
+        state.rollBack();
         effects.discard(cause);
     }
 
@@ -274,15 +275,15 @@ public final class Persistence {
     }
 
     /** Announces that the actor is passivated after its stop hook. A small state is then written as one snapshot. */
-    public void leave() {
-        leaving = true;
+    public void beforePassivation() {
+        passivating = true;
     }
 
     // ---- journal queries
 
     /** Returns the number of the last entry with a change, which keeps growing across restarts. */
     public long lastChange() {
-        return appends.changed();
+        return appender.lastChange();
     }
 
     /** Whether the journal tracks wake times and reports the actors that are due. */
@@ -310,7 +311,7 @@ public final class Persistence {
     }
 
     /** Lets a thread that awaits this actor's reply do the pending write. Returns whether to spin a bit longer. */
-    public boolean help(BooleanSupplier done) {
+    public boolean helpWrite(BooleanSupplier done) {
         return journal.help(done);
     }
 
@@ -320,10 +321,10 @@ public final class Persistence {
     public @Nullable JournalException settle() {
         var cause = effects.settle();
         if (cause == null) {
-            snapshots.write();
+            snapshots.writeIfEncoded();
             return null;
         }
-        return state.forget() ? cause : null;
+        return state.unload() ? cause : null;
     }
 
     /**
@@ -334,14 +335,14 @@ public final class Persistence {
         effects.stop();
         var cause = settle();
         // Otherwise a stale ref would keep the state in memory.
-        state.forget();
+        state.unload();
         return cause;
     }
 
     /** Whether the actor may end because nothing awaits the journal. Otherwise it is notified of each receipt. */
     public boolean isSettled() {
-        snapshots.forget();
-        return effects.areSettled();
+        snapshots.reset();
+        return effects.isSettled();
     }
 
     /** Whether the actor's stop is complete except for the acknowledgements of its last entries. */

@@ -24,8 +24,8 @@ public interface PersistentActor {
     void requestStop();
 
     /** Called within the deleting handler's change, just before the state is deleted. */
-    default Remains beforeDeletion() {
-        return new Remains(false, null);
+    default TombstoneData beforeDeletion() {
+        return new TombstoneData(false, null);
     }
 
     /** Called just before a tombstone is written. */
@@ -35,10 +35,10 @@ public interface PersistentActor {
      * The data that an actor adds to its tombstone.
      *
      * @param isPermanent whether a descendant's pending work would otherwise recreate the actor
-     * @param recipe the spec of the actor's top-level ancestor, if it needs one to be reactivated
+     * @param storedSpec the spec of the actor's top-level ancestor, if it needs one to be reactivated
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Remains(boolean isPermanent, byte @Nullable [] recipe) {}
+    record TombstoneData(boolean isPermanent, byte @Nullable [] storedSpec) {}
 
     /** Called when an entry with this wake time, in epoch milliseconds, has been appended. */
     void wakeAt(long wakeMillis, OpenJournal journal);
@@ -47,5 +47,5 @@ public interface PersistentActor {
     void settleSoon();
 
     /** Reports that a change could not be written. Does nothing if the cause is null. */
-    void refused(@Nullable JournalException cause);
+    void writeRejected(@Nullable JournalException cause);
 }

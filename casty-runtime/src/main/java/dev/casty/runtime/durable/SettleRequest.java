@@ -5,18 +5,18 @@ import java.lang.invoke.VarHandle;
 
 /** Asks a durable actor to process its journal receipts, coalescing repeated requests. Thread-safe. */
 final class SettleRequest implements Runnable {
-    private static final VarHandle TOLD;
+    private static final VarHandle REQUESTED;
 
     static {
         try {
-            TOLD = MethodHandles.lookup().findVarHandle(SettleRequest.class, "told", boolean.class);
+            REQUESTED = MethodHandles.lookup().findVarHandle(SettleRequest.class, "requested", boolean.class);
         } catch (ReflectiveOperationException e) {
             throw new ExceptionInInitializerError(e);
         }
     }
 
     private final PersistentActor actor;
-    private volatile boolean told;
+    private volatile boolean requested;
 
     SettleRequest(PersistentActor actor) {
         this.actor = actor;
@@ -24,13 +24,13 @@ final class SettleRequest implements Runnable {
 
     @Override
     public void run() {
-        if (TOLD.compareAndSet(this, false, true)) {
+        if (REQUESTED.compareAndSet(this, false, true)) {
             actor.settleSoon();
         }
     }
 
     /** Called when the actor starts to settle, so that any later request notifies it again. */
-    void taken() {
-        told = false;
+    void reset() {
+        requested = false;
     }
 }

@@ -1,9 +1,11 @@
 package dev.casty.runtime.durable;
 
+import dev.casty.runtime.durable.fields.StateTracker;
+import dev.casty.runtime.durable.format.ChangeEntry;
 import dev.casty.journal.Entry;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.QueryableState;
-import dev.casty.runtime.host.Effect;
+import dev.casty.runtime.host.DeferredEffect;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -15,20 +17,20 @@ final class StateWriter {
     private final PersistentActor actor;
     private final String key;
     private final OpenJournal journal;
-    private final JournalAppender appends;
-    private final Snapshots snapshots;
+    private final JournalAppender appender;
+    private final SnapshotWriter snapshots;
     private boolean stored;
 
-    StateWriter(PersistentActor actor, String key, OpenJournal journal, JournalAppender appends, Snapshots snapshots) {
+    StateWriter(PersistentActor actor, String key, OpenJournal journal, JournalAppender appender, SnapshotWriter snapshots) {
         this.actor = actor;
         this.key = key;
         this.journal = journal;
-        this.appends = appends;
+        this.appender = appender;
         this.snapshots = snapshots;
     }
 
     /** Initializes the writer with the entries that recovery has read. */
-    void goOnAfter(List<Entry> entries) {
+    void resumeAfter(List<Entry> entries) {
         entries.forEach(each -> snapshots.count(each.kind(), each.payload()));
         stored = !entries.isEmpty();
     }
@@ -38,9 +40,9 @@ final class StateWriter {
      *
      * @param effects the handler's effects; simple ones are attached to the entry if no earlier effect is waiting
      */
-    void write(StateMemory<Object> state, Object instance, HeldEffects effects) {
-        var waiting = appends.waiting();
-        var changes = state.changes(instance, actor.behaviors(), waiting);
+    void write(StateTracker<Object> state, Object instance, DeferredEffects effects) {
+        var pending = appender.pendingChanges();
+        var changes = state.changes(instance, actor.behaviors(), pending);
         if (changes == null) {
             return;
         }
@@ -54,31 +56,31 @@ final class StateWriter {
             return;
         }
         var simple = effects.takeSimple();
-        if (waiting != null && changes.isJoint() && appends.join(changes, simple)) {
-            snapshots.grown(waiting.payload(), changes.payload());
+        if (pending != null && changes.isCoalesced() && appender.coalesce(changes, simple)) {
+            snapshots.onCoalesced(pending.payload(), changes.payload());
         } else {
-            append(changes.isJoint() ? state.alone(changes) : changes, simple);
+            append(changes.isCoalesced() ? state.withoutPending(changes) : changes, simple);
         }
         if (snapshots.isDue()) {
-            snapshots.take(state.snapshot(instance), state.isWhole());
+            snapshots.take(state.snapshot(instance), state.isSelfContained());
         }
         announceWakeTime(state);
     }
 
     /** Replaces a tombstone by a snapshot, with which replicas also store the new incarnation's spec. */
-    private void beginIncarnation(StateMemory<Object> state, Object instance, ChangeEntry first) {
+    private void beginIncarnation(StateTracker<Object> state, Object instance, ChangeEntry first) {
         state.parts().beginIncarnation();
         replace(state, state.snapshot(instance).get(), first.queryable());
     }
 
     /** Writes the changes of the parts, without checking the fields. */
-    void writeParts(StateMemory<Object> state) {
+    void writeParts(StateTracker<Object> state) {
         var payload = stored ? state.partChanges() : null;
         if (payload == null) {
             return;
         }
-        snapshots.changed(payload);
-        appends.append(key, Entry.Kind.CHANGE, payload, List.of());
+        snapshots.onChange(payload);
+        appender.append(key, Entry.Kind.CHANGE, payload, List.of());
         if (state.isDeleted() && snapshots.isDue()) {
             snapshots.take(state::tombstone, true);
         }
@@ -86,19 +88,19 @@ final class StateWriter {
     }
 
     /** Replaces the state by its tombstone. */
-    void writeTombstone(StateMemory<Object> state, boolean isQueryable) {
+    void writeTombstone(StateTracker<Object> state, boolean isQueryable) {
         replace(state, state.tombstone(), isQueryable ? () -> QueryableState.DELETED : null);
     }
 
-    private void replace(StateMemory<Object> state, byte[] snapshot, @Nullable Supplier<QueryableState> queryable) {
-        snapshots.forget();
+    private void replace(StateTracker<Object> state, byte[] snapshot, @Nullable Supplier<QueryableState> queryable) {
+        snapshots.reset();
         snapshots.count(Entry.Kind.SNAPSHOT, snapshot);
         stored = true;
-        appends.replace(key, snapshot, queryable);
+        appender.replace(key, snapshot, queryable);
         announceWakeTime(state);
     }
 
-    private void announceWakeTime(StateMemory<Object> state) {
+    private void announceWakeTime(StateTracker<Object> state) {
         var parts = state.partsIfAny();
         if (parts != null) {
             actor.wakeAt(parts.wakeMillis(), journal);
@@ -110,22 +112,22 @@ final class StateWriter {
         return stored;
     }
 
-    private void append(ChangeEntry changes, List<Effect> simple) {
-        snapshots.changed(changes.payload());
+    private void append(ChangeEntry changes, List<DeferredEffect> simple) {
+        snapshots.onChange(changes.payload());
         stored = true;
-        appends.append(key, changes, simple);
+        appender.append(key, changes, simple);
     }
 
     /** Snapshots a small, fragmented state, so that reactivation takes one read and the index stays small. */
-    void condense(StateMemory<Object> state, Object instance) {
-        if (snapshots.isScattered() && !state.isDeleted()) {
-            snapshots.take(state.snapshot(instance), state.isWhole());
+    void compact(StateTracker<Object> state, Object instance) {
+        if (snapshots.isFragmented() && !state.isDeleted()) {
+            snapshots.take(state.snapshot(instance), state.isSelfContained());
         }
     }
 
     void delete() {
         if (stored) {
-            appends.append(key, Entry.Kind.DELETION, NOTHING, List.of());
+            appender.append(key, Entry.Kind.DELETION, NOTHING, List.of());
             stored = false;
         }
     }

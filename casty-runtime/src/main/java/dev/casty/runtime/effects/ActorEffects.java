@@ -1,9 +1,9 @@
 package dev.casty.runtime.effects;
 
 import dev.casty.runtime.ask.DeliveredMessage;
-import dev.casty.runtime.durable.StateParts;
-import dev.casty.runtime.host.Waker;
-import dev.casty.runtime.host.Wording;
+import dev.casty.runtime.durable.parts.StateParts;
+import dev.casty.runtime.host.WakeUpPoller;
+import dev.casty.runtime.host.Descriptions;
 import dev.casty.spi.GeneratedRef;
 import java.time.Instant;
 import java.util.Optional;
@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  * first use. Confined to the actor's thread.
  */
 public final class ActorEffects {
-    private final Activation activation;
+    private final EffectContext activation;
     private final StashedEffects stashed;
-    private @Nullable Sender sender;
+    private @Nullable OutboxSender sender;
     private @Nullable DurableReceiver receiver;
     private @Nullable ReminderRunner reminders;
     private boolean isClosed;
@@ -25,7 +25,7 @@ public final class ActorEffects {
     private @Nullable Boolean reportedReminders;
 
     public ActorEffects(EffectHost host, SystemEffects system, StateParts parts) {
-        activation = new Activation(host, system, parts);
+        activation = new EffectContext(host, system, parts);
         stashed = new StashedEffects(activation);
     }
 
@@ -54,7 +54,7 @@ public final class ActorEffects {
         if (storedMillis != 0) {
             return storedMillis;
         }
-        long soon = activation.wallMillis() + Waker.AGAIN_MILLIS;
+        long soon = activation.wallMillis() + WakeUpPoller.REPEAT_MILLIS;
         return activation.parts.hasReminders()
                 ? Math.min(soon, activation.parts.reminders().wakeMillis())
                 : soon;
@@ -84,9 +84,9 @@ public final class ActorEffects {
      * Reports a message that the handler has refused. It counts as handled, so the report doesn't wait for the commit,
      * whose outcome this activation may never learn.
      */
-    public void refused(Object message, Throwable cause) {
+    public void reportRejected(Object message, Throwable cause) {
         activation
-                .deadLetter(activation.path, message, "its handler refused it: " + Wording.describe(cause))
+                .deadLetter(activation.path, message, "its handler refused it: " + Descriptions.describe(cause))
                 .release();
     }
 
@@ -103,8 +103,8 @@ public final class ActorEffects {
     }
 
     /** Records in a top-level actor's state whether a descendant has reminders, which would reactivate this actor. */
-    public void descendantHasReminders(String path, boolean hasSome) {
-        if (activation.parts.marks().hold(path, hasSome)) {
+    public void descendantHasReminders(String path, boolean hasReminders) {
+        if (activation.parts.marks().pin(path, hasReminders)) {
             activation.commit();
         }
     }
@@ -167,7 +167,7 @@ public final class ActorEffects {
     /** Ends all retries. The outcomes so far go into the next journal entry. */
     public void close(boolean isMoving) {
         if (!isClosed && !isMoving && activation.parts.hasReminders()) {
-            reminders().leavesMemory();
+            reminders().onPassivation();
         }
         end(isMoving);
     }
@@ -183,9 +183,9 @@ public final class ActorEffects {
         }
     }
 
-    private Sender sender() {
+    private OutboxSender sender() {
         if (sender == null) {
-            sender = new Sender(
+            sender = new OutboxSender(
                     activation,
                     stashed,
                     () -> close(activation.host.persistence().lost() != null));

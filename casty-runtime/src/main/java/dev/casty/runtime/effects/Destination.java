@@ -1,7 +1,7 @@
 package dev.casty.runtime.effects;
 
-import dev.casty.runtime.durable.Sequence;
-import dev.casty.runtime.host.Participant;
+import dev.casty.runtime.durable.parts.DeliverySequence;
+import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.Target;
@@ -10,30 +10,30 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sender's state for one receiver of its deliveries: the receiver's location, the {@link Channel} and the open
+ * A sender's state for one receiver of its deliveries: the receiver's location, the {@link DeliveryChannel} and the open
  * sequences. Confined to the sender's thread.
  */
 final class Destination {
     final Object key;
     final ActorType<?, ?> type;
-    final Channel channel;
+    final DeliveryChannel channel;
     /** The sequences that have not been handed to the {@link SequenceCloser}, oldest first. */
-    final List<Sequence> sequences = new ArrayList<>(1);
+    final List<DeliverySequence> sequences = new ArrayList<>(1);
 
     /** The sequence that takes new deliveries. It is always one that this activation has opened. */
     @Nullable
-    Sequence current;
+    DeliverySequence current;
 
     /** The target of the ref that a handler used last. */
     Target target;
 
-    Participant receiver;
+    ActorEndpoint receiver;
     boolean hasStopped;
     long lastUsedNanos;
 
     /** Ends the channel's backoff. Created at the first failure. */
     @Nullable
-    Alarm retry;
+    ActivationTimer retry;
 
     /** The head at the last sweep, used to detect an unanswered attempt. */
     @Nullable
@@ -41,12 +41,12 @@ final class Destination {
 
     private record Name(String location, ActorType<?, ?> type) {}
 
-    Destination(GeneratedRef ref, Receivers receivers) {
+    Destination(GeneratedRef ref, ReceiverLocator receivers) {
         key = keyOf(ref);
         type = ref.actorType();
         target = ref.target();
         receiver = receiverOf(ref);
-        channel = new Channel(receivers.planOf(receiver, type).durable() ? Channel.PIPELINED : 1);
+        channel = new DeliveryChannel(receivers.planOf(receiver, type).durable() ? DeliveryChannel.PIPELINED : 1);
     }
 
     /** Identifies a receiver by name, so that all of its refs share one channel. */
@@ -57,15 +57,15 @@ final class Destination {
                 : receiver;
     }
 
-    private static Participant receiverOf(GeneratedRef ref) {
-        if (!(ref.target() instanceof Participant receiver)) {
+    private static ActorEndpoint receiverOf(GeneratedRef ref) {
+        if (!(ref.target() instanceof ActorEndpoint receiver)) {
             throw new IllegalArgumentException("the receiver of a delivery must be an actor, but was " + ref);
         }
         return receiver;
     }
 
     /** Follows a newer ref to the same name. */
-    void use(GeneratedRef ref, Receivers receivers) {
+    void use(GeneratedRef ref, ReceiverLocator receivers) {
         target = ref.target();
         if (!receivers.hasStopped(receiverOf(ref))) {
             receiver = receiverOf(ref);
@@ -73,7 +73,7 @@ final class Destination {
     }
 
     /** Whether a delivery can be added to this sequence. */
-    boolean takesDeliveries(@Nullable Sequence sequence) {
+    boolean takesDeliveries(@Nullable DeliverySequence sequence) {
         return sequence != null && sequence == current && sequence.isOpen();
     }
 }

@@ -4,8 +4,8 @@ import dev.casty.ActorFailedException;
 import dev.casty.UnhandledMessageException;
 import dev.casty.journal.WakeTime;
 import dev.casty.runtime.ask.DeliveredMessage;
-import dev.casty.runtime.durable.DeduplicationTable;
-import dev.casty.runtime.host.Wording;
+import dev.casty.runtime.durable.parts.DeduplicationTable;
+import dev.casty.runtime.host.Descriptions;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -13,16 +13,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Accepts each delivery to a durable actor exactly once and in order. Confined to the actor's thread. */
 final class DurableReceiver {
-    private final Activation activation;
+    private final EffectContext activation;
     private final DeduplicationTable marks;
     private final StashedEffects stashed;
-    private final Alarm expiry;
+    private final ActivationTimer expiry;
 
-    DurableReceiver(Activation activation, StashedEffects stashed) {
+    DurableReceiver(EffectContext activation, StashedEffects stashed) {
         this.activation = activation;
         this.stashed = stashed;
         marks = activation.parts.marks();
-        expiry = new Alarm(activation, this::removeExpiredMarks);
+        expiry = new ActivationTimer(activation, this::removeExpiredMarks);
     }
 
     /** Returns the message to handle, or null if the delivery has been answered without a handler. */
@@ -33,10 +33,10 @@ final class DurableReceiver {
             delivered.rejectAsOfOtherGeneration();
         } else if (delivered.isClosing() && last > 0) {
             marks.close(delivered.sequence(), activation.wallMillis());
-            activation.commit(delivered.toAnswer(null));
+            activation.commit(delivered.replyEffect(null));
             scheduleExpiry();
         } else if (delivered.number() <= last) {
-            activation.host.persistence().effects().whenSafe(delivered.toAnswer(null));
+            activation.host.persistence().effects().whenDurable(delivered.replyEffect(null));
         } else if (delivered.previous() > last || stashed.holdsBack(delivered.delivery())) {
             delivered.rejectAsEarly();
         } else {
@@ -76,7 +76,7 @@ final class DurableReceiver {
         @Override
         public void complete(@Nullable Object result) {
             marks.mark(delivered.sequence(), delivered.number());
-            activation.hold(delivered.toAnswer(null));
+            activation.hold(delivered.replyEffect(null));
             if (result != null) {
                 activation.system.discardedResult(activation.type(), message());
             }
@@ -91,8 +91,8 @@ final class DurableReceiver {
 
         @Override
         public void failed(Throwable cause) {
-            var text = activation.path + " failed while handling " + Wording.name(message()) + ": "
-                    + Wording.describe(cause);
+            var text = activation.path + " failed while handling " + Descriptions.name(message()) + ": "
+                    + Descriptions.describe(cause);
             delivered.fail(() -> cause instanceof UnhandledMessageException unhandled
                     ? unhandled
                     : new ActorFailedException(text, cause));

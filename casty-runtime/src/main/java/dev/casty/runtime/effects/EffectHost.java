@@ -3,7 +3,7 @@ package dev.casty.runtime.effects;
 import dev.casty.codec.Surroundings;
 import dev.casty.runtime.durable.Persistence;
 import dev.casty.runtime.host.Barrier;
-import dev.casty.runtime.host.Effect;
+import dev.casty.runtime.host.DeferredEffect;
 import dev.casty.spi.ActorPlan;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.telemetry.MessageInfo;
@@ -17,7 +17,7 @@ public interface EffectHost {
         STARTING,
         RUNNING,
         /** Running, but it takes no messages because of backpressure. */
-        HELD_UP,
+        THROTTLED,
         /** It has no instance, and is in memory only for bookkeeping. */
         DORMANT,
         /** It is restarting or stopping. */
@@ -34,14 +34,14 @@ public interface EffectHost {
 
     Surroundings surroundings();
 
-    Receivers receivers();
+    ReceiverLocator receivers();
 
     /**
      * Returns the encoded spec that reactivates the actor, or null if the cluster or the application does that.
      *
      * @throws dev.casty.codec.CodecException if a constructor argument can't be encoded
      */
-    byte @Nullable [] recipe();
+    byte @Nullable [] storedSpec();
 
     /** Whether the mailbox has a message. May only be called between two messages. */
     boolean hasMessages();
@@ -56,7 +56,7 @@ public interface EffectHost {
     void enqueueLast(Barrier barrier);
 
     /** Stops or resumes taking messages. */
-    void holdUp(boolean on);
+    void setThrottled(boolean on);
 
     /** Schedules a call of {@link ActorEffects#wake} in the actor's turn. */
     void wake();
@@ -65,7 +65,7 @@ public interface EffectHost {
     Runnable reactivation();
 
     /** Writes the bookkeeping outside of a handler, and releases an effect when that is durable. */
-    void commit(@Nullable Effect then);
+    void commit(@Nullable DeferredEffect then);
 
     /** Returns the message, wrapped in an {@code ObservedMessage} if there are message listeners. */
     Object observe(MessageInfo.Kind kind, Object message);

@@ -20,7 +20,7 @@ public abstract class EffectMessage extends Envelope {
 
     @Override
     public final Object message() {
-        return ObservedMessage.plain(content);
+        return ObservedMessage.unwrap(content);
     }
 
     public final @Nullable ObservedMessage observed() {

@@ -1,7 +1,7 @@
 package dev.casty.runtime.effects;
 
 import dev.casty.Cancellable;
-import dev.casty.runtime.effects.Failures.Failing;
+import dev.casty.runtime.effects.FailureTracker.Failing;
 import dev.casty.runtime.event.EventBus;
 import dev.casty.runtime.time.Clock;
 import dev.casty.runtime.time.Scheduler;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the failing deliveries, replies and reminders of all actors in a system. An effect that has been failing for a
- * minute is stuck, and is reported at growing intervals. Thread-safe; it never calls a {@link Failures} while it holds
+ * minute is stuck, and is reported at growing intervals. Thread-safe; it never calls a {@link FailureTracker} while it holds
  * its own lock.
  */
 final class FailureRegistry {
@@ -32,8 +32,8 @@ final class FailureRegistry {
     private final Scheduler scheduler;
     private final Executor callbacks;
     private final EventBus events;
-    private final Handover<Map<String, Failing>> histories;
-    private final Set<Failures> actors = new LinkedHashSet<>();
+    private final HandoverCache<Map<String, Failing>> histories;
+    private final Set<FailureTracker> actors = new LinkedHashSet<>();
     private @Nullable Cancellable check;
     private boolean isClosed;
 
@@ -42,23 +42,23 @@ final class FailureRegistry {
         this.scheduler = scheduler;
         this.callbacks = callbacks;
         this.events = events;
-        histories = new Handover<>(clock);
+        histories = new HandoverCache<>(clock);
     }
 
-    synchronized void add(Failures failures) {
+    synchronized void add(FailureTracker failures) {
         actors.add(failures);
         scheduleCheck();
     }
 
-    synchronized void remove(Failures failures) {
+    synchronized void remove(FailureTracker failures) {
         actors.remove(failures);
     }
 
-    void bequeath(String path, Map<String, Failing> history) {
+    void saveHistory(String path, Map<String, Failing> history) {
         histories.put(path, history);
     }
 
-    Map<String, Failing> inherit(String path) {
+    Map<String, Failing> takeHistory(String path) {
         var history = histories.take(path);
         return history == null ? new HashMap<>() : history;
     }
@@ -74,7 +74,7 @@ final class FailureRegistry {
                 .toList();
     }
 
-    private synchronized List<Failures> snapshot() {
+    private synchronized List<FailureTracker> snapshot() {
         return List.copyOf(actors);
     }
 
@@ -106,7 +106,7 @@ final class FailureRegistry {
         return STUCK_NANOS * ((2L << doublings) - 1 + ((long) (reportsSoFar - doublings) << MAX_DOUBLINGS));
     }
 
-    private static StuckEffect describe(Failures actor, Failing effect, long now) {
+    private static StuckEffect describe(FailureTracker actor, Failing effect, long now) {
         return new StuckEffect(
                 actor.path(),
                 effect.subject().receiver(),

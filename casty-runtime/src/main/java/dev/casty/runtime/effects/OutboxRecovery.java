@@ -3,8 +3,8 @@ package dev.casty.runtime.effects;
 import dev.casty.SystemEvent;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Unpacker;
-import dev.casty.runtime.durable.OutboxEntry;
-import dev.casty.runtime.durable.Sequence;
+import dev.casty.runtime.durable.parts.OutboxEntry;
+import dev.casty.runtime.durable.parts.DeliverySequence;
 import dev.casty.spi.Addresses;
 import dev.casty.spi.GeneratedRef;
 import io.netty.buffer.Unpooled;
@@ -18,7 +18,7 @@ final class OutboxRecovery {
     private OutboxRecovery() {}
 
     /** Adds a destination for each receiver, and returns them. Their channels wait to be resumed. */
-    static List<Destination> run(Activation activation, Map<Object, Destination> destinations) {
+    static List<Destination> run(EffectContext activation, Map<Object, Destination> destinations) {
         var resent = new ArrayList<Runnable>();
         for (var sequence : List.copyOf(activation.parts.outbox().sequences())) {
             var ref = receiverOf(sequence, activation);
@@ -52,14 +52,14 @@ final class OutboxRecovery {
     }
 
     /** Returns null if this program can't resolve the address, for example because the class was removed. */
-    private static @Nullable GeneratedRef receiverOf(Sequence sequence, Activation activation) {
+    private static @Nullable GeneratedRef receiverOf(DeliverySequence sequence, EffectContext activation) {
         var surroundings = activation.host.surroundings();
         try {
             var address = new Unpacker(Unpooled.wrappedBuffer(sequence.receiver()), surroundings);
             return GeneratedRef.of(Addresses.of(surroundings).unpackAnyActor(address));
         } catch (CodecException e) {
             sequence.pending().stream().findFirst().ifPresent(first -> {
-                activation.failures.missed(Failures.Subject.of(first, "an unknown actor"), e);
+                activation.failures.missed(FailureTracker.Subject.of(first, "an unknown actor"), e);
                 activation
                         .system
                         .events()

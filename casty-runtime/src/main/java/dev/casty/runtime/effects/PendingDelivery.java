@@ -1,6 +1,6 @@
 package dev.casty.runtime.effects;
 
-import dev.casty.runtime.durable.OutboxEntry;
+import dev.casty.runtime.durable.parts.OutboxEntry;
 import org.jspecify.annotations.Nullable;
 
 /** An unconfirmed outbox entry, with its in-memory sending state. Confined to the sender's thread. */
@@ -18,7 +18,7 @@ final class PendingDelivery {
     Object content;
 
     @Nullable
-    Attempt lastAttempt;
+    DeliveryAttempt lastAttempt;
 
     /** A non-durable receiver's reply, until the sender has handled it. */
     @Nullable

@@ -2,12 +2,12 @@ package dev.casty.runtime.effects;
 
 import dev.casty.SystemEvent;
 import dev.casty.journal.JournalException;
-import dev.casty.runtime.durable.Reminder;
-import dev.casty.runtime.durable.Reminders;
-import dev.casty.runtime.effects.Failures.Subject;
-import dev.casty.runtime.host.Effect;
-import dev.casty.runtime.host.Waker;
-import dev.casty.runtime.host.Wording;
+import dev.casty.runtime.durable.parts.Reminder;
+import dev.casty.runtime.durable.parts.Reminders;
+import dev.casty.runtime.effects.FailureTracker.Subject;
+import dev.casty.runtime.host.DeferredEffect;
+import dev.casty.runtime.host.WakeUpPoller;
+import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.retry.RetryPolicy;
 import dev.casty.telemetry.MessageInfo;
 import java.time.Instant;
@@ -28,9 +28,9 @@ final class ReminderRunner {
     /** Covers a time server's corrections and the skew between two nodes. */
     private static final long CLOCK_TOLERANCE_MILLIS = 300_000;
 
-    private final Activation activation;
+    private final EffectContext activation;
     private final Reminders reminders;
-    private final Alarm alarm;
+    private final ActivationTimer timer;
     /** A stashed reminder stays due in the state, and fires again after a restart. */
     private final Set<Reminder> stashed = new HashSet<>();
 
@@ -39,10 +39,10 @@ final class ReminderRunner {
     private boolean hasJustFired;
     private boolean waitsForMailbox;
 
-    ReminderRunner(Activation activation) {
+    ReminderRunner(EffectContext activation) {
         this.activation = activation;
         reminders = activation.parts.reminders();
-        alarm = new Alarm(activation, this::fireNext);
+        timer = new ActivationTimer(activation, this::fireNext);
     }
 
     void restarted() {
@@ -52,7 +52,7 @@ final class ReminderRunner {
 
     /** Whether the journal's wake time is enough to fire the next reminder on time. */
     boolean isIdle() {
-        return !alarm.isSet();
+        return !timer.isSet();
     }
 
     /** Called between two messages. */
@@ -79,7 +79,7 @@ final class ReminderRunner {
         var due = reminders.due(now, this::mayFire);
         if (due == null) {
             firedInTurn.clear();
-            coverForJournal(now);
+            scheduleIfJournalMayBeLate(now);
             return;
         }
         if (firedInTurn.size() >= MAX_PER_TURN || firedInTurn.contains(due.name())) {
@@ -95,7 +95,7 @@ final class ReminderRunner {
     private boolean mayFire(Reminder reminder) {
         long wait = activation.failures.isEmpty() ? 0 : activation.failures.waitNanos(keyOf(reminder));
         if (wait > 0) {
-            alarm.setWithin(wait);
+            timer.setWithin(wait);
         }
         return wait <= 0 && !stashed.contains(reminder);
     }
@@ -103,13 +103,13 @@ final class ReminderRunner {
     /**
      * The journal stores one wake time. While an earlier one is overdue, it reports the actor only every few seconds.
      */
-    private void coverForJournal(long now) {
+    private void scheduleIfJournalMayBeLate(long now) {
         long next = reminders.nextAfter(now);
         var parts = activation.parts;
         boolean mayBeHidden =
                 parts.wakeMillis() < next || parts.hasOutbox() && parts.outbox().hasUnfinishedWork();
-        if (mayBeHidden && next - now <= 2 * Waker.AGAIN_MILLIS) {
-            alarm.setWithin(TimeUnit.MILLISECONDS.toNanos(next - now));
+        if (mayBeHidden && next - now <= 2 * WakeUpPoller.REPEAT_MILLIS) {
+            timer.setWithin(TimeUnit.MILLISECONDS.toNanos(next - now));
         }
     }
 
@@ -121,7 +121,7 @@ final class ReminderRunner {
             var event = new SystemEvent.HookFailed(activation.path, "the reminder '" + due.name() + "'", e);
             activation.system.events().publish(event, activation.type().actorClass());
             activation.failures.failed(subjectOf(due), RetryPolicy.REMINDER, false, e);
-            alarm.setWithin(0);
+            timer.setWithin(0);
             return;
         }
 
@@ -144,7 +144,7 @@ final class ReminderRunner {
     }
 
     /** Arranges to reactivate the actor if the clock turns out to have been ahead before it was passivated. */
-    void leavesMemory() {
+    void onPassivation() {
         reminders
                 .ticking()
                 .mapToLong(ReminderRunner::earliestClockMillis)
@@ -171,7 +171,7 @@ final class ReminderRunner {
     }
 
     /** One firing of a reminder. As an effect, it learns whether the handler's change became durable. */
-    final class Firing extends EffectMessage implements Effect {
+    final class Firing extends EffectMessage implements DeferredEffect {
         private final Reminder reminder;
         private final boolean isFirstOffer;
 
@@ -220,7 +220,7 @@ final class ReminderRunner {
                     .failures
                     .failed(subjectOf(reminder), policy, policy.aborts(cause), cause)
                     .isExhausted()) {
-                deadLetter(Wording.describe(cause));
+                deadLetter(Descriptions.describe(cause));
             }
         }
 
@@ -254,7 +254,7 @@ final class ReminderRunner {
         }
 
         @Override
-        public boolean needsNoTurn() {
+        public boolean mayReleaseOnAnyThread() {
             return true;
         }
     }

@@ -1,10 +1,10 @@
 package dev.casty.runtime.effects;
 
 import dev.casty.codec.CodecException;
-import dev.casty.runtime.durable.Reminder;
-import dev.casty.runtime.durable.Reminders;
-import dev.casty.runtime.durable.StoredMessage;
-import dev.casty.runtime.host.Effect;
+import dev.casty.runtime.durable.parts.Reminder;
+import dev.casty.runtime.durable.parts.Reminders;
+import dev.casty.runtime.durable.parts.StoredMessage;
+import dev.casty.runtime.host.DeferredEffect;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -20,10 +20,10 @@ public final class ReminderSchedule {
     /** The name suffix of a due reminder that still has to fire after the start hook has replaced it. */
     private static final String OVERDUE = " (overdue)";
 
-    private final Activation activation;
+    private final EffectContext activation;
     private final Reminders reminders;
 
-    ReminderSchedule(Activation activation) {
+    ReminderSchedule(EffectContext activation) {
         this.activation = activation;
         reminders = activation.parts.reminders();
     }
@@ -95,7 +95,7 @@ public final class ReminderSchedule {
 
     private StoredMessage encode(String name, Object message) {
         try {
-            activation.parts.recipe().set(activation.host.recipe());
+            activation.parts.activationRecord().set(activation.host.storedSpec());
         } catch (CodecException e) {
             throw new IllegalStateException(
                     activation.path + " can't have reminders, because it could not be reactivated when one is due: "
@@ -125,14 +125,14 @@ public final class ReminderSchedule {
     private void forgetFailures(String name) {
         var failures = activation.failures;
         if (!failures.isEmpty()) {
-            activation.hold(Effect.of(() -> {
+            activation.hold(DeferredEffect.of(() -> {
                 failures.clear(keyOf(name));
                 failures.clear(keyOf(name + OVERDUE));
             }));
         }
     }
 
-    /** Returns the key of a reminder in {@link Failures}. */
+    /** Returns the key of a reminder in {@link FailureTracker}. */
     static String keyOf(String name) {
         return "reminder " + name;
     }

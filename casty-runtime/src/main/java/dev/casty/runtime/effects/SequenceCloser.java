@@ -3,10 +3,10 @@ package dev.casty.runtime.effects;
 import dev.casty.ActorFailedException;
 import dev.casty.ActorStoppedException;
 import dev.casty.runtime.ask.DeliveredMessage;
-import dev.casty.runtime.durable.Sequence;
-import dev.casty.runtime.host.DeliveryNumber;
-import dev.casty.runtime.host.Participant;
-import dev.casty.runtime.retry.Attempts;
+import dev.casty.runtime.durable.parts.DeliverySequence;
+import dev.casty.runtime.host.DeliveryPosition;
+import dev.casty.runtime.host.ActorEndpoint;
+import dev.casty.runtime.retry.AttemptHistory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,10 +20,10 @@ final class SequenceCloser {
     /** About an hour, for a receiver that is known to be gone. */
     private static final int MAX_ATTEMPTS_IF_GONE = 150;
 
-    private final Activation activation;
+    private final EffectContext activation;
     private int inProgress;
 
-    SequenceCloser(Activation activation) {
+    SequenceCloser(EffectContext activation) {
         this.activation = activation;
     }
 
@@ -32,23 +32,23 @@ final class SequenceCloser {
     }
 
     /** Closes a sequence whose confirmations are all durable. */
-    void close(Sequence sequence, Destination destination) {
+    void close(DeliverySequence sequence, Destination destination) {
         inProgress++;
         new Closing(sequence, destination).send(destination.receiver);
     }
 
     private final class Closing {
-        private final Sequence sequence;
+        private final DeliverySequence sequence;
         private final Destination destination;
-        private Attempts attempts = Attempts.none(activation.nanoTime());
+        private AttemptHistory attempts = AttemptHistory.none(activation.nanoTime());
 
-        Closing(Sequence sequence, Destination destination) {
+        Closing(DeliverySequence sequence, Destination destination) {
             this.sequence = sequence;
             this.destination = destination;
         }
 
         /** The request is sent as the last delivery with the number 0, because every version can decode that. */
-        void send(Participant receiver) {
+        void send(ActorEndpoint receiver) {
             var carrier = carrier();
             if (carrier == null) {
                 finish();
@@ -57,7 +57,7 @@ final class SequenceCloser {
             new DeliveredMessage(
                             carrier,
                             receiver,
-                            DeliveryNumber.closing(sequence.id(), activation.generation),
+                            DeliveryPosition.closing(sequence.id(), activation.generation),
                             activation.system.events(),
                             (message, reply, failure) -> activation.runInTurn(() -> answered(receiver, failure)))
                     .transmit();
@@ -72,7 +72,7 @@ final class SequenceCloser {
             }
         }
 
-        private void answered(Participant receiver, @Nullable Throwable failure) {
+        private void answered(ActorEndpoint receiver, @Nullable Throwable failure) {
             boolean isGone = failure instanceof ActorStoppedException || failure instanceof ActorFailedException;
             if (failure == null
                     || !destination.channel.isPipelined()
@@ -81,10 +81,10 @@ final class SequenceCloser {
                 return;
             }
             attempts = attempts.missed(activation.nanoTime(), activation.system.random());
-            new Alarm(activation, () -> retry(receiver, isGone)).setWithin(attempts.waitNanos(activation.nanoTime()));
+            new ActivationTimer(activation, () -> retry(receiver, isGone)).setWithin(attempts.waitNanos(activation.nanoTime()));
         }
 
-        private void retry(Participant receiver, boolean isGone) {
+        private void retry(ActorEndpoint receiver, boolean isGone) {
             if (isGone) {
                 activation
                         .host
@@ -92,7 +92,7 @@ final class SequenceCloser {
                         .locateForBookkeeping(
                                 receiver,
                                 destination.type,
-                                sequence.recipe(),
+                                sequence.storedSpec(),
                                 found -> activation.runInTurn(() -> send(found)));
             } else {
                 send(receiver);

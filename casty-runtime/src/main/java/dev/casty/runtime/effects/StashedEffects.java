@@ -1,10 +1,10 @@
 package dev.casty.runtime.effects;
 
 import dev.casty.codec.CodecException;
-import dev.casty.runtime.durable.Inbox.Item;
-import dev.casty.runtime.effects.Failures.Subject;
-import dev.casty.runtime.host.DeliveryNumber;
-import dev.casty.runtime.host.Wording;
+import dev.casty.runtime.durable.parts.DurableStash.Item;
+import dev.casty.runtime.effects.FailureTracker.Subject;
+import dev.casty.runtime.host.DeliveryPosition;
+import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.retry.RetryPolicy;
 import dev.casty.runtime.telemetry.ObservedMessage;
 import dev.casty.telemetry.MessageInfo;
@@ -19,32 +19,32 @@ import org.jspecify.annotations.Nullable;
  * is applied here. Confined to the actor's thread.
  */
 final class StashedEffects {
-    private final Activation activation;
-    private final Alarm retry;
+    private final EffectContext activation;
+    private final ActivationTimer retry;
     /** The ids of the messages that the current instance has in its stash, or is about to be offered. */
     private final Set<String> inMemory = new HashSet<>();
     /** The sequences with a message that waits for its retry, which later ones must not overtake. */
     private final Set<String> heldBack = new HashSet<>();
 
-    StashedEffects(Activation activation) {
+    StashedEffects(EffectContext activation) {
         this.activation = activation;
-        retry = new Alarm(activation, this::offer);
+        retry = new ActivationTimer(activation, this::offer);
     }
 
     /** Stores a message with the running handler's change. */
     EffectMessage add(String id, boolean isReply, Object content) {
-        var message = ObservedMessage.plain(content);
+        var message = ObservedMessage.unwrap(content);
         Item item;
         try {
             item = new Item(id, isReply, activation.encode(message, activation.type()));
         } catch (CodecException e) {
             throw new IllegalArgumentException(
-                    activation.path + " can't stash " + Wording.name(message) + ", because a stashed delivery or"
+                    activation.path + " can't stash " + Descriptions.name(message) + ", because a stashed delivery or"
                             + " reply is stored, and this one is not serializable: " + e.getMessage(),
                     e);
         }
-        activation.parts.inbox().add(item);
-        activation.storeRecipe();
+        activation.parts.stash().add(item);
+        activation.storeSpec();
         inMemory.add(id);
         return new Stashed(item, content);
     }
@@ -55,17 +55,17 @@ final class StashedEffects {
     }
 
     /** Whether a delivery has to wait for the retry of a stashed one. */
-    boolean holdsBack(DeliveryNumber delivery) {
+    boolean holdsBack(DeliveryPosition delivery) {
         return !heldBack.isEmpty() && heldBack.contains(sequenceOf(delivery.id()));
     }
 
     /** Offers the stored messages that are not in memory, in each sequence up to the first that is backing off. */
     void offer() {
-        if (!activation.parts.hasInbox() || !activation.canHandle()) {
+        if (!activation.parts.hasStash() || !activation.canHandle()) {
             return;
         }
         heldBack.clear();
-        for (var item : activation.parts.inbox().items()) {
+        for (var item : activation.parts.stash().items()) {
             if (!inMemory.contains(item.id()) && !heldBack.contains(sequenceOf(item.id())) && !offer(item)) {
                 heldBack.add(sequenceOf(item.id()));
             }
@@ -101,21 +101,21 @@ final class StashedEffects {
         heldBack.add(sequenceOf(item.id()));
         if (attempts.isExhausted()) {
             activation.failures.clear(subject.key());
-            activation.parts.inbox().remove(item);
-            var id = activation.keepDeadLetter(item.message(), Wording.describe(cause));
+            activation.parts.stash().remove(item);
+            var id = activation.keepDeadLetter(item.message(), Descriptions.describe(cause));
             activation.commit(activation.deadLetter(
                     activation.path,
                     message,
                     "it was stashed, its retry policy allows no further attempt, and it is kept as the dead letter "
-                            + id + ". Last cause: " + Wording.describe(cause)));
+                            + id + ". Last cause: " + Descriptions.describe(cause)));
         }
         retry.setWithin(attempts.isExhausted() ? 0 : attempts.waitNanos(activation.nanoTime()));
     }
 
     /** Reports the messages that end with the incarnation, as part of the deleting handler's change. */
     void deleted() {
-        if (activation.parts.hasInbox()) {
-            for (var item : activation.parts.inbox().items()) {
+        if (activation.parts.hasStash()) {
+            for (var item : activation.parts.stash().items()) {
                 activation.hold(activation.deadLetter(
                         activation.path, decodedOrName(item), "it was stashed when the actor deleted its state"));
             }
@@ -148,12 +148,12 @@ final class StashedEffects {
                 inMemory.remove(item.id());
                 return false;
             }
-            return activation.isCurrent() && activation.parts.inbox().contains(item);
+            return activation.isCurrent() && activation.parts.stash().contains(item);
         }
 
         @Override
         public void complete(@Nullable Object result) {
-            activation.parts.inbox().remove(item);
+            activation.parts.stash().remove(item);
         }
 
         @Override
@@ -164,7 +164,7 @@ final class StashedEffects {
         @Override
         public void afterCommit() {
             activation.failures.clear(keyOf(item));
-            if (!activation.parts.inbox().contains(item)) {
+            if (!activation.parts.stash().contains(item)) {
                 inMemory.remove(item.id());
             }
         }

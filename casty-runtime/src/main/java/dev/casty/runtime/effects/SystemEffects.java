@@ -3,9 +3,9 @@ package dev.casty.runtime.effects;
 import dev.casty.Cancellable;
 import dev.casty.Health;
 import dev.casty.runtime.event.EventBus;
-import dev.casty.runtime.host.Seams;
-import dev.casty.runtime.host.WakeControl;
-import dev.casty.runtime.host.Wording;
+import dev.casty.runtime.host.Platform;
+import dev.casty.runtime.host.WakeUpGate;
+import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.time.Clock;
 import dev.casty.runtime.time.Scheduler;
 import dev.casty.spi.ActorType;
@@ -36,51 +36,51 @@ public final class SystemEffects {
             "reminders and stored deliveries are still held back a minute after the start;"
                     + " they do not run until the application calls startBackgroundWork()";
 
-    private final Seams seams;
+    private final Platform platform;
     private final EventBus events;
-    private final WakeControl wakeControl;
+    private final WakeUpGate wakeControl;
     private final FailureRegistry registry;
-    private final Handover<CompletableFuture<Attempt.Result>> attemptsInFlight;
+    private final HandoverCache<CompletableFuture<DeliveryAttempt.Result>> attemptsInFlight;
     private final Set<List<Class<?>>> discardedResults = ConcurrentHashMap.newKeySet();
 
     private final Cancellable holdCheck;
     private volatile @Nullable Instant heldTooLongSince;
-    private final ClockWatch clockWatch = new ClockWatch();
+    private final ClockCorrectionWatch clockWatch = new ClockCorrectionWatch();
 
-    public SystemEffects(Seams seams, EventBus events, WakeControl wakeControl) {
-        this.seams = seams;
+    public SystemEffects(Platform platform, EventBus events, WakeUpGate wakeControl) {
+        this.platform = platform;
         this.events = events;
         this.wakeControl = wakeControl;
-        registry = new FailureRegistry(seams.clock(), seams.scheduler(), seams.callbacks(), events);
-        attemptsInFlight = new Handover<>(seams.clock());
+        registry = new FailureRegistry(platform.clock(), platform.scheduler(), platform.callbacks(), events);
+        attemptsInFlight = new HandoverCache<>(platform.clock());
         holdCheck = wakeControl.isOpen()
                 ? () -> {}
-                : seams.scheduler().schedule(MAX_SILENT_HOLD.toNanos(), this::warnOfHold);
+                : platform.scheduler().schedule(MAX_SILENT_HOLD.toNanos(), this::warnOfHold);
         wakeControl.whenOpen(holdCheck::cancel);
     }
 
     private void warnOfHold() {
         heldTooLongSince = clock().instant();
-        seams.callbacks().execute(() -> events.warn(SystemEffects.class, STILL_HELD));
+        platform.callbacks().execute(() -> events.warn(SystemEffects.class, STILL_HELD));
     }
 
     Clock clock() {
-        return seams.clock();
+        return platform.clock();
     }
 
     Scheduler scheduler() {
-        return seams.scheduler();
+        return platform.scheduler();
     }
 
     RandomGenerator random() {
-        return seams.random();
+        return platform.random();
     }
 
     EventBus events() {
         return events;
     }
 
-    public WakeControl wakeControl() {
+    public WakeUpGate wakeControl() {
         return wakeControl;
     }
 
@@ -91,7 +91,7 @@ public final class SystemEffects {
     /**
      * The attempts whose sender has stopped, by generation and delivery id. Its next activation takes their outcomes.
      */
-    Handover<CompletableFuture<Attempt.Result>> attemptsInFlight() {
+    HandoverCache<CompletableFuture<DeliveryAttempt.Result>> attemptsInFlight() {
         return attemptsInFlight;
     }
 
@@ -101,7 +101,7 @@ public final class SystemEffects {
         if (!discardedResults.contains(handler) && discardedResults.add(handler)) {
             events.warn(
                     receiver.actorClass(),
-                    receiver.name() + " returned a value for a delivered " + Wording.name(message) + ". The value is"
+                    receiver.name() + " returned a value for a delivered " + Descriptions.name(message) + ". The value is"
                             + " discarded, because a durable receiver does not reply; deliver a message back if the"
                             + " sender needs it");
         }
@@ -109,7 +109,7 @@ public final class SystemEffects {
 
     // ---- the wall clock
 
-    ClockWatch clockWatch() {
+    ClockCorrectionWatch clockWatch() {
         return clockWatch;
     }
 

@@ -3,7 +3,7 @@ package dev.casty.runtime.event;
 import dev.casty.Cancellable;
 import dev.casty.Events;
 import dev.casty.SystemEvent;
-import dev.casty.runtime.telemetry.Listeners;
+import dev.casty.runtime.telemetry.SystemListeners;
 import dev.casty.runtime.time.Clock;
 import dev.casty.telemetry.StuckEffect;
 import java.util.List;
@@ -22,15 +22,15 @@ public final class EventBus implements Events {
     private final List<Subscription<?>> subscriptions = new CopyOnWriteArrayList<>();
     private final Executor executor;
     private final EventLog log;
-    private final Listeners listeners;
+    private final SystemListeners listeners;
 
     /** Creates a bus without listeners. */
     public EventBus(String system, Clock clock, Executor executor) {
-        this(system, clock, executor, new Listeners(clock, List.of()));
+        this(system, clock, executor, new SystemListeners(clock, List.of()));
     }
 
     /** Creates a bus that calls subscribers on {@code executor}, and listeners synchronously. */
-    public EventBus(String system, Clock clock, Executor executor, Listeners listeners) {
+    public EventBus(String system, Clock clock, Executor executor, SystemListeners listeners) {
         this.executor = executor;
         this.listeners = listeners;
         this.log = new EventLog(system, clock);
@@ -42,7 +42,7 @@ public final class EventBus implements Events {
 
     /** Publishes an event that concerns an actor of this class. */
     public void publish(SystemEvent event, @Nullable Class<?> actor) {
-        if (!listeners.logTheirEvents()) {
+        if (!listeners.anyLogsEvents()) {
             log(event);
         }
         notify(event, actor);

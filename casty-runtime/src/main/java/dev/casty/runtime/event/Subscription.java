@@ -1,7 +1,7 @@
 package dev.casty.runtime.event;
 
 import dev.casty.SystemEvent;
-import dev.casty.runtime.telemetry.Backlog;
+import dev.casty.runtime.telemetry.NotificationQueue;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
@@ -10,13 +10,13 @@ import org.slf4j.LoggerFactory;
 final class Subscription<E extends SystemEvent> {
     private final Class<E> type;
     private final Consumer<? super E> subscriber;
-    private final Backlog queue;
+    private final NotificationQueue queue;
     private volatile boolean cancelled;
 
     Subscription(Class<E> type, Consumer<? super E> subscriber, Executor executor) {
         this.type = type;
         this.subscriber = subscriber;
-        queue = new Backlog(
+        queue = new NotificationQueue(
                 executor,
                 dropped -> LoggerFactory.getLogger(Subscription.class)
                         .warn("A subscriber of {} is too slow and lost {} events", type.getSimpleName(), dropped));

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * One incarnation of a local actor, with the operations that the cluster ({@link Host}) needs to control it. All
+ * One incarnation of a local actor, with the operations that the cluster ({@link SystemHost}) needs to control it. All
  * methods are thread-safe, and don't block unless noted.
  */
-public interface HostedActor extends Target, Participant, Watchable {
+public interface HostedActor extends Target, ActorEndpoint, Watchable {
     /** Returns the actor's path, such as {@code /cart}. */
     @Override
     String path();
@@ -29,7 +29,7 @@ public interface HostedActor extends Target, Participant, Watchable {
     }
 
     /** Whether the actor is stopping or has stopped, so that its name is free for a successor. */
-    boolean endsSoon();
+    boolean isTerminating();
 
     /** Whether the actor has stopped permanently. */
     boolean isStopped();
@@ -50,16 +50,16 @@ public interface HostedActor extends Target, Participant, Watchable {
      *
      * @throws dev.casty.MailboxFullException if the mailbox is full and its policy is to fail
      */
-    boolean deliverOrWait(Object element, Runnable whenRoom);
+    boolean deliverOrWait(Object element, Runnable onCapacity);
 
     /** Enqueues a barrier after all messages sent so far, regardless of the mailbox's capacity. */
-    void deliverBehind(Barrier barrier);
+    void enqueueBarrier(Barrier barrier);
 
     /** Asks the actor to merge another version of its state with its own, between two messages. */
-    void reconcile(Reconciliation versions);
+    void reconcile(StateMergeRequest versions);
 
     /** Asks the descendant at this relative path, or this actor if the list is empty, to check for due reminders. */
-    void remind(List<String> names);
+    void checkReminders(List<String> names);
 
     void requestStop();
 
@@ -73,13 +73,13 @@ public interface HostedActor extends Target, Participant, Watchable {
      * Determines whether the actor or a descendant has work in progress that would be lost if it stopped now.
      * {@code callback} is called once, on any thread, after the running handlers have returned.
      */
-    void findUnfinishedWork(Consumer<Boolean> told);
+    void findUnfinishedWork(Consumer<Boolean> callback);
 
     /**
-     * Makes {@link #endsSoon} true, so that senders that address the actor by name stop sending to it. It still handles
+     * Makes {@link #isTerminating} true, so that senders that address the actor by name stop sending to it. It still handles
      * its queued messages, and those from its children and other holders of a direct ref. {@link #retire} must follow.
      */
-    void turnAway();
+    void beginRetirement();
 
     /** Stops the actor, and forwards its unhandled and future messages. Commits its changes first, if possible. */
     void retire(ForwardingAddress successor);

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * A handle to a local actor that is resolved by path for each message, so it reaches whichever incarnation currently
  * has the path. All methods are thread-safe and non-blocking.
  */
-public interface HostedPath extends Target, Participant, Watchable {
+public interface HostedPath extends Target, ActorEndpoint, Watchable {
     /** Returns the actor's path, such as {@code /cart}. */
     @Override
     String path();
@@ -17,14 +17,14 @@ public interface HostedPath extends Target, Participant, Watchable {
     ActorType<?, ?> actorType();
 
     /** Whether the top-level actor of the path is running. If it isn't, no actor has the path. */
-    boolean hasTop();
+    boolean isTopLevelRunning();
 
     /**
      * Returns the actor at the path, after passing it any buffered messages. Returns null if there is no such actor, or
      * if its parent has not spawned it yet.
      */
     @Nullable
-    HostedActor open();
+    HostedActor resolve();
 
     /** Stops the actor that currently has the path, if any. */
     void requestStop();

@@ -6,7 +6,7 @@ import dev.casty.ReplyTo;
 import dev.casty.SystemEvent;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.system.HostedLocalSystem;
-import dev.casty.runtime.telemetry.Listeners;
+import dev.casty.runtime.telemetry.SystemListeners;
 import dev.casty.spi.ActorType;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -14,13 +14,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The local actor system inside a cluster node, with the extra operations that the node ({@link Host}) needs.
+ * The local actor system inside a cluster node, with the extra operations that the node ({@link SystemHost}) needs.
  * Thread-safe.
  */
 public interface HostedSystem extends ActorSystem {
     /** Starts the local system of a node. */
-    static HostedSystem start(SystemConfig config, Seams seams, Host host) {
-        return HostedLocalSystem.start(config, seams, host);
+    static HostedSystem start(SystemConfig config, Platform platform, SystemHost host) {
+        return HostedLocalSystem.start(config, platform, host);
     }
 
     // ---- actors
@@ -30,7 +30,7 @@ public interface HostedSystem extends ActorSystem {
 
     /**
      * As {@link #spawn}, from a stored spec and not at the application's request. If the actor has been deleted, it gets
-     * no instance until a new message arrives; it completes its deliveries and is then {@linkplain Host#release released}.
+     * no instance until a new message arrives; it completes its deliveries and is then {@linkplain SystemHost#release released}.
      */
     HostedActor reactivate(String path, ActorSpec<?> spec);
 
@@ -41,7 +41,7 @@ public interface HostedSystem extends ActorSystem {
     HostedPath byPath(String path, ActorType<?, ?> type);
 
     /** Returns a stand-in for a caller that no longer waits. Replies to it become dead letters. */
-    ReplyTo<Object> nobody();
+    ReplyTo<Object> deadLetterReplyTo();
 
     /** Throws if the name is not valid as a path segment. */
     void checkName(String name);
@@ -54,7 +54,7 @@ public interface HostedSystem extends ActorSystem {
      * after the {@linkplain SystemConfig#shutdownTimeout shutdown timeout}, but not before that time has run out. All
      * other resources remain until {@link #close}.
      */
-    void stopActors(long handlingNanos);
+    void stopActors(long drainNanos);
 
     /** Returns this node's own journal, if it has one. */
     @Nullable
@@ -65,43 +65,43 @@ public interface HostedSystem extends ActorSystem {
      *
      * @param wake wakes the actor for a key
      */
-    Waker waker(OpenJournal journal, Consumer<String> wake);
+    WakeUpPoller newWakeUpPoller(OpenJournal journal, Consumer<String> wake);
 
     /**
      * Returns the poller of this node's own journal, or null if there is none. It wakes local actors itself, and calls
-     * {@link Host#wake} for all other keys.
+     * {@link SystemHost#wake} for all other keys.
      */
     @Nullable
-    Waker ownWaker();
+    WakeUpPoller ownWakeUpPoller();
 
     // ---- sending for the host's targets; as for any actor, a durable sender's changes are committed first
 
-    void tell(Participant to, Object message);
+    void tell(ActorEndpoint to, Object message);
 
     /** Asks and blocks for the reply. A null timeout selects the system's default. */
     @Nullable
-    Object ask(Participant asked, Object message, @Nullable Duration timeout);
+    Object ask(ActorEndpoint asked, Object message, @Nullable Duration timeout);
 
     /** Asks without blocking. A null timeout selects the system's default. */
     <T extends @Nullable Object> CompletableFuture<T> askAsync(
-            Participant asked, Object message, @Nullable Duration timeout);
+            ActorEndpoint asked, Object message, @Nullable Duration timeout);
 
     /** Releases an effect at once or, in a durable actor's handler, when the handler's changes are durable. */
-    void whenSafe(Effect effect);
+    void whenDurable(DeferredEffect effect);
 
     // ---- incoming messages
 
     /** Creates the mailbox element for an ask from another node. The caller delivers it to {@code asked}. */
-    PendingAsk arrivedAsk(Object message, Participant asked, DistantAsker asker);
+    PendingAsk receivedAsk(Object message, ActorEndpoint asked, RemoteCaller asker);
 
-    /** Like {@link #arrivedAsk}, for one attempt of a reliable delivery. */
-    PendingAsk arrivedDelivery(Object message, Participant asked, DistantAsker sender, DeliveryNumber number);
+    /** Like {@link #receivedAsk}, for one attempt of a reliable delivery. */
+    PendingAsk receivedDelivery(Object message, ActorEndpoint asked, RemoteCaller sender, DeliveryPosition number);
 
     /**
      * Runs a batch of deliveries, and defers the wake-ups that they cause until the batch ends. The deliveries must
      * therefore not block on anything that has yet to happen.
      */
-    void deliverTogether(Runnable deliveries);
+    void deliverBatch(Runnable deliveries);
 
     // ---- time, threads and events
 
@@ -117,7 +117,7 @@ public interface HostedSystem extends ActorSystem {
     /** Ends a thread's current or next {@link #park}. */
     void unpark(Thread thread);
 
-    Listeners listeners();
+    SystemListeners listeners();
 
     /** Publishes an event to the log and the subscribers. */
     void publish(SystemEvent event);

@@ -8,23 +8,23 @@ import org.jspecify.annotations.Nullable;
  * A message whose sender is waiting for the reply. The first outcome wins, whichever thread sets it. Thread-safe.
  *
  * <p>The {@link ReplyTo} methods reply on behalf of the asked actor, once its changes are durable. {@link #answer} and
- * {@link #fail(Failure)} take effect immediately.
+ * {@link #fail(AskFailure)} take effect immediately.
  */
 public interface PendingAsk extends ReplyTo<Object> {
     Object message();
 
     /** Returns the position of a reliable delivery, or null for an ordinary ask. */
-    default @Nullable DeliveryNumber delivery() {
+    default @Nullable DeliveryPosition delivery() {
         return null;
     }
 
     /** Returns the headers, such as the trace context, that accompany the message to another node. */
-    default Map<String, String> texts() {
+    default Map<String, String> headers() {
         return Map.of();
     }
 
     /** Returns the receiver. */
-    Participant asked();
+    ActorEndpoint asked();
 
     /** Returns the time left in which delivery is still useful; zero or less if the caller no longer waits. */
     long nanosLeft();
@@ -42,11 +42,11 @@ public interface PendingAsk extends ReplyTo<Object> {
     void answer(@Nullable Object reply);
 
     /** Fails the ask. Returns false if it already had an outcome. */
-    boolean fail(Failure failure);
+    boolean fail(AskFailure failure);
 
     /** Replies without a value, once the asked actor's changes are durable. */
     void acknowledge();
 
     /** Fails the ask with a failure from another source, once the asked actor's changes are durable. */
-    void refuseWhenSafe(Failure failure);
+    void failWhenDurable(AskFailure failure);
 }

@@ -3,9 +3,9 @@ package dev.casty.runtime.host;
 import dev.casty.AskException;
 
 /** The failure of a delivery that its receiver has declared not worth retrying. */
-public record PermanentFailure(Failure why) implements Failure {
+public record PermanentFailure(AskFailure cause) implements AskFailure {
     @Override
     public AskException toException() {
-        return why.toException();
+        return cause.toException();
     }
 }

@@ -1,6 +1,6 @@
 /**
  * The interfaces between the local runtime and the cluster node that hosts it. The cluster implements
- * {@link dev.casty.runtime.host.Host}, and the runtime implements {@link dev.casty.runtime.host.HostedSystem} and
+ * {@link dev.casty.runtime.host.SystemHost}, and the runtime implements {@link dev.casty.runtime.host.HostedSystem} and
  * {@link dev.casty.runtime.host.HostedActor}.
  */
 @NullMarked

@@ -1,5 +1,11 @@
 package dev.casty.runtime.journal;
 
+import dev.casty.runtime.journal.index.IndexedKey;
+import dev.casty.runtime.journal.index.KeyIndex;
+import dev.casty.runtime.journal.segment.RecordFormat;
+import dev.casty.runtime.journal.segment.RecordPosition;
+import dev.casty.runtime.journal.segment.Segment;
+import dev.casty.runtime.journal.segment.SyncMark;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalFullException;
@@ -26,117 +32,117 @@ import org.slf4j.LoggerFactory;
 final class ActiveSegment {
     private static final int BATCH_BYTES = 1 << 20;
     /** The bytes that a segment needs in addition to its largest record. */
-    static final int FRAME_BYTES = Segment.HEADER_BYTES + Records.MARK_BYTES + Records.DROP_BYTES;
+    static final int OVERHEAD_BYTES = Segment.HEADER_BYTES + RecordFormat.CONTROL_BYTES + RecordFormat.DROP_BYTES;
 
     private final Storage storage;
-    private final SyncedMark mark;
+    private final SyncMark mark;
     private final KeyIndex index;
     private final Deque<Segment> segments;
     private final SpareSegment spare;
-    private final Obstacles obstacles;
-    private final Activity activity;
+    private final FileJournalHealth health;
+    private final FileJournalMetrics metrics;
     private final ByteBuffer buffer;
     private List<Staged> staged = new ArrayList<>();
 
     private boolean sealed;
     /** The segment offset of the buffered batch. */
-    private int batch;
+    private int batchOffset;
 
     private int lastCrc;
     /** The CRC of the last record before the batch. */
     private int crcBefore;
     /** The offset up to which a rolled-back batch may have left bytes. */
-    private int dirty;
+    private int dirtyEnd;
     /** Whether the last batch was rejected because the disk was full. */
-    private boolean refusing;
+    private boolean isRejecting;
 
-    private int refusedBytes;
+    private int rejectedBytes;
 
     private long written;
     /** The last segment that may contain entries with a {@link WakeTime}, or 0 if there is none. */
-    private long waking;
+    private long lastWakeTimeSegment;
 
     /** A buffered record. Copies, and pieces that don't complete their entry, have no receipt. */
     private record Staged(
-            KnownKey of, Position position, @Nullable Receipt receipt, long wakeMillis) {}
+            IndexedKey indexed, RecordPosition position, @Nullable Receipt receipt, long wakeMillis) {}
 
     /** The wake time of a record that leaves its actor's wake time unchanged. */
-    private static final long AS_BEFORE = Long.MIN_VALUE;
+    private static final long WAKE_TIME_UNCHANGED = Long.MIN_VALUE;
 
-    ActiveSegment(Storage storage, SpareSegment spare, SyncedMark mark, Recovery recovery, Obstacles obstacles) {
+    ActiveSegment(Storage storage, SpareSegment spare, SyncMark mark, JournalRecovery recovery, FileJournalHealth health) {
         this.storage = storage;
         this.spare = spare;
         this.mark = mark;
-        this.obstacles = obstacles;
+        this.health = health;
         index = recovery.index;
         segments = recovery.segments;
-        activity = new Activity(storage, spare.size());
-        activity.segments(segments.size());
+        metrics = new FileJournalMetrics(storage, spare.size());
+        metrics.segments(segments.size());
         sealed = recovery.sealed;
-        batch = recovery.offset;
+        batchOffset = recovery.offset;
         lastCrc = recovery.lastCrc;
         crcBefore = lastCrc;
-        int most = Math.min(BATCH_BYTES, spare.size());
-        buffer = ByteBuffer.allocateDirect(Math.max(index.longest(most), most));
+        int bufferBytes = Math.min(BATCH_BYTES, spare.size());
+        buffer = ByteBuffer.allocateDirect(Math.max(index.longestRecord(bufferBytes), bufferBytes));
         for (var each : segments) {
-            waking = each.format() == Segment.WAKING_FORMAT ? each.number() : waking;
+            lastWakeTimeSegment = each.format() == Segment.WAKE_TIME_FORMAT ? each.number() : lastWakeTimeSegment;
         }
     }
 
-    Activity activity() {
-        return activity;
+    FileJournalMetrics metrics() {
+        return metrics;
     }
 
     /** Returns the largest record size such that a segment holds {@code minRecords} and no record exceeds a batch. */
-    static int recordBytes(int segmentBytes, int atLeast) {
-        return (segmentBytes - FRAME_BYTES) / Math.max(atLeast, Math.ceilDiv(segmentBytes, BATCH_BYTES));
+    static int maxRecordBytes(int segmentBytes, int minRecords) {
+        return (segmentBytes - OVERHEAD_BYTES) / Math.max(minRecords, Math.ceilDiv(segmentBytes, BATCH_BYTES));
     }
 
     // ---- Building a batch. Callers reserve space for each record first.
 
     /** Adds a record that holds a complete entry to the batch. */
-    void putEntry(KnownKey of, Entry.Kind kind, long number, byte[] key, byte[] payload, @Nullable Receipt receipt) {
+    void putEntry(IndexedKey indexed, Entry.Kind kind, long number, byte[] key, byte[] payload, @Nullable Receipt receipt) {
         int start = buffer.position();
-        Records.putEntry(buffer, kind, number, key, payload);
-        stage(of, start, receipt, WakeTime.of(payload));
+        RecordFormat.putEntry(buffer, kind, number, key, payload);
+        stage(indexed, start, receipt, WakeTime.of(payload));
     }
 
     /** Adds a record that holds the next piece of a large entry to the batch. */
-    void putPiece(KnownKey of, LogWriter.Append append, long number, int piece, ByteBuffer left, int length) {
+    void putPiece(IndexedKey indexed, LogWriter.Append append, long number, int piece, ByteBuffer remaining, int length) {
         int start = buffer.position();
-        Records.putPiece(buffer, append.kind(), number, append.keyBytes(), piece, left, length);
-        if (left.hasRemaining()) {
-            stage(of, start, null, AS_BEFORE);
+        RecordFormat.putPiece(buffer, append.kind(), number, append.keyBytes(), piece, remaining, length);
+        if (remaining.hasRemaining()) {
+            stage(indexed, start, null, WAKE_TIME_UNCHANGED);
         } else {
-            stage(of, start, append.receipt(), WakeTime.of(append.payload()));
+            stage(indexed, start, append.receipt(), WakeTime.of(append.payload()));
         }
     }
 
     /** Reserves space for a copy of an existing record and adds the copy to the batch. */
-    void copy(KnownKey of, ByteBuffer body) throws IOException {
-        makeRoom(Records.HEADER_BYTES + body.remaining(), WakeTime.isIn(Records.payload(body)));
+    void copy(IndexedKey indexed, ByteBuffer body) throws IOException {
+        reserve(RecordFormat.HEADER_BYTES + body.remaining(), WakeTime.isIn(RecordFormat.payload(body)));
         int start = buffer.position();
-        Records.putCopy(buffer, body);
-        stage(of, start, null, AS_BEFORE);
+        RecordFormat.putCopy(buffer, body);
+        stage(indexed, start, null, WAKE_TIME_UNCHANGED);
     }
 
     /** Completes the header of the record at buffer position {@code start}, and stages the record. */
-    private void stage(KnownKey of, int start, @Nullable Receipt receipt, long wakeMillis) {
+    private void stage(IndexedKey indexed, int start, @Nullable Receipt receipt, long wakeMillis) {
         long segment = segments.getLast().number();
-        int offset = batch + start;
-        lastCrc = Records.seal(buffer, start, segment, offset, lastCrc, batch);
-        int body = start + Records.HEADER_BYTES;
-        var position = Position.of(segment, offset, buffer.slice(body, buffer.position() - body));
-        staged.add(new Staged(of, position, receipt, wakeMillis));
+        int offset = batchOffset + start;
+        lastCrc = RecordFormat.putHeader(buffer, start, segment, offset, lastCrc, batchOffset);
+        int body = start + RecordFormat.HEADER_BYTES;
+        var position = RecordPosition.of(segment, offset, buffer.slice(body, buffer.position() - body));
+        staged.add(new Staged(indexed, position, receipt, wakeMillis));
     }
 
     /** Durably records that all segments up to {@code segment} are obsolete, because their live records were copied. */
     void writeDrop(long segment) throws IOException {
-        if (room() < Records.DROP_BYTES) {
-            begin();
+        if (freeBytes() < RecordFormat.DROP_BYTES) {
+            roll();
         }
-        Records.putDrop(buffer, segment);
-        lastCrc = Records.seal(buffer, 0, segments.getLast().number(), batch, lastCrc, batch);
+        RecordFormat.putDrop(buffer, segment);
+        lastCrc = RecordFormat.putHeader(buffer, 0, segments.getLast().number(), batchOffset, lastCrc, batchOffset);
         writeBatch();
     }
 
@@ -145,14 +151,14 @@ final class ActiveSegment {
     }
 
     /** Returns the free bytes in the segment, excluding those reserved for its seal record. */
-    int room() {
-        return sealed ? 0 : segments.getLast().size() - Records.MARK_BYTES - batch - buffer.position();
+    int freeBytes() {
+        return sealed ? 0 : segments.getLast().size() - RecordFormat.CONTROL_BYTES - batchOffset - buffer.position();
     }
 
     /** Ensures that a record of this size fits, starting a new batch or segment if necessary. */
-    private void makeRoom(int bytes) throws IOException {
-        if (room() < bytes + Records.DROP_BYTES) {
-            begin();
+    private void reserve(int bytes) throws IOException {
+        if (freeBytes() < bytes + RecordFormat.DROP_BYTES) {
+            roll();
         }
         if (buffer.remaining() < bytes) {
             writeBatch();
@@ -160,20 +166,20 @@ final class ActiveSegment {
     }
 
     /**
-     * Like {@link #makeRoom(int)}, but puts a record with a wake time into a segment whose format older versions of
+     * Like {@link #reserve(int)}, but puts a record with a wake time into a segment whose format older versions of
      * Casty reject. Later segments keep that format for as long as such records exist, so that compaction can copy them
      * even when the disk is full.
      */
-    void makeRoom(int bytes, boolean isWaking) throws IOException {
-        if (isWaking) {
-            boolean isNews = segments.isEmpty() || segments.getLast().format() != Segment.WAKING_FORMAT;
-            waking = isNews ? nextNumber() : segments.getLast().number();
-            if (isNews) {
-                begin();
+    void reserve(int bytes, boolean hasWakeTime) throws IOException {
+        if (hasWakeTime) {
+            boolean needsNewFormat = segments.isEmpty() || segments.getLast().format() != Segment.WAKE_TIME_FORMAT;
+            lastWakeTimeSegment = needsNewFormat ? nextNumber() : segments.getLast().number();
+            if (needsNewFormat) {
+                roll();
             }
         }
-        makeRoom(bytes);
-        waking = isWaking ? segments.getLast().number() : waking;
+        reserve(bytes);
+        lastWakeTimeSegment = hasWakeTime ? segments.getLast().number() : lastWakeTimeSegment;
     }
 
     /** Writes and syncs the batch, and completes its receipts. */
@@ -183,39 +189,39 @@ final class ActiveSegment {
         }
         var segment = segments.getLast();
         int bytes = buffer.position();
-        var begun = activity.begins();
-        long since = System.nanoTime();
+        var event = metrics.beginWrite();
+        long startNanos = System.nanoTime();
         try {
-            segment.write(buffer.flip(), batch);
-            clean(segment, batch + bytes);
+            segment.write(buffer.flip(), batchOffset);
+            zeroRemains(segment, batchOffset + bytes);
         } catch (DiskFullException e) {
-            throw takeBack(segment, bytes, e);
+            throw rollBack(segment, bytes, e);
         }
         segment.force();
-        activity.segments(segments.size());
-        activity.written(begun, bytes, System.nanoTime() - since);
-        batch += bytes;
+        metrics.segments(segments.size());
+        metrics.written(event, bytes, System.nanoTime() - startNanos);
+        batchOffset += bytes;
         written += bytes;
         crcBefore = lastCrc;
-        refusing = false;
-        obstacles.written();
-        mark(segment);
+        isRejecting = false;
+        health.batchSynced();
+        updateMark(segment);
         buffer.clear();
         staged.forEach(this::index);
-        unstage().forEach(each -> Receipts.tell(each.receipt(), null));
+        unstage().forEach(each -> ReceiptNotifier.complete(each.receipt(), null));
     }
 
     private void index(Staged each) {
-        index.put(each.of(), each.position());
-        if (each.wakeMillis() != AS_BEFORE) {
-            index.wake(each.of(), each.wakeMillis());
+        index.put(each.indexed(), each.position());
+        if (each.wakeMillis() != WAKE_TIME_UNCHANGED) {
+            index.setWakeTime(each.indexed(), each.wakeMillis());
         }
     }
 
     /** Updates the sync mark. A full disk is harmless here, because an older mark is still correct. */
-    private void mark(Segment segment) throws IOException {
+    private void updateMark(Segment segment) throws IOException {
         try {
-            mark.write(segment.number(), batch);
+            mark.write(segment.number(), batchOffset);
         } catch (DiskFullException e) {
             Log.LOG.debug("Could not update the sync mark because the disk is full", e);
         }
@@ -225,41 +231,41 @@ final class ActiveSegment {
      * Zeroes the remains of a rolled-back batch. They would be valid records if the batch that replaces them starts
      * with the same records.
      */
-    private void clean(Segment segment, int from) throws IOException {
-        if (dirty > from) {
-            segment.write(ByteBuffer.allocate(dirty - from), from);
+    private void zeroRemains(Segment segment, int from) throws IOException {
+        if (dirtyEnd > from) {
+            segment.write(ByteBuffer.allocate(dirtyEnd - from), from);
         }
-        dirty = 0;
+        dirtyEnd = 0;
     }
 
     /**
      * Rolls back a batch for which the disk had no space. This can happen even in a preallocated segment, because
      * copy-on-write file systems never write in place. The next batch overwrites it.
      */
-    private JournalFullException takeBack(Segment segment, int bytes, DiskFullException cause) {
-        dirty = Math.max(dirty, batch + bytes);
+    private JournalFullException rollBack(Segment segment, int bytes, DiskFullException cause) {
+        dirtyEnd = Math.max(dirtyEnd, batchOffset + bytes);
         buffer.clear();
         lastCrc = crcBefore;
         try {
-            clean(segment, batch);
+            zeroRemains(segment, batchOffset);
         } catch (IOException e) {
             // The next batch zeroes the remains.
-            dirty = Math.max(dirty, batch + bytes);
+            dirtyEnd = Math.max(dirtyEnd, batchOffset + bytes);
         }
-        var refusal = new JournalFullException(
+        var rejection = new JournalFullException(
                 "there is no space to write to " + segment.describe() + ": " + cause.getMessage()
                         + ". Free some disk space and retry",
                 cause);
-        refusedBytes = bytes;
-        obstacles.refused(String.valueOf(refusal.getMessage()));
-        if (!refusing) {
-            refusing = true;
-            Log.LOG.warn("{}", refusal.getMessage());
+        rejectedBytes = bytes;
+        health.batchRejected(String.valueOf(rejection.getMessage()));
+        if (!isRejecting) {
+            isRejecting = true;
+            Log.LOG.warn("{}", rejection.getMessage());
         }
-        var refused = unstage();
-        refused.forEach(each -> each.of().takeBack());
-        refused.forEach(each -> Receipts.tell(each.receipt(), refusal));
-        return refusal;
+        var rejected = unstage();
+        rejected.forEach(each -> each.indexed().rollBack());
+        rejected.forEach(each -> ReceiptNotifier.complete(each.receipt(), rejection));
+        return rejection;
     }
 
     private List<Staged> unstage() {
@@ -269,9 +275,9 @@ final class ActiveSegment {
     }
 
     /** Discards the batch and fails its receipts, after the journal has failed. */
-    void abandon(JournalException why) {
+    void abandon(JournalException cause) {
         buffer.clear();
-        unstage().forEach(each -> Receipts.tell(each.receipt(), why));
+        unstage().forEach(each -> ReceiptNotifier.complete(each.receipt(), cause));
     }
 
     /** Returns the location of the current segment, for messages. */
@@ -280,7 +286,7 @@ final class ActiveSegment {
     }
 
     int offset() {
-        return batch;
+        return batchOffset;
     }
 
     /** Returns the number of bytes written since the journal was opened. */
@@ -294,27 +300,27 @@ final class ActiveSegment {
      * Seals this segment and starts the next. The spare is allocated first, so that if the disk is full, smaller
      * records can still go into this segment.
      */
-    private void begin() throws IOException {
+    private void roll() throws IOException {
         writeBatch();
         spare.complete(nextNumber());
         if (!sealed) {
-            writeMark(Records.SEAL);
+            writeControlRecord(RecordFormat.SEAL);
             sealed = true;
         }
         long number = nextNumber();
-        boolean isWaking =
-                waking > 0 && (waking == number || waking >= segments.getFirst().number());
-        segments.add(spare.use(number, isWaking ? Segment.WAKING_FORMAT : Segment.FIRST_FORMAT));
-        batch = Segment.HEADER_BYTES;
+        boolean hasWakeTime =
+                lastWakeTimeSegment > 0 && (lastWakeTimeSegment == number || lastWakeTimeSegment >= segments.getFirst().number());
+        segments.add(spare.use(number, hasWakeTime ? Segment.WAKE_TIME_FORMAT : Segment.FIRST_FORMAT));
+        batchOffset = Segment.HEADER_BYTES;
         lastCrc = Segment.firstCrc(number);
         crcBefore = lastCrc;
-        dirty = 0;
+        dirtyEnd = 0;
         sealed = false;
     }
 
-    private void writeMark(byte kind) throws IOException {
-        Records.putMark(buffer, kind);
-        lastCrc = Records.seal(buffer, 0, segments.getLast().number(), batch, lastCrc, batch);
+    private void writeControlRecord(byte kind) throws IOException {
+        RecordFormat.putControl(buffer, kind);
+        lastCrc = RecordFormat.putHeader(buffer, 0, segments.getLast().number(), batchOffset, lastCrc, batchOffset);
         writeBatch();
     }
 
@@ -323,22 +329,22 @@ final class ActiveSegment {
     }
 
     /** Probes whether the disk now has space for the last rejected batch. */
-    void tryRefused() {
-        if (refusing && RoomTrial.succeeds(storage, refusedBytes)) {
-            refusing = false;
-            obstacles.written();
+    void probeFreeSpace() {
+        if (isRejecting && FreeSpaceProbe.succeeds(storage, rejectedBytes)) {
+            isRejecting = false;
+            health.batchSynced();
         }
     }
 
     // ---- Closing
 
     /** Writes the remaining batch, followed by a close record. */
-    void end() throws IOException {
+    void writeClose() throws IOException {
         if (!sealed) {
             writeBatch();
             // The close record must leave space for the seal record.
-            if (room() >= Records.MARK_BYTES) {
-                writeMark(Records.CLOSE);
+            if (freeBytes() >= RecordFormat.CONTROL_BYTES) {
+                writeControlRecord(RecordFormat.CLOSE);
             }
         }
     }

@@ -1,5 +1,12 @@
 package dev.casty.runtime.journal;
 
+import dev.casty.runtime.journal.index.KeyIndex;
+import dev.casty.runtime.journal.segment.DamagedRecordException;
+import dev.casty.runtime.journal.segment.RecordFormat;
+import dev.casty.runtime.journal.segment.RecordPosition;
+import dev.casty.runtime.journal.segment.Segment;
+import dev.casty.runtime.journal.segment.SegmentIterator;
+import dev.casty.runtime.journal.segment.SegmentReadBuffer;
 import dev.casty.journal.JournalFullException;
 import java.io.IOException;
 import java.util.Comparator;
@@ -12,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Reclaims disk space by incrementally copying the live records of the oldest segment to the end of the log, and then
  * deleting that segment (Rosenblum and Ousterhout's log-structured file system, 1992). Not thread-safe.
  *
- * <p>Compaction itself needs space. The writer therefore keeps {@link #needs} bytes free in the last segment or the
+ * <p>Compaction itself needs space. The writer therefore keeps {@link #requiredBytes} bytes free in the last segment or the
  * spare, so that compaction can make progress on a full disk.
  */
 final class Compaction {
@@ -20,7 +27,7 @@ final class Compaction {
      * The bytes of a segment that compaction can never reclaim: its overhead, and the record that drops its
      * predecessor. Without this allowance, segments that hold little else would be compacted forever.
      */
-    private static final int UNUSED_BYTES = ActiveSegment.FRAME_BYTES + Records.DROP_BYTES;
+    private static final int UNUSED_BYTES = ActiveSegment.OVERHEAD_BYTES + RecordFormat.DROP_BYTES;
 
     private final ActiveSegment active;
     private final SpareSegment spare;
@@ -28,16 +35,16 @@ final class Compaction {
     private final Deque<Segment> segments;
     private final int segmentBytes;
     /** Skipping a superseded record is assumed to be this many times cheaper than copying it. */
-    private static final int LOOKED_AT = 8;
+    private static final int SKIP_SPEEDUP = 8;
 
     /** With fewer than one key per this many segment bytes, scanning the index is faster than reading the segment. */
-    private static final int BYTES_A_KEY = 1024;
+    private static final int BYTES_PER_KEY = 1024;
 
     /** Null unless the oldest segment is being compacted. */
-    private @Nullable Rest left;
+    private @Nullable Cursor current;
 
     /** The records of the oldest segment that remain to be examined, in file order. */
-    private record Rest(SegmentWindow window, Iterator<Map.Entry<String, Position>> entries) {}
+    private record Cursor(SegmentReadBuffer window, Iterator<Map.Entry<String, RecordPosition>> entries) {}
 
     Compaction(ActiveSegment active, SpareSegment spare, KeyIndex index, Deque<Segment> segments) {
         this.active = active;
@@ -48,14 +55,14 @@ final class Compaction {
     }
 
     /** Returns the free space needed to compact the oldest segment. */
-    int needs() {
+    int requiredBytes() {
         return segments.size() < 2
                 ? 0
-                : (int) index.liveBytes(segments.getFirst().number()) + Records.DROP_BYTES;
+                : (int) index.liveBytes(segments.getFirst().number()) + RecordFormat.DROP_BYTES;
     }
 
     /** Returns whether compaction is under way or would reclaim enough space. */
-    boolean isWorthIt() {
+    boolean shouldRun() {
         if (segments.size() < 2) {
             return false;
         }
@@ -63,7 +70,7 @@ final class Compaction {
         for (var segment : segments) {
             superseded += segment.size();
         }
-        return left != null
+        return current != null
                 || superseded > index.liveBytes() + Math.max(segmentBytes, (long) segments.size() * UNUSED_BYTES)
                 // Once the disk has been full, a lower threshold applies to the segments that existed at that time.
                 || segments.getFirst().number() + 1 < spare.fullSince()
@@ -71,63 +78,63 @@ final class Compaction {
     }
 
     /** Copies about {@code bytes} bytes, and deletes the segment once nothing in it is live. Returns whether it did. */
-    boolean run(int bytes) throws IOException {
+    boolean step(int bytes) throws IOException {
         var oldest = segments.getFirst();
-        var rest = left == null ? begin(new SegmentWindow(oldest)) : left;
-        left = rest;
+        var cursor = current == null ? start(new SegmentReadBuffer(oldest)) : current;
+        current = cursor;
         try {
-            copy(oldest, rest, bytes);
+            copy(oldest, cursor, bytes);
             active.writeBatch();
-            if (isNeeded(oldest)) {
+            if (hasLiveRecords(oldest)) {
                 return false;
             }
             active.writeDrop(oldest.number());
         } catch (JournalFullException e) {
-            left = null;
+            current = null;
             throw e;
         }
-        left = null;
+        current = null;
         segments.removeFirst();
         index.forget(oldest.number());
         oldest.delete();
         return true;
     }
 
-    private Rest begin(SegmentWindow window) {
-        return index.size() < window.segment().size() / BYTES_A_KEY
-                ? needed(window)
-                : new Rest(window, new SegmentReader(window));
+    private Cursor start(SegmentReadBuffer window) {
+        return index.size() < window.segment().size() / BYTES_PER_KEY
+                ? fromIndex(window)
+                : new Cursor(window, new SegmentIterator(window));
     }
 
-    private Rest needed(SegmentWindow window) {
+    private Cursor fromIndex(SegmentReadBuffer window) {
         var entries = index.liveIn(window.segment().number())
-                .sorted(Map.Entry.comparingByValue(Comparator.comparingInt(Position::offset)))
+                .sorted(Map.Entry.comparingByValue(Comparator.comparingInt(RecordPosition::offset)))
                 .toList();
-        return new Rest(window, entries.iterator());
+        return new Cursor(window, entries.iterator());
     }
 
-    private boolean isNeeded(Segment segment) {
+    private boolean hasLiveRecords(Segment segment) {
         return index.liveBytes(segment.number()) > 0;
     }
 
-    private void copy(Segment oldest, Rest rest, int most) throws IOException {
-        var entries = rest.entries();
+    private void copy(Segment oldest, Cursor cursor, int maxBytes) throws IOException {
+        var entries = cursor.entries();
         try {
             // Stop as soon as no live record is left, which is often right away.
-            for (int bytes = 0; bytes < most && isNeeded(oldest) && entries.hasNext(); ) {
+            for (int bytes = 0; bytes < maxBytes && hasLiveRecords(oldest) && entries.hasNext(); ) {
                 var next = entries.next();
                 var position = next.getValue();
-                var of = index.needing(next.getKey(), position);
-                if (of == null) {
-                    bytes += position.length() / LOOKED_AT;
+                var indexed = index.findIfLive(next.getKey(), position);
+                if (indexed == null) {
+                    bytes += position.length() / SKIP_SPEEDUP;
                 } else {
-                    active.copy(of, rest.window().body(position));
+                    active.copy(indexed, cursor.window().body(position));
                     bytes += position.length();
                 }
             }
         } catch (DamagedRecordException e) {
             // The damaged record may be superseded. Fall back to scanning the index for the live ones, which is slower.
-            left = needed(rest.window());
+            current = fromIndex(cursor.window());
         }
     }
 }

@@ -1,5 +1,7 @@
 package dev.casty.runtime.journal;
 
+import dev.casty.runtime.journal.index.KeyIndex;
+import dev.casty.runtime.journal.segment.SyncMark;
 import dev.casty.inspect.JournalSummary;
 import dev.casty.journal.Draft;
 import dev.casty.journal.Due;
@@ -37,47 +39,47 @@ import java.util.function.Supplier;
  */
 public final class FileLog implements OpenJournal {
     /** A caller {@linkplain #help drains the queue} only while writes are faster than this, because they delay it. */
-    private static final long QUICK_NANOS = 5_000_000;
+    private static final long FAST_WRITE_NANOS = 5_000_000;
 
     /** The most reads between two writes. At about 10 us each, they take as long as one write. */
-    private static final int READS = 16;
+    private static final int MAX_READS_PER_WRITE = 16;
 
-    private static final int HELPED_BATCHES = 2;
+    private static final int MAX_CALLER_BATCHES = 2;
     /** More stack frames than a write needs. */
     private static final int FRAMES_NEEDED = 512;
 
     private final LogWriter writer;
-    private final Obstacles obstacles;
+    private final FileJournalHealth health;
     /** Whether a probe for free disk space is queued. */
-    private final AtomicBoolean looking = new AtomicBoolean();
+    private final AtomicBoolean isProbeQueued = new AtomicBoolean();
 
     private final Closeable lockFile;
     private final Thread thread;
 
-    private final Tasks tasks = new Tasks();
+    private final WriteQueue queue = new WriteQueue();
     /** Pending reads, in order. Only the journal thread runs them; a draining caller checks whether there are any. */
-    private final Queue<Query> questions = new ArrayDeque<>();
+    private final Queue<Query> queries = new ArrayDeque<>();
     /** Whether the last write was fast. Accessed only by the thread that is writing. */
-    private boolean isQuick = true;
+    private boolean wasLastWriteFast = true;
 
     /** A queued request. */
     sealed interface Task {}
 
-    private sealed interface Appended extends Task {
+    private sealed interface AppendTask extends Task {
         Receipt receipt();
 
         /** Returns the final entry. Called just before it is written. */
         LogWriter.Append finish();
     }
 
-    private record Whole(LogWriter.Append finish) implements Appended {
+    private record EntryTask(LogWriter.Append finish) implements AppendTask {
         @Override
         public Receipt receipt() {
             return finish.receipt();
         }
     }
 
-    private record Growing(String key, long sequence, Draft receipt) implements Appended {
+    private record DraftTask(String key, long sequence, Draft receipt) implements AppendTask {
         @Override
         public LogWriter.Append finish() {
             return toAppend(key, sequence, Entry.Kind.CHANGE, receipt.finish(), receipt);
@@ -87,9 +89,9 @@ public final class FileLog implements OpenJournal {
     /** A request that only the journal thread executes. */
     private record Query(Runnable action) implements Task {}
 
-    private FileLog(LogWriter writer, Obstacles obstacles, Closeable lockFile) {
+    private FileLog(LogWriter writer, FileJournalHealth health, Closeable lockFile) {
         this.writer = writer;
-        this.obstacles = obstacles;
+        this.health = health;
         this.lockFile = lockFile;
         thread = Thread.ofPlatform().name("casty-journal").daemon().unstarted(this::run);
     }
@@ -118,24 +120,24 @@ public final class FileLog implements OpenJournal {
             throws IOException {
         var lockFile = storage.lock("lock");
         opened.push(lockFile);
-        var mark = new SyncedMark(storage);
+        var mark = new SyncMark(storage);
         opened.push(mark);
-        var recovery = new Recovery(storage, mark.read(), index);
+        var recovery = new JournalRecovery(storage, mark.read(), index);
         opened.push(recovery);
         recovery.run();
-        var obstacles = new Obstacles();
-        var log = new FileLog(new LogWriter(storage, segmentBytes, mark, recovery, obstacles), obstacles, lockFile);
+        var health = new FileJournalHealth();
+        var log = new FileLog(new LogWriter(storage, segmentBytes, mark, recovery, health), health, lockFile);
         log.thread.start();
         return log;
     }
 
     /** Closes the resources in reverse order of opening, so that the lock is released last. */
-    private static void close(Deque<Closeable> opened, Throwable because) {
+    private static void close(Deque<Closeable> opened, Throwable failure) {
         for (var each : opened) {
             try {
                 each.close();
             } catch (IOException e) {
-                because.addSuppressed(e);
+                failure.addSuppressed(e);
             }
         }
     }
@@ -143,14 +145,14 @@ public final class FileLog implements OpenJournal {
     @Override
     public void append(String key, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
         var append = toAppend(key, sequence, kind, payload, receipt);
-        if (!tasks.submit(new Whole(append), append.bytes())) {
+        if (!queue.submit(new EntryTask(append), append.bytes())) {
             receipt.failed(closed());
         }
     }
 
     @Override
     public void append(String key, long sequence, Draft change) {
-        if (!tasks.submit(new Growing(key, sequence, change), change.maxBytes())) {
+        if (!queue.submit(new DraftTask(key, sequence, change), change.maxBytes())) {
             change.failed(closed());
         }
     }
@@ -167,7 +169,7 @@ public final class FileLog implements OpenJournal {
 
     private <T> CompletableFuture<T> submitQuery(Supplier<T> reading) {
         var result = new CompletableFuture<T>();
-        if (!tasks.submit(new Query(() -> complete(result, reading)), 0)) {
+        if (!queue.submit(new Query(() -> complete(result, reading)), 0)) {
             result.completeExceptionally(closed());
         }
         return result;
@@ -176,7 +178,7 @@ public final class FileLog implements OpenJournal {
     @Override
     public Set<String> keys() {
         var result = new CompletableFuture<Set<String>>();
-        if (!tasks.submit(new Query(() -> complete(result, writer::keys)), 0)) {
+        if (!queue.submit(new Query(() -> complete(result, writer::keys)), 0)) {
             throw closed();
         }
         return result.join();
@@ -204,26 +206,26 @@ public final class FileLog implements OpenJournal {
 
     @Override
     public Optional<Obstacle> obstacle() {
-        var worst = obstacles.worst();
-        if (worst.isPresent() && !worst.get().lasting() && looking.compareAndSet(false, true)) {
-            tasks.submit(new Query(this::probeFreeSpace), 0);
+        var worst = health.worst();
+        if (worst.isPresent() && !worst.get().lasting() && isProbeQueued.compareAndSet(false, true)) {
+            queue.submit(new Query(this::probeFreeSpace), 0);
         }
         return worst;
     }
 
     private void probeFreeSpace() {
-        looking.set(false);
-        writer.lookForRoom();
+        isProbeQueued.set(false);
+        writer.probeFreeSpace();
     }
 
     @Override
     public void onWrite(Consumer<JournalWrite> listener) {
-        writer.activity().listener(listener);
+        writer.metrics().listener(listener);
     }
 
     @Override
     public List<Figure> figures() {
-        return writer.activity().figures();
+        return writer.metrics().figures();
     }
 
     private static JournalException closed() {
@@ -234,11 +236,11 @@ public final class FileLog implements OpenJournal {
     @Override
     public boolean help(BooleanSupplier done) {
         // A virtual thread would pin its carrier during the write.
-        if (!Thread.currentThread().isVirtual() && !tasks.isCrowded() && hasRoomOnStack() && tasks.enter()) {
+        if (!Thread.currentThread().isVirtual() && !queue.isContended() && hasStackSpace() && queue.tryBeginDrain()) {
             try {
                 writeUntil(done);
             } finally {
-                tasks.leave(hasMore());
+                queue.endDrain(hasIdleWork());
             }
         }
         return false;
@@ -246,8 +248,8 @@ public final class FileLog implements OpenJournal {
 
     private void writeUntil(BooleanSupplier done) {
         // The first batch may hold only other threads' entries, and the second the caller's.
-        for (int i = 0; i < HELPED_BATCHES && isQuick; i++) {
-            var batch = tasks.awaitShortly(done);
+        for (int i = 0; i < MAX_CALLER_BATCHES && wasLastWriteFast; i++) {
+            var batch = queue.poll(done);
             if (batch.isEmpty()) {
                 return;
             }
@@ -256,21 +258,21 @@ public final class FileLog implements OpenJournal {
     }
 
     /** Probes the stack. An overflow here is harmless, but during a write it would fail the journal. */
-    private static boolean hasRoomOnStack() {
+    private static boolean hasStackSpace() {
         try {
-            return deeper(FRAMES_NEEDED) == 0;
+            return recurse(FRAMES_NEEDED) == 0;
         } catch (StackOverflowError e) {
             return false;
         }
     }
 
-    private static int deeper(int frames) {
-        return frames == 0 ? 0 : deeper(frames - 1);
+    private static int recurse(int frames) {
+        return frames == 0 ? 0 : recurse(frames - 1);
     }
 
     @Override
     public void close() {
-        tasks.close();
+        queue.close();
         boolean interrupted = false;
         while (thread.isAlive()) {
             try {
@@ -289,11 +291,11 @@ public final class FileLog implements OpenJournal {
     private void run() {
         for (var batch = next(); !batch.isEmpty(); batch = next()) {
             write(batch);
-            answerSome();
+            runSomeQueries();
             guarded(writer::keepUp);
         }
-        while (!questions.isEmpty()) {
-            answerSome();
+        while (!queries.isEmpty()) {
+            runSomeQueries();
         }
         guarded(writer::close);
         try {
@@ -305,48 +307,48 @@ public final class FileLog implements OpenJournal {
 
     /** Waits for the next tasks. Returns an empty list once the journal is closed and drained. */
     private List<Task> next() {
-        return tasks.await(this::hasMore, this::doMore);
+        return queue.await(this::hasIdleWork, this::doIdleWork);
     }
 
     /** Returns whether there are reads or maintenance to run while no write is queued. */
-    private boolean hasMore() {
-        return !questions.isEmpty() || writer.hasWork();
+    private boolean hasIdleWork() {
+        return !queries.isEmpty() || writer.needsMaintenance();
     }
 
-    private void doMore() {
-        if (questions.isEmpty()) {
-            guarded(writer::work);
+    private void doIdleWork() {
+        if (queries.isEmpty()) {
+            guarded(writer::maintain);
         } else {
-            answerSome();
+            runSomeQueries();
         }
     }
 
-    private void answerSome() {
-        for (int i = 0; i < READS && !questions.isEmpty(); i++) {
-            questions.remove().action().run();
+    private void runSomeQueries() {
+        for (int i = 0; i < MAX_READS_PER_WRITE && !queries.isEmpty(); i++) {
+            queries.remove().action().run();
         }
     }
 
     // ---- The writing thread: the journal thread or a draining caller, never both at once
 
     private void write(List<Task> batch) {
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         boolean writes = false;
-        obstacles.beginsToWrite(begun);
+        health.writeStarted(startNanos);
         for (var task : batch) {
             switch (task) {
-                case Appended entry -> {
+                case AppendTask entry -> {
                     append(entry);
                     writes = true;
                 }
-                case Query question -> questions.add(question);
+                case Query query -> queries.add(query);
             }
         }
         if (writes) {
             guarded(writer::flush);
-            isQuick = System.nanoTime() - begun < QUICK_NANOS;
+            wasLastWriteFast = System.nanoTime() - startNanos < FAST_WRITE_NANOS;
         }
-        obstacles.hasWritten();
+        health.writeEnded();
     }
 
     /**
@@ -354,16 +356,16 @@ public final class FileLog implements OpenJournal {
      * no uncertain write is acknowledged.
      */
     private void guarded(Runnable step) {
-        obstacles.beginsToWrite(System.nanoTime());
+        health.writeStarted(System.nanoTime());
         try {
             step.run();
         } catch (RuntimeException | Error e) {
             writer.fail(e);
         }
-        obstacles.hasWritten();
+        health.writeEnded();
     }
 
-    private void append(Appended entry) {
+    private void append(AppendTask entry) {
         try {
             writer.append(entry.finish());
         } catch (RuntimeException | Error e) {

@@ -1,5 +1,10 @@
 package dev.casty.runtime.journal;
 
+import dev.casty.runtime.journal.index.IndexedKey;
+import dev.casty.runtime.journal.index.KeyIndex;
+import dev.casty.runtime.journal.segment.RecordFormat;
+import dev.casty.runtime.journal.segment.Segment;
+import dev.casty.runtime.journal.segment.SyncMark;
 import dev.casty.inspect.JournalSummary;
 import dev.casty.journal.Due;
 import dev.casty.journal.Entry;
@@ -32,21 +37,21 @@ final class LogWriter {
     /** A segment holds at least this many records of the maximum size, which limits the space wasted at its end. */
     private static final int MIN_RECORDS = 4;
 
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY = {};
     /** A record holds at least this much payload, however long its key is. */
     private static final int MIN_PIECE_BYTES = 64;
 
-    private final String place;
+    private final String location;
 
-    private final SyncedMark mark;
+    private final SyncMark mark;
     private final KeyIndex index;
     private final Deque<Segment> segments;
     private final SpareSegment spare;
     private final ActiveSegment active;
     private final Compaction compaction;
-    private final Obstacles obstacles;
+    private final FileJournalHealth health;
     /** The maximum record size. Only a very long key makes a record larger. */
-    private final int recordBytes;
+    private final int maxRecordBytes;
 
     private final int maxKeyBytes;
     /** The keys whose deletions are not durable yet. */
@@ -56,20 +61,20 @@ final class LogWriter {
     /** The number of bytes that had been written after the last compaction step. */
     private long compacted;
 
-    LogWriter(Storage storage, int segmentBytes, SyncedMark mark, Recovery recovery, Obstacles obstacles) {
-        place = storage.describe("");
+    LogWriter(Storage storage, int segmentBytes, SyncMark mark, JournalRecovery recovery, FileJournalHealth health) {
+        location = storage.describe("");
         this.mark = mark;
-        this.obstacles = obstacles;
+        this.health = health;
         index = recovery.index;
         segments = recovery.segments;
         // Segments may have been larger in an earlier run, and their records must still fit when they are copied.
         int size = Math.max(
-                segmentBytes, index.longest(segmentBytes - ActiveSegment.FRAME_BYTES) + ActiveSegment.FRAME_BYTES);
-        recordBytes = ActiveSegment.recordBytes(size, MIN_RECORDS);
-        int most = size - ActiveSegment.FRAME_BYTES - Records.pieceFrameBytes(0) - MIN_PIECE_BYTES;
-        maxKeyBytes = Math.min(Short.MAX_VALUE, most);
-        spare = new SpareSegment(storage, size, obstacles);
-        active = new ActiveSegment(storage, spare, mark, recovery, obstacles);
+                segmentBytes, index.longestRecord(segmentBytes - ActiveSegment.OVERHEAD_BYTES) + ActiveSegment.OVERHEAD_BYTES);
+        maxRecordBytes = ActiveSegment.maxRecordBytes(size, MIN_RECORDS);
+        int maxBytes = size - ActiveSegment.OVERHEAD_BYTES - RecordFormat.pieceOverheadBytes(0) - MIN_PIECE_BYTES;
+        maxKeyBytes = Math.min(Short.MAX_VALUE, maxBytes);
+        spare = new SpareSegment(storage, size, health);
+        active = new ActiveSegment(storage, spare, mark, recovery, health);
         compaction = new Compaction(active, spare, index, segments);
     }
 
@@ -77,104 +82,104 @@ final class LogWriter {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Append(String key, byte[] keyBytes, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
         long bytes() {
-            return Records.bytes(keyBytes, payload);
+            return RecordFormat.bytes(keyBytes, payload);
         }
     }
 
     /** Returns the metrics. Thread-safe. */
-    Activity activity() {
-        return active.activity();
+    FileJournalMetrics metrics() {
+        return active.metrics();
     }
 
     JournalSummary describe() {
         return new JournalSummary(
-                place,
+                location,
                 index.countStates(),
                 segments.size(),
                 segments.stream().mapToLong(Segment::size).sum(),
                 index.liveBytes(),
-                activity().roomBytes());
+                metrics().freeBytes());
     }
 
     /** Adds an entry to the batch. A large entry may span several batches. */
     void append(Append append) {
         if (failure != null) {
-            Receipts.tell(append.receipt(), failure);
+            ReceiptNotifier.complete(append.receipt(), failure);
             return;
         }
         if (active.isEmpty()) {
-            index.rest();
+            index.evict();
         }
-        var of = index.of(append.key());
-        long number = of.number(append.sequence());
-        if (number != of.sequence() + 1) {
-            refuse(
+        var indexed = index.getOrCreate(append.key());
+        long sequence = indexed.toDiskSequence(append.sequence());
+        if (sequence != indexed.sequence() + 1) {
+            reject(
                     append,
                     new JournalException("entry " + append.sequence() + " of " + append.key()
-                            + " is out of sequence, expected " + (of.given(of.sequence()) + 1)
+                            + " is out of sequence, expected " + (indexed.toWriterSequence(indexed.sequence()) + 1)
                             + ": an earlier entry was rejected, or the key has two writers"));
         } else if (append.keyBytes().length > maxKeyBytes) {
-            refuse(
+            reject(
                     append,
                     new JournalException(
                             "the key " + append.key() + " must have at most " + maxKeyBytes + " bytes, but has "
                                     + append.keyBytes().length + ". Give the actor and its ancestors shorter names"));
         } else {
-            put(of, append, number);
+            put(indexed, append, sequence);
         }
     }
 
     /** Fails an append. Flushes first, so that receipts complete in order. */
-    private void refuse(Append append, JournalException cause) {
+    private void reject(Append append, JournalException cause) {
         flush();
-        Receipts.tell(append.receipt(), cause);
+        ReceiptNotifier.complete(append.receipt(), cause);
     }
 
-    private void put(KnownKey of, Append append, long number) {
+    private void put(IndexedKey indexed, Append append, long sequence) {
         try {
-            if (of.isBirth(number)) {
-                putWhole(of, Entry.Kind.DELETION, number - 1, append.keyBytes(), NOTHING, null);
+            if (indexed.needsLeadingDeletion(sequence)) {
+                putEntry(indexed, Entry.Kind.DELETION, sequence - 1, append.keyBytes(), EMPTY, null);
             }
-            int most = Math.max(MIN_PIECE_BYTES, recordBytes - Records.pieceFrameBytes(append.keyBytes().length));
-            if (append.payload().length <= most) {
-                putWhole(of, append.kind(), number, append.keyBytes(), append.payload(), append.receipt());
+            int maxBytes = Math.max(MIN_PIECE_BYTES, maxRecordBytes - RecordFormat.pieceOverheadBytes(append.keyBytes().length));
+            if (append.payload().length <= maxBytes) {
+                putEntry(indexed, append.kind(), sequence, append.keyBytes(), append.payload(), append.receipt());
             } else {
-                putInPieces(of, append, number, most);
+                putInPieces(indexed, append, sequence, maxBytes);
             }
-            of.reserve(number);
+            indexed.reserve(sequence);
             if (append.kind() == Entry.Kind.DELETION) {
                 deletions.add(append.key());
-                of.deletes();
+                indexed.markDeletion();
             }
         } catch (JournalFullException e) {
-            refuse(append, e);
-            index.dropUnfinished(of);
+            reject(append, e);
+            index.dropUnfinished(indexed);
         } catch (IOException e) {
-            Receipts.tell(append.receipt(), fail(e));
+            ReceiptNotifier.complete(append.receipt(), fail(e));
         }
     }
 
-    private void putWhole(
-            KnownKey of, Entry.Kind kind, long number, byte[] key, byte[] payload, @Nullable Receipt receipt)
+    private void putEntry(
+            IndexedKey indexed, Entry.Kind kind, long sequence, byte[] key, byte[] payload, @Nullable Receipt receipt)
             throws IOException {
-        makeRoom((int) Records.bytes(key, payload), WakeTime.isIn(payload));
-        active.putEntry(of, kind, number, key, payload, receipt);
+        reserve((int) RecordFormat.bytes(key, payload), WakeTime.isIn(payload));
+        active.putEntry(indexed, kind, sequence, key, payload, receipt);
     }
 
-    private void putInPieces(KnownKey of, Append append, long number, int most) throws IOException {
-        int frame = Records.pieceFrameBytes(append.keyBytes().length);
-        var left = ByteBuffer.wrap(append.payload());
-        for (int piece = 0; left.hasRemaining(); piece++) {
-            int length = Math.min(most, left.remaining());
-            makeRoom(frame + length, piece == 0 && WakeTime.isIn(append.payload()));
-            active.putPiece(of, append, number, piece, left, length);
+    private void putInPieces(IndexedKey indexed, Append append, long sequence, int maxBytes) throws IOException {
+        int overhead = RecordFormat.pieceOverheadBytes(append.keyBytes().length);
+        var remaining = ByteBuffer.wrap(append.payload());
+        for (int piece = 0; remaining.hasRemaining(); piece++) {
+            int length = Math.min(maxBytes, remaining.remaining());
+            reserve(overhead + length, piece == 0 && WakeTime.isIn(append.payload()));
+            active.putPiece(indexed, append, sequence, piece, remaining, length);
         }
     }
 
     /** Reserves space for a record, while keeping enough free to compact the oldest segment. */
-    private void makeRoom(int bytes, boolean isWaking) throws IOException {
-        active.makeRoom(bytes, isWaking);
-        if (!spare.isComplete() && active.room() - bytes < compaction.needs()) {
+    private void reserve(int bytes, boolean hasWakeTime) throws IOException {
+        active.reserve(bytes, hasWakeTime);
+        if (!spare.isComplete() && active.freeBytes() - bytes < compaction.requiredBytes()) {
             spare.complete(active.nextNumber());
         }
     }
@@ -185,7 +190,7 @@ final class LogWriter {
             try {
                 active.writeBatch();
                 // Not after every batch: this may remove keys, and an append that spans batches still holds its key.
-                deletions.forEach(index::deleted);
+                deletions.forEach(index::recordDeletion);
                 deletions.clear();
             } catch (JournalFullException e) {
                 // The affected receipts have already been failed.
@@ -197,23 +202,23 @@ final class LogWriter {
 
     /** Fails the journal permanently, along with all pending receipts. */
     JournalException fail(Throwable cause) {
-        var known = new JournalException(
+        var exception = new JournalException(
                 active.describe() + " could not be written at offset " + active.offset() + ": " + cause.getMessage()
                         + ". The journal rejects all further writes. Close the actor system, repair the disk and"
                         + " restart",
                 cause);
-        failure = known;
-        obstacles.failed(String.valueOf(known.getMessage()));
-        active.abandon(known);
-        return known;
+        failure = exception;
+        health.failed(String.valueOf(exception.getMessage()));
+        active.abandon(exception);
+        return exception;
     }
 
     // ---- Reading
 
     Stored read(String key) {
         flush();
-        index.rest();
-        var entries = Records.readEntries(index.entries(key), each -> Segment.readBody(segments, each));
+        index.evict();
+        var entries = RecordFormat.readEntries(index.entries(key), each -> Segment.readBody(segments, each));
         return new Stored(index.sequence(key), entries);
     }
 
@@ -227,19 +232,19 @@ final class LogWriter {
         if (failure != null) {
             throw failure;
         }
-        index.rest();
+        index.evict();
         return new Due(index.due(nowMillis, againMillis, max), index.nextDue());
     }
 
     // ---- Maintenance between batches
 
     /** Returns whether there is maintenance to do. Each step is short, so it barely delays new appends. */
-    boolean hasWork() {
+    boolean needsMaintenance() {
         return failure == null && (canCompact() || canFillSpare());
     }
 
     private boolean canCompact() {
-        return compaction.isWorthIt() && (!spare.isFull() || spare.isComplete() || active.room() >= compaction.needs());
+        return compaction.shouldRun() && (!spare.isFull() || spare.isComplete() || active.freeBytes() >= compaction.requiredBytes());
     }
 
     private boolean canFillSpare() {
@@ -247,7 +252,7 @@ final class LogWriter {
     }
 
     /** Runs one maintenance step. Compaction comes first, because deleting a segment frees space for the spare. */
-    void work() {
+    void maintain() {
         try {
             if (canCompact()) {
                 compact();
@@ -264,28 +269,28 @@ final class LogWriter {
     /** Runs the maintenance that can't wait for an idle moment, because sustained writes would outrun it. */
     void keepUp() {
         if (failure == null && canCompact()) {
-            work();
+            maintain();
         }
         // Fill the spare twice as fast as the active segment.
         while (failure == null && canFillSpare() && spare.filled() < Math.min(2L * active.offset(), spare.size())) {
-            work();
+            maintain();
         }
     }
 
     /** Copies as much as was written since the last step. That keeps up, because about half of the log is garbage. */
     private void compact() throws IOException {
         int bytes = Math.clamp(active.written() - compacted, STEP_BYTES, Integer.MAX_VALUE);
-        if (compaction.run(bytes)) {
-            spare.hasRoom();
+        if (compaction.step(bytes)) {
+            spare.spaceFreed();
         }
         compacted = active.written();
     }
 
     /** Checks whether disk space has been freed, which an idle journal would otherwise not notice. */
-    void lookForRoom() {
+    void probeFreeSpace() {
         flush();
         if (failure == null) {
-            active.tryRefused();
+            active.probeFreeSpace();
             try {
                 if (spare.isFull()) {
                     spare.fill(active.nextNumber());
@@ -303,7 +308,7 @@ final class LogWriter {
     void close() {
         try {
             if (failure == null) {
-                active.end();
+                active.writeClose();
             }
         } catch (JournalFullException e) {
             // Without a close record, the next start recovers as it would after a crash.

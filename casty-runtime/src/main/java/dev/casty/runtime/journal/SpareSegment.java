@@ -1,5 +1,6 @@
 package dev.casty.runtime.journal;
 
+import dev.casty.runtime.journal.segment.Segment;
 import dev.casty.journal.JournalFullException;
 import dev.casty.runtime.storage.DiskFullException;
 import dev.casty.runtime.storage.Storage;
@@ -24,7 +25,7 @@ final class SpareSegment implements Closeable {
 
     private final Storage storage;
     private final int size;
-    private final Obstacles obstacles;
+    private final FileJournalHealth health;
     private final ByteBuffer zeros;
     private @Nullable StorageFile file;
     private int filled;
@@ -34,10 +35,10 @@ final class SpareSegment implements Closeable {
 
     private long fullSince;
 
-    SpareSegment(Storage storage, int size, Obstacles obstacles) {
+    SpareSegment(Storage storage, int size, FileJournalHealth health) {
         this.storage = storage;
         this.size = size;
-        this.obstacles = obstacles;
+        this.health = health;
         zeros = ByteBuffer.allocateDirect(Math.min(size, STEP_BYTES));
     }
 
@@ -67,13 +68,13 @@ final class SpareSegment implements Closeable {
         try {
             write(number).force();
         } catch (JournalFullException e) {
-            refused(number, String.valueOf(e.getMessage()));
+            reportFailure(number, String.valueOf(e.getMessage()));
             throw e;
         }
         full = false;
         complete = filled == size;
         if (complete) {
-            obstacles.hasRoom();
+            health.spareReady();
         }
     }
 
@@ -84,12 +85,12 @@ final class SpareSegment implements Closeable {
         }
     }
 
-    private void refused(long number, String text) {
-        obstacles.lacksRoom(text);
+    private void reportFailure(long number, String message) {
+        health.spareFailed(message);
         if (!full) {
             full = true;
             fullSince = number;
-            Log.LOG.warn("{}", text);
+            Log.LOG.warn("{}", message);
         }
     }
 
@@ -104,13 +105,13 @@ final class SpareSegment implements Closeable {
     }
 
     /** Allows another attempt, after a segment has been deleted. */
-    void hasRoom() {
+    void spaceFreed() {
         full = false;
     }
 
     /** Writes the next part without syncing it. Unlike a failed sync, a write to a full disk is safe to retry. */
     private StorageFile write(long number) throws IOException {
-        var open = openOrRefuse(number);
+        var open = openOrReject(number);
         try {
             int count = Math.min(zeros.capacity(), size - filled);
             open.write(zeros.clear().limit(count), filled);
@@ -120,11 +121,11 @@ final class SpareSegment implements Closeable {
             filled += count;
             return open;
         } catch (DiskFullException e) {
-            throw noRoom(number, e);
+            throw diskFull(number, e);
         }
     }
 
-    private JournalFullException noRoom(long number, DiskFullException cause) {
+    private JournalFullException diskFull(long number, DiskFullException cause) {
         return new JournalFullException(
                 "there is no space for another segment, " + storage.describe(Segment.name(number)) + " of " + size
                         + " bytes: " + cause.getMessage() + ". Free some disk space and retry",
@@ -132,7 +133,7 @@ final class SpareSegment implements Closeable {
     }
 
     /** Opens the file. A failure, such as too many open files, is retryable because nothing was written. */
-    private StorageFile openOrRefuse(long number) {
+    private StorageFile openOrReject(long number) {
         try {
             return open();
         } catch (IOException e) {
@@ -177,7 +178,7 @@ final class SpareSegment implements Closeable {
         try {
             open.write(Segment.header(number, format), 0);
         } catch (DiskFullException e) {
-            throw noRoom(number, e);
+            throw diskFull(number, e);
         }
         open.force();
     }

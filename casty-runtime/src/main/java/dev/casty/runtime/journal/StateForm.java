@@ -38,11 +38,11 @@ public interface StateForm {
      * Re-forms a cluster from these journals after a majority of its nodes was lost permanently.
      *
      * @param journals the surviving journals, starting with the one that becomes the authority
-     * @param changes false for a dry run, which only reports what would be lost
+     * @param apply false for a dry run, which only reports what would be lost
      * @return the lines to print; empty if the module has no clusters
      * @throws IllegalStateException if no rescue is needed; the message says why
      */
-    default List<String> rescue(List<OpenJournal> journals, boolean changes) {
+    default List<String> rescue(List<OpenJournal> journals, boolean apply) {
         return List.of();
     }
 
@@ -57,7 +57,7 @@ public interface StateForm {
     }
 
     /** Returns a converter for copying states out of these journals, or null if the module has none. */
-    default @Nullable StateMoves moves(List<StoredStates> journals, Home home) {
+    default @Nullable StateConverter converter(List<StoredStates> journals, TargetJournalKind target) {
         return null;
     }
 

@@ -14,7 +14,7 @@ public interface StoredStates extends Closeable {
     void forEach(BiConsumer<String, Stored> state);
 
     /** Returns whether any key that has a state matches the predicate. */
-    boolean has(Predicate<String> key);
+    boolean anyKeyMatches(Predicate<String> key);
 
     /** Reads the state of a key. */
     Stored read(String key);

@@ -2,7 +2,7 @@ package dev.casty.runtime.json;
 
 import dev.casty.codec.Unpacker;
 import dev.casty.journal.QueryableState;
-import dev.casty.runtime.signature.Form;
+import dev.casty.runtime.signature.TypeShape;
 import dev.casty.runtime.signature.Signatures;
 import dev.casty.spi.QueryableFields;
 import dev.casty.spi.StateType;
@@ -65,9 +65,9 @@ public final class JsonState {
     }
 
     private @Nullable String json(Values values, byte @Nullable [] behaviors) {
-        var out = new JsonText(QueryableState.MAX_CHARS);
+        var out = new JsonBuilder(QueryableState.MAX_CHARS);
         if (type.numberOf(StateType.CUSTOM) >= 0) {
-            return write(values.of(0), Signatures.form(type.signature(0)), out) ? out.toString() : null;
+            return write(values.of(0), Signatures.parse(type.signature(0)), out) ? out.toString() : null;
         }
         out.literal("{");
         for (int field = 0; field < type.size(); field++) {
@@ -79,19 +79,19 @@ public final class JsonState {
         }
         if (behaviors != null && fields.isAll()) {
             out.next(BEHAVIORS);
-            write(behaviors, new Form.Elements(Signatures.form(type.behaviorSignature()), false), out);
+            write(behaviors, new TypeShape.Elements(Signatures.parse(type.behaviorSignature()), false), out);
         }
         out.literal("}");
         return out.isFull() ? null : out.toString();
     }
 
-    private boolean writeField(String name, byte[] value, String signature, JsonText out) {
+    private boolean writeField(String name, byte[] value, String signature, JsonBuilder out) {
         out.next(name);
-        return write(value, Signatures.form(signature), out);
+        return write(value, Signatures.parse(signature), out);
     }
 
     /** Writes a value, and returns whether it fit within the size limit. */
-    private boolean write(byte @Nullable [] value, Form form, JsonText out) {
+    private boolean write(byte @Nullable [] value, TypeShape form, JsonBuilder out) {
         if (value != null) {
             Set<String> hidden = fields.hidden();
             new JsonWriter(new Unpacker(Unpooled.wrappedBuffer(value)), hidden, out).read(form);

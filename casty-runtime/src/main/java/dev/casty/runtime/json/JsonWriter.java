@@ -2,7 +2,7 @@ package dev.casty.runtime.json;
 
 import dev.casty.codec.Unpacker;
 import dev.casty.codec.ValueType;
-import dev.casty.runtime.signature.Form;
+import dev.casty.runtime.signature.TypeShape;
 import dev.casty.runtime.signature.JdkValues;
 import dev.casty.runtime.signature.ValueWalker;
 import java.math.BigDecimal;
@@ -22,10 +22,10 @@ final class JsonWriter extends ValueWalker<@Nullable Void> {
     private static final int MAX_SCALE = 16_383;
 
     private final Set<String> hidden;
-    private final JsonText out;
+    private final JsonBuilder out;
 
     /** Creates a writer that omits the members named in {@code hidden}. */
-    JsonWriter(Unpacker in, Set<String> hidden, JsonText out) {
+    JsonWriter(Unpacker in, Set<String> hidden, JsonBuilder out) {
         super(in, Integer.MAX_VALUE);
         this.hidden = hidden;
         this.out = out;
@@ -94,7 +94,7 @@ final class JsonWriter extends ValueWalker<@Nullable Void> {
     }
 
     @Override
-    protected @Nullable Void array(Form.Elements form, Cursor cursor) {
+    protected @Nullable Void array(TypeShape.Elements form, Cursor cursor) {
         if (form.isOptional()) {
             while (cursor.next()) {
                 read(form.element());
@@ -110,16 +110,16 @@ final class JsonWriter extends ValueWalker<@Nullable Void> {
     }
 
     @Override
-    protected @Nullable Void map(Form.Entries form, Cursor cursor) {
+    protected @Nullable Void map(TypeShape.Entries form, Cursor cursor) {
         return object(cursor, () -> key(form.key()), key -> form.value());
     }
 
     @Override
-    protected @Nullable Void parts(Form.Parts form, Cursor cursor) {
-        return object(cursor, in::unpackKey, name -> form.byName().getOrDefault(name, Form.UNKNOWN));
+    protected @Nullable Void parts(TypeShape.Composite form, Cursor cursor) {
+        return object(cursor, in::unpackKey, name -> form.byName().getOrDefault(name, TypeShape.UNKNOWN));
     }
 
-    private @Nullable Void object(Cursor cursor, Supplier<String> keys, Function<String, Form> valueForms) {
+    private @Nullable Void object(Cursor cursor, Supplier<String> keys, Function<String, TypeShape> valueForms) {
         literal("{");
         while (!out.isFull() && cursor.next()) {
             var key = keys.get();
@@ -134,19 +134,19 @@ final class JsonWriter extends ValueWalker<@Nullable Void> {
     }
 
     /** Reads a map key. JSON keys must be strings, so any other key becomes the text that it has as a value. */
-    private String key(Form form) {
+    private String key(TypeShape form) {
         if (in.tryNil()) {
             return "null";
         } else if (in.nextType() == ValueType.STRING) {
             return in.unpackString();
-        } else if (form instanceof Form.Value value && JdkValues.isOne(value.letter())) {
+        } else if (form instanceof TypeShape.Scalar value && JdkValues.supports(value.letter())) {
             return JdkValues.read(value.letter(), in).toString();
-        } else if (form instanceof Form.Value value && value.letter() == 'R') {
+        } else if (form instanceof TypeShape.Scalar value && value.letter() == 'R') {
             return String.valueOf(path());
         }
-        var text = out.another();
+        var text = out.newEmpty();
         new JsonWriter(in, hidden, text).read(form);
-        out.require(text);
+        out.inheritOverflow(text);
         return text.toString();
     }
 }

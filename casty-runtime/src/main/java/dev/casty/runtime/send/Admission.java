@@ -5,8 +5,8 @@ import dev.casty.MailboxFullException;
 import dev.casty.runtime.ask.Ask;
 import dev.casty.runtime.ask.DeliveredMessage;
 import dev.casty.runtime.dispatch.Dispatcher;
-import dev.casty.runtime.dispatch.Runner;
-import dev.casty.runtime.host.Wording;
+import dev.casty.runtime.dispatch.TaskRunner;
+import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.mailbox.BoundedQueue;
 import dev.casty.runtime.mailbox.Envelope;
 import dev.casty.runtime.telemetry.ObservedMessage;
@@ -48,7 +48,7 @@ public final class Admission {
                 }
                 yield true;
             }
-            case BLOCK -> Runner.currentTask() == cell ? offerToSelf(element) : offerWaiting(element);
+            case BLOCK -> TaskRunner.currentTask() == cell ? offerToSelf(element) : offerWaiting(element);
         };
     }
 
@@ -134,7 +134,7 @@ public final class Admission {
 
     private String fullMessage(Object element) {
         var message = element instanceof Envelope envelope ? envelope.message() : element;
-        return cell.path() + " can't accept " + Wording.name(message) + ": its mailbox is full (capacity "
+        return cell.path() + " can't accept " + Descriptions.name(message) + ": its mailbox is full (capacity "
                 + queue.capacity() + ")";
     }
 

@@ -3,9 +3,9 @@ package dev.casty.runtime.send;
 import dev.casty.ActorSpec;
 import dev.casty.Mailbox;
 import dev.casty.runtime.ask.BlockingAsk;
-import dev.casty.runtime.host.Participant;
+import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.mailbox.LinkedQueue;
-import dev.casty.runtime.telemetry.Attention;
+import dev.casty.runtime.telemetry.ListenerEpoch;
 import dev.casty.runtime.telemetry.ObservedMessage;
 import dev.casty.telemetry.MessageInfo;
 import org.jspecify.annotations.Nullable;
@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * which places them next to the queue's tail. Senders write the tail anyway, whereas sharing a cache line with the
  * actor's thread would cost more than the rest of the send.
  */
-public abstract class ReceivingCell extends LinkedQueue implements Participant {
-    /** The {@link Attention} value at which no listener wanted this actor's messages. Rarely written. */
+public abstract class ReceivingCell extends LinkedQueue implements ActorEndpoint {
+    /** The {@link ListenerEpoch} value at which no listener wanted this actor's messages. Rarely written. */
     private short unobservedEpoch;
 
     private final boolean bounded;
@@ -37,13 +37,13 @@ public abstract class ReceivingCell extends LinkedQueue implements Participant {
     public abstract void reject(Object element);
 
     /** Sends an ask from this actor's running handler, and blocks until the reply arrives. */
-    public abstract @Nullable Object awaitReply(BlockingAsk ask, Participant asked);
+    public abstract @Nullable Object awaitReply(BlockingAsk ask, ActorEndpoint asked);
 
     public final boolean isBounded() {
         return bounded;
     }
 
-    /** Whether it is known that no listener wants this actor's messages at the given {@link Attention} value. */
+    /** Whether it is known that no listener wants this actor's messages at the given {@link ListenerEpoch} value. */
     public final boolean isUnobserved(int epoch) {
         return unobservedEpoch == epoch;
     }

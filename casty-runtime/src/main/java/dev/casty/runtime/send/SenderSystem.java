@@ -1,12 +1,12 @@
 package dev.casty.runtime.send;
 
-import dev.casty.runtime.ask.AskerSystem;
-import dev.casty.runtime.telemetry.Listeners;
+import dev.casty.runtime.ask.AskEnvironment;
+import dev.casty.runtime.telemetry.SystemListeners;
 import java.time.Duration;
 
 /** The services of an actor system that are needed to send a message. */
-public interface SenderSystem extends AskerSystem {
-    Listeners listeners();
+public interface SenderSystem extends AskEnvironment {
+    SystemListeners listeners();
 
     /** Returns the timeout for asks that don't specify one. */
     Duration askTimeout();

@@ -11,7 +11,7 @@ public final class JdkValues {
     private JdkValues() {}
 
     /** Whether a signature letter stands for such a type. */
-    public static boolean isOne(char letter) {
+    public static boolean supports(char letter) {
         return "CNEUuidltnofpymsz".indexOf(letter) >= 0;
     }
 

@@ -1,12 +1,12 @@
 package dev.casty.runtime.signature;
 
 import dev.casty.codec.CodecException;
-import dev.casty.runtime.signature.Form.Elements;
-import dev.casty.runtime.signature.Form.Encoded;
-import dev.casty.runtime.signature.Form.Entries;
-import dev.casty.runtime.signature.Form.Parts;
-import dev.casty.runtime.signature.Form.Unknown;
-import dev.casty.runtime.signature.Form.Value;
+import dev.casty.runtime.signature.TypeShape.Elements;
+import dev.casty.runtime.signature.TypeShape.Encoded;
+import dev.casty.runtime.signature.TypeShape.Entries;
+import dev.casty.runtime.signature.TypeShape.Composite;
+import dev.casty.runtime.signature.TypeShape.Unknown;
+import dev.casty.runtime.signature.TypeShape.Scalar;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,80 +16,80 @@ final class SignatureReader {
     private static final int MAX_DEPTH = 200;
 
     private final String text;
-    private final List<Parts> begun = new ArrayList<>();
-    private int at;
+    private final List<Composite> composites = new ArrayList<>();
+    private int position;
     private int depth;
 
     SignatureReader(String text, int start) {
         this.text = text;
-        at = start;
+        position = start;
     }
 
     /** Returns the index after the last character that was read. */
     int end() {
-        return at;
+        return position;
     }
 
-    Form read() {
+    TypeShape read() {
         if (++depth > MAX_DEPTH) {
             throw malformed();
         }
         char letter = next();
-        var form = switch (letter) {
+        var shape = switch (letter) {
             case '.' -> new Unknown();
             case '[' -> new Elements(read(), false);
             case '?' -> new Elements(read(), true);
             case '{' -> new Entries(read(), read());
-            case '(' -> parts(new Parts(false), ')');
-            case '<' -> parts(new Parts(true), '>');
-            case '#' -> again();
+            case '(' -> parts(new Composite(false), ')');
+            case '<' -> parts(new Composite(true), '>');
+            case '#' -> backReference();
             case '"' -> new Encoded(name('"'));
             default -> value(letter);
         };
         depth--;
-        return form;
+        return shape;
     }
 
     private char next() {
-        if (at >= text.length()) {
+        if (position >= text.length()) {
             throw malformed();
         }
-        return text.charAt(at++);
+        return text.charAt(position++);
     }
 
-    private Form value(char letter) {
-        if (!Value.isKnown(letter)) {
+    private TypeShape value(char letter) {
+        if (!Scalar.isKnown(letter)) {
             throw malformed();
         }
-        return new Value(letter);
+        return new Scalar(letter);
     }
 
-    private Parts parts(Parts parts, char last) {
-        begun.add(parts);
-        while (next() != last) {
-            at--;
+    private Composite parts(Composite parts, char terminator) {
+        composites.add(parts);
+        while (next() != terminator) {
+            position--;
             parts.byName().put(name(':'), read());
         }
         return parts;
     }
 
-    private Parts again() {
+    private Composite backReference() {
         int number = 0;
         for (char digit = next(); digit != ';'; digit = next()) {
             number = 10 * number + digit - '0';
-            if (digit < '0' || digit > '9' || number >= begun.size()) {
+            if (digit < '0' || digit > '9' || number >= composites.size()) {
                 throw malformed();
             }
         }
-        if (begun.isEmpty()) {
+        if (composites.isEmpty()) {
             throw malformed();
         }
-        return begun.get(number);
+        return composites.get(number);
     }
 
-    private String name(char last) {
+    private String name(char terminator) {
         var name = new StringBuilder();
-        for (char letter = next(); letter != last; letter = next()) {
+        for (char letter = next(); letter != terminator; letter = next()) {
             name.append(letter == '\\' ? next() : letter);
         }
         return name.toString();
@@ -97,6 +97,6 @@ final class SignatureReader {
 
     private CodecException malformed() {
         return new CodecException(
-                "expected the signature of a type, found something else at char " + at + " of " + text.length());
+                "expected the signature of a type, found something else at char " + position + " of " + text.length());
     }
 }

@@ -20,7 +20,7 @@ public final class Signatures {
      */
     public static void requireReadable(String written, String read) {
         if (!written.equals(read)) {
-            new Comparison().compare(new SignatureReader(written, 0).read(), new SignatureReader(read, 0).read());
+            new CompatibilityCheck().compare(new SignatureReader(written, 0).read(), new SignatureReader(read, 0).read());
         }
     }
 
@@ -38,8 +38,8 @@ public final class Signatures {
     /** Splits concatenated signatures. */
     public static List<String> split(String text) {
         var all = new ArrayList<String>();
-        for (int at = 0; at < text.length(); at += all.getLast().length()) {
-            all.add(text.substring(at, end(text, at)));
+        for (int position = 0; position < text.length(); position += all.getLast().length()) {
+            all.add(text.substring(position, end(text, position)));
         }
         return all;
     }
@@ -49,12 +49,12 @@ public final class Signatures {
      *
      * @throws CodecException if it is malformed
      */
-    public static Form form(String signature) {
+    public static TypeShape parse(String signature) {
         return new SignatureReader(signature, 0).read();
     }
 
     /** Returns a readable name of the type, without record components, such as {@code "Map<String, record>"}. */
     public static String label(String signature) {
-        return form(signature).label();
+        return parse(signature).label();
     }
 }

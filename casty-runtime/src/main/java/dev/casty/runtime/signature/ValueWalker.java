@@ -6,14 +6,14 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Traverses one serialized value without its classes, and lets a subclass render each part. The value's {@link Form},
+ * Traverses one serialized value without its classes, and lets a subclass render each part. The value's {@link TypeShape},
  * where it is known, identifies the refs, JDK values and records that MessagePack alone doesn't reveal.
  *
  * @param <T> the rendering of a value
  */
 public abstract class ValueWalker<T extends @Nullable Object> {
-    private static final Form.Elements ANY_ARRAY = new Form.Elements(Form.UNKNOWN, false);
-    private static final Form.Entries ANY_MAP = new Form.Entries(Form.UNKNOWN, Form.UNKNOWN);
+    private static final TypeShape.Elements ANY_ARRAY = new TypeShape.Elements(TypeShape.UNKNOWN, false);
+    private static final TypeShape.Entries ANY_MAP = new TypeShape.Entries(TypeShape.UNKNOWN, TypeShape.UNKNOWN);
 
     protected final Unpacker in;
     private final int end;
@@ -26,16 +26,16 @@ public abstract class ValueWalker<T extends @Nullable Object> {
     }
 
     /** Reads the next value. An array or map form is ignored if the bytes have another type. */
-    public final T read(Form form) {
+    public final T read(TypeShape form) {
         valuesRead++;
         return switch (form) {
-            case Form.Value value when value.letter() == 'R' -> ref();
-            case Form.Value value
-            when JdkValues.isOne(value.letter()) ->
+            case TypeShape.Scalar value when value.letter() == 'R' -> ref();
+            case TypeShape.Scalar value
+            when JdkValues.supports(value.letter()) ->
                 in.tryNil() ? literal("null") : jdkValue(JdkValues.read(value.letter(), in));
-            case Form.Elements elements when in.nextType() == ValueType.ARRAY -> readArray(elements);
-            case Form.Entries entries when in.nextType() == ValueType.MAP -> readMap(cursor -> map(entries, cursor));
-            case Form.Parts parts when in.nextType() == ValueType.MAP -> readMap(cursor -> parts(parts, cursor));
+            case TypeShape.Elements elements when in.nextType() == ValueType.ARRAY -> readArray(elements);
+            case TypeShape.Entries entries when in.nextType() == ValueType.MAP -> readMap(cursor -> map(entries, cursor));
+            case TypeShape.Composite parts when in.nextType() == ValueType.MAP -> readMap(cursor -> parts(parts, cursor));
             default -> readUntyped();
         };
     }
@@ -62,7 +62,7 @@ public abstract class ValueWalker<T extends @Nullable Object> {
         };
     }
 
-    private T readArray(Form.Elements form) {
+    private T readArray(TypeShape.Elements form) {
         return readContents(in.unpackArrayHeader(), 1, cursor -> array(form, cursor));
     }
 
@@ -97,13 +97,13 @@ public abstract class ValueWalker<T extends @Nullable Object> {
     protected abstract T extension(int bytes);
 
     /** Renders an array, reading one value after each successful {@link Cursor#next}. */
-    protected abstract T array(Form.Elements form, Cursor cursor);
+    protected abstract T array(TypeShape.Elements form, Cursor cursor);
 
     /** Renders a map, reading a key and a value after each successful {@link Cursor#next}. */
-    protected abstract T map(Form.Entries form, Cursor cursor);
+    protected abstract T map(TypeShape.Entries form, Cursor cursor);
 
     /** Renders a record or a value of a sealed type, both of which are maps with string keys. */
-    protected T parts(Form.Parts form, Cursor cursor) {
+    protected T parts(TypeShape.Composite form, Cursor cursor) {
         return map(ANY_MAP, cursor);
     }
 

@@ -9,7 +9,7 @@
  * <tr><td>{@code T N E A U X}</td><td>{@code String}, {@code BigInteger}, {@code BigDecimal}, {@code URI},
  * {@code UUID}, {@code byte[]}</td></tr>
  * <tr><td>{@code u i d l t n o f p y m r s z}</td><td>a {@code java.time} type; see
- * {@link dev.casty.runtime.signature.Form.Value}</td></tr>
+ * {@link dev.casty.runtime.signature.TypeShape.Scalar}</td></tr>
  * <tr><td>{@code e R}</td><td>any enum; any ref, recipient or asker</td></tr>
  * <tr><td>{@code [T ?T} &#123;{@code TI}</td><td>an array or collection, an optional and a map, each followed by its
  * contents</td></tr>

@@ -16,30 +16,30 @@ import java.util.concurrent.Future;
  */
 record DiskFile(Path path, AsynchronousFileChannel channel) implements StorageFile {
     static DiskFile open(Path path, OpenOption... options) throws IOException {
-        return new DiskFile(path, AsynchronousFileChannel.open(path, Set.of(options), new CallingThread()));
+        return new DiskFile(path, AsynchronousFileChannel.open(path, Set.of(options), new DirectExecutorService()));
     }
 
     @Override
     public void write(ByteBuffer bytes, long position) throws IOException {
-        long at = position;
+        long offset = position;
         try {
             while (bytes.hasRemaining()) {
-                at += result(channel.write(bytes, at));
+                offset += result(channel.write(bytes, offset));
             }
         } catch (IOException e) {
-            throw DiskFullException.orOther(e, path, bytes.remaining());
+            throw DiskFullException.wrapIfDiskFull(e, path, bytes.remaining());
         }
     }
 
     @Override
     public void read(ByteBuffer bytes, long position) throws IOException {
-        long at = position;
+        long offset = position;
         while (bytes.hasRemaining()) {
-            int count = result(channel.read(bytes, at));
+            int count = result(channel.read(bytes, offset));
             if (count < 0) {
                 return;
             }
-            at += count;
+            offset += count;
         }
     }
 
@@ -48,7 +48,7 @@ record DiskFile(Path path, AsynchronousFileChannel channel) implements StorageFi
         try {
             return done.get();
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof IOException known ? known : new IOException(e.getCause());
+            throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
         } catch (InterruptedException e) {
             throw new AssertionError("the I/O should have completed on the calling thread", e);
         }

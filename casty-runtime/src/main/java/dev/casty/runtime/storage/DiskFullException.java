@@ -11,7 +11,7 @@ public final class DiskFullException extends IOException {
     private static final long serialVersionUID = 1;
 
     /** The English messages of Linux, macOS and Windows. In other cases, the free space decides. */
-    private static final List<String> TEXTS =
+    private static final List<String> MESSAGES =
             List.of("no space left", "quota exceeded", "not enough space", "disk is full");
 
     public DiskFullException(String message) {
@@ -23,13 +23,13 @@ public final class DiskFullException extends IOException {
     }
 
     /** Wraps the failure of a write of the given size if the disk is full, and otherwise returns it unchanged. */
-    static IOException orOther(IOException failure, Path path, long bytes) {
-        return isReason(failure, path, bytes) ? new DiskFullException(failure) : failure;
+    static IOException wrapIfDiskFull(IOException failure, Path path, long bytes) {
+        return isDiskFull(failure, path, bytes) ? new DiskFullException(failure) : failure;
     }
 
-    private static boolean isReason(IOException failure, Path path, long bytes) {
+    private static boolean isDiskFull(IOException failure, Path path, long bytes) {
         var text = String.valueOf(failure.getMessage()).toLowerCase(Locale.ROOT);
-        if (TEXTS.stream().anyMatch(text::contains)) {
+        if (MESSAGES.stream().anyMatch(text::contains)) {
             return true;
         }
         try {

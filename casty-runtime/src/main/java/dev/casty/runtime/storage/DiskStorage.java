@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** Stores a journal's files in a directory on disk. The directory and its parents are created when it is locked. */
 public final class DiskStorage implements Storage {
     private final Path directory;
-    private @Nullable NameSync names;
+    private @Nullable DirectorySyncer directorySyncer;
 
     public DiskStorage(Path directory) {
         this.directory = directory;
@@ -38,7 +38,7 @@ public final class DiskStorage implements Storage {
         } catch (AccessDeniedException e) {
             throw denied(e);
         } catch (IOException e) {
-            throw DiskFullException.orOther(e, directory, 1);
+            throw DiskFullException.wrapIfDiskFull(e, directory, 1);
         }
     }
 
@@ -61,11 +61,11 @@ public final class DiskStorage implements Storage {
 
     @Override
     public void force() throws IOException {
-        var known = names;
-        if (known == null) {
-            names = NameSync.of(this::forceDirectory, directory.toString());
+        var syncer = directorySyncer;
+        if (syncer == null) {
+            directorySyncer = DirectorySyncer.probe(this::forceDirectory, directory.toString());
         } else {
-            known.run();
+            syncer.run();
         }
     }
 

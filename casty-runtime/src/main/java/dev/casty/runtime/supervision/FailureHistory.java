@@ -13,44 +13,44 @@ import java.util.random.RandomGenerator;
  */
 public final class FailureHistory {
     /** The maximum number of restarts to record. A higher restart limit is treated as unlimited. */
-    static final int MAX_REMEMBERED = 1_000;
+    static final int MAX_RECORDED = 1_000;
 
     private final ArrayDeque<Long> restarts = new ArrayDeque<>(4);
     /** The end of the latest backoff. Time spent in backoff says nothing about the actor's health. */
     private long runningSince;
 
-    private int failuresInARow;
+    private int consecutiveFailures;
 
     /** Applies the actor's own strategy to a failure. A restart is not counted until {@link #restarted} is called. */
-    public Decision decide(Supervision supervision, long now, RandomGenerator random) {
+    public SupervisionDecision decide(Supervision supervision, long now, RandomGenerator random) {
         return switch (supervision.strategy()) {
             case RESTART -> restart(supervision, now, random);
-            case STOP -> new Decision.Stop("its strategy is " + SupervisionStrategy.STOP);
-            case ESCALATE -> new Decision.Escalate();
+            case STOP -> new SupervisionDecision.Stop("its strategy is " + SupervisionStrategy.STOP);
+            case ESCALATE -> new SupervisionDecision.Escalate();
         };
     }
 
     /** Returns a restart with its backoff, or a stop if the restart limit has been reached. */
-    public Decision restart(Supervision supervision, long now, RandomGenerator random) {
+    public SupervisionDecision restart(Supervision supervision, long now, RandomGenerator random) {
         long within = nanos(supervision.within());
         while (!restarts.isEmpty() && now - restarts.getFirst() >= within) {
             restarts.removeFirst();
         }
-        if (supervision.maxRestarts() <= MAX_REMEMBERED && restarts.size() >= supervision.maxRestarts()) {
-            return new Decision.Stop("it was restarted " + restarts.size() + " times within " + supervision.within()
+        if (supervision.maxRestarts() <= MAX_RECORDED && restarts.size() >= supervision.maxRestarts()) {
+            return new SupervisionDecision.Stop("it was restarted " + restarts.size() + " times within " + supervision.within()
                     + ", which is its limit");
         }
-        boolean quiet = failuresInARow > 0 && now - runningSince >= within;
-        return new Decision.Restart(backoff(supervision, quiet ? 0 : failuresInARow, random));
+        boolean quiet = consecutiveFailures > 0 && now - runningSince >= within;
+        return new SupervisionDecision.Restart(backoff(supervision, quiet ? 0 : consecutiveFailures, random));
     }
 
     /** Records a restart and its backoff. Returns the number of restarts in the window, including this one. */
     public int restarted(Supervision supervision, long now, long delayNanos) {
-        boolean quiet = failuresInARow > 0 && now - runningSince >= nanos(supervision.within());
-        failuresInARow = quiet ? 1 : failuresInARow + 1;
+        boolean quiet = consecutiveFailures > 0 && now - runningSince >= nanos(supervision.within());
+        consecutiveFailures = quiet ? 1 : consecutiveFailures + 1;
         runningSince = now + delayNanos;
         restarts.addLast(now);
-        if (restarts.size() > MAX_REMEMBERED) {
+        if (restarts.size() > MAX_RECORDED) {
             restarts.removeFirst();
         }
         return restarts.size();

@@ -14,14 +14,14 @@ import dev.casty.runtime.dispatch.Dispatcher;
 import dev.casty.runtime.effects.ActorEffects;
 import dev.casty.runtime.effects.SystemEffects;
 import dev.casty.runtime.event.EventBus;
-import dev.casty.runtime.host.Host;
-import dev.casty.runtime.host.Participant;
-import dev.casty.runtime.host.Seams;
+import dev.casty.runtime.host.SystemHost;
+import dev.casty.runtime.host.ActorEndpoint;
+import dev.casty.runtime.host.Platform;
 import dev.casty.runtime.host.SystemConfig;
-import dev.casty.runtime.host.TypeIndex;
-import dev.casty.runtime.host.WakeControl;
-import dev.casty.runtime.host.Waker;
-import dev.casty.runtime.telemetry.Listeners;
+import dev.casty.runtime.spec.TypeIndex;
+import dev.casty.runtime.host.WakeUpGate;
+import dev.casty.runtime.host.WakeUpPoller;
+import dev.casty.runtime.telemetry.SystemListeners;
 import dev.casty.runtime.time.Clock;
 import dev.casty.runtime.time.Scheduler;
 import dev.casty.spi.ActorType;
@@ -42,62 +42,62 @@ import org.jspecify.annotations.Nullable;
  * top-level registry. It delegates to the cluster node if there is one. Thread-safe.
  */
 final class CellEnvironment implements Environment {
-    private final ActorSystem alone;
+    private final ActorSystem localSystem;
     private final SystemConfig config;
-    private final Seams seams;
+    private final Platform platform;
     private final Dispatcher dispatcher;
-    private final Listeners listeners;
+    private final SystemListeners listeners;
     private final EventBus events;
     private final TopLevelActors actors;
-    private final Shutdown shutdown;
+    private final SystemShutdown shutdown;
     private final @Nullable OpenJournal journal;
-    private final @Nullable Host host;
+    private final @Nullable SystemHost host;
     private final LocalAddresses addresses;
-    private final Spawner spawner;
+    private final TopLevelSpawner spawner;
     private final SystemEffects effects;
     private final Reactivator reactivator;
-    private final @Nullable Waker waker;
+    private final @Nullable WakeUpPoller wakeUpPoller;
     private final AtomicLong lastNumber = new AtomicLong();
 
     /**
      * Creates the environment of a system.
      *
-     * @param alone the system that actors see if there is no host
+     * @param localSystem the system that actors see if there is no host
      */
     CellEnvironment(
-            ActorSystem alone,
+            ActorSystem localSystem,
             SystemConfig config,
-            Seams seams,
-            Listeners listeners,
+            Platform platform,
+            SystemListeners listeners,
             TopLevelActors actors,
             @Nullable OpenJournal journal,
-            @Nullable Host host) {
-        this.alone = alone;
+            @Nullable SystemHost host) {
+        this.localSystem = localSystem;
         this.config = config;
-        this.seams = seams;
+        this.platform = platform;
         this.listeners = listeners;
         this.actors = actors;
         this.journal = journal;
         this.host = host;
-        dispatcher = seams.dispatcher();
-        events = new EventBus(config.name(), seams.clock(), seams.callbacks(), listeners);
-        shutdown = new Shutdown(config, seams, actors, listeners, journal, host == null);
+        dispatcher = platform.dispatcher();
+        events = new EventBus(config.name(), platform.clock(), platform.callbacks(), listeners);
+        shutdown = new SystemShutdown(config, platform, actors, listeners, journal, host == null);
         addresses = new LocalAddresses(this);
-        spawner = new Spawner(this, actors, shutdown);
-        var control = new WakeControl(
-                seams.clock(),
+        spawner = new TopLevelSpawner(this, actors, shutdown);
+        var gate = new WakeUpGate(
+                platform.clock(),
                 !config.holdsBackgroundWork(),
-                () -> seams.callbacks().execute(this::clockWasSetBack));
-        effects = new SystemEffects(seams, events, control);
-        reactivator = new Reactivator(this, actors, control);
-        waker = journal == null ? null : newWaker(journal, this::wake);
+                () -> platform.callbacks().execute(this::clockWasSetBack));
+        effects = new SystemEffects(platform, events, gate);
+        reactivator = new Reactivator(this, actors, gate);
+        wakeUpPoller = journal == null ? null : newWakeUpPoller(journal, this::wake);
     }
 
-    Shutdown shutdown() {
+    SystemShutdown shutdown() {
         return shutdown;
     }
 
-    Spawner spawner() {
+    TopLevelSpawner spawner() {
         return spawner;
     }
 
@@ -105,12 +105,12 @@ final class CellEnvironment implements Environment {
 
     /** Returns the poller of this system's own journal, or null if there is no journal. */
     @Nullable
-    Waker waker() {
-        return waker;
+    WakeUpPoller wakeUpPoller() {
+        return wakeUpPoller;
     }
 
-    Waker newWaker(OpenJournal woken, Consumer<String> wake) {
-        return new Waker(woken, seams.clock(), seams.scheduler(), seams.callbacks(), effects.wakeControl(), wake);
+    WakeUpPoller newWakeUpPoller(OpenJournal polled, Consumer<String> wake) {
+        return new WakeUpPoller(polled, platform.clock(), platform.scheduler(), platform.callbacks(), effects.wakeControl(), wake);
     }
 
     /** A key that is not a local path belongs to the host. */
@@ -152,22 +152,22 @@ final class CellEnvironment implements Environment {
 
     @Override
     public Scheduler scheduler() {
-        return seams.scheduler();
+        return platform.scheduler();
     }
 
     @Override
     public Clock clock() {
-        return seams.clock();
+        return platform.clock();
     }
 
     @Override
     public RandomGenerator random() {
-        return seams.random();
+        return platform.random();
     }
 
     @Override
     public Executor callbacks() {
-        return seams.callbacks();
+        return platform.callbacks();
     }
 
     @Override
@@ -181,7 +181,7 @@ final class CellEnvironment implements Environment {
     }
 
     @Override
-    public Listeners listeners() {
+    public SystemListeners listeners() {
         return listeners;
     }
 
@@ -208,16 +208,16 @@ final class CellEnvironment implements Environment {
     }
 
     @Override
-    public void asleep(Cell cell) {
-        actors.letSleep(cell);
+    public void passivated(Cell cell) {
+        actors.markPassivated(cell);
         if (shutdown.isStopping()) {
             actors.remove(cell);
         }
     }
 
     @Override
-    public boolean awake(Cell cell) {
-        actors.wake(cell);
+    public boolean beforeReactivation(Cell cell) {
+        actors.markReactivated(cell);
         if (shutdown.isStopping()) {
             actors.remove(cell);
             return false;
@@ -235,7 +235,7 @@ final class CellEnvironment implements Environment {
     }
 
     @Override
-    public void bringBack(String path, Consumer<@Nullable Cell> back) {
+    public void reactivateTopLevel(String path, Consumer<@Nullable Cell> back) {
         if (journal != null && host == null) {
             reactivator.bringBack(path, back);
         } else {
@@ -255,8 +255,8 @@ final class CellEnvironment implements Environment {
 
     @Override
     public void wakeAt(long wakeMillis, OpenJournal changed) {
-        if (waker != null && changed == journal) {
-            waker.expect(wakeMillis);
+        if (wakeUpPoller != null && changed == journal) {
+            wakeUpPoller.expect(wakeMillis);
         }
     }
 
@@ -264,7 +264,7 @@ final class CellEnvironment implements Environment {
 
     @Override
     public ActorSystem system() {
-        return host == null ? alone : host.system();
+        return host == null ? localSystem : host.system();
     }
 
     @Override
@@ -283,8 +283,8 @@ final class CellEnvironment implements Environment {
     }
 
     /** Reads, for inspection only, a state that the host stores. */
-    CompletableFuture<Stored> look(String path) {
-        return host == null ? CompletableFuture.completedFuture(new Stored(0, List.of())) : host.look(path);
+    CompletableFuture<Stored> readForInspection(String path) {
+        return host == null ? CompletableFuture.completedFuture(new Stored(0, List.of())) : host.readForInspection(path);
     }
 
     @Override
@@ -293,12 +293,12 @@ final class CellEnvironment implements Environment {
     }
 
     @Override
-    public void lost(Cell cell) {
+    public void stateLost(Cell cell) {
         if (host == null) {
             throw new IllegalStateException(
                     "only an actor on a cluster node can lose its state to another owner: " + cell.path());
         }
-        host.lost(cell);
+        host.ownershipLost(cell);
     }
 
     @Override
@@ -314,8 +314,8 @@ final class CellEnvironment implements Environment {
     }
 
     @Override
-    public AskException asSeenAnywhere(Participant asked, AskException why) {
-        return host == null ? why : host.asSeenAnywhere(asked, why);
+    public AskException normalizeFailure(ActorEndpoint asked, AskException failure) {
+        return host == null ? failure : host.normalizeFailure(asked, failure);
     }
 
     TypeIndex types() {

@@ -2,7 +2,7 @@ package dev.casty.runtime.system;
 
 import dev.casty.runtime.cell.Cell;
 import dev.casty.runtime.cell.TopLevelActors;
-import dev.casty.runtime.host.Seams;
+import dev.casty.runtime.host.Platform;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -12,47 +12,47 @@ import java.util.concurrent.TimeUnit;
  */
 final class ExitingActors {
     /** Each check takes a stack trace of every running handler. */
-    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long CHECK_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private final Seams seams;
+    private final Platform platform;
     private List<String> paths = List.of();
-    private long nextLook;
+    private long nextCheck;
 
-    ExitingActors(Seams seams) {
-        this.seams = seams;
-        nextLook = seams.clock().nanoTime();
+    ExitingActors(Platform platform) {
+        this.platform = platform;
+        nextCheck = platform.clock().nanoTime();
     }
 
     /** Returns the top-level actors that can stop, because neither they nor their descendants are exiting. */
     List<Cell> without(List<Cell> topLevel) {
-        look();
+        refresh();
         return paths.isEmpty()
                 ? topLevel
-                : topLevel.stream().filter(each -> !holds(each.path())).toList();
+                : topLevel.stream().filter(each -> !containsExiting(each.path())).toList();
     }
 
     /** Whether only exiting actors and their ancestors are left. */
-    boolean areAllOf(TopLevelActors actors) {
-        look();
-        return !paths.isEmpty() && actors.all().stream().allMatch(each -> holds(each.path()));
+    boolean areOnlyOnesLeft(TopLevelActors actors) {
+        refresh();
+        return !paths.isEmpty() && actors.all().stream().allMatch(each -> containsExiting(each.path()));
     }
 
     /** Whether more actors are exiting than at the previous check. */
     boolean hasNew() {
         int before = paths.size();
-        look();
+        refresh();
         return paths.size() > before;
     }
 
-    private boolean holds(String topLevel) {
+    private boolean containsExiting(String topLevel) {
         return paths.stream().anyMatch(each -> each.equals(topLevel) || each.startsWith(topLevel + "/"));
     }
 
-    private void look() {
-        long now = seams.clock().nanoTime();
-        if (now - nextLook >= 0) {
-            nextLook = now + LOOK_NANOS;
-            paths = seams.dispatcher().exiting().stream()
+    private void refresh() {
+        long now = platform.clock().nanoTime();
+        if (now - nextCheck >= 0) {
+            nextCheck = now + CHECK_INTERVAL_NANOS;
+            paths = platform.dispatcher().exiting().stream()
                     .filter(Cell.class::isInstance)
                     .map(each -> ((Cell) each).path())
                     .toList();

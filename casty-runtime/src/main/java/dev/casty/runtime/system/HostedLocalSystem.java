@@ -5,28 +5,28 @@ import dev.casty.AskException;
 import dev.casty.ReplyTo;
 import dev.casty.SystemEvent;
 import dev.casty.journal.OpenJournal;
-import dev.casty.runtime.ask.ArrivedAsk;
+import dev.casty.runtime.ask.ReceivedAsk;
 import dev.casty.runtime.ask.DeliveredMessage;
-import dev.casty.runtime.cell.Asking;
+import dev.casty.runtime.send.Sending;
 import dev.casty.runtime.cell.Cell;
 import dev.casty.runtime.cell.PathTarget;
-import dev.casty.runtime.cell.Reactivation;
-import dev.casty.runtime.cell.SpawnRules;
-import dev.casty.runtime.dispatch.Burst;
-import dev.casty.runtime.host.DeliveryNumber;
-import dev.casty.runtime.host.DistantAsker;
-import dev.casty.runtime.host.Effect;
-import dev.casty.runtime.host.Failure;
-import dev.casty.runtime.host.Host;
+import dev.casty.runtime.spawn.Reactivation;
+import dev.casty.runtime.spawn.SpawnRules;
+import dev.casty.runtime.dispatch.WakeUpBatch;
+import dev.casty.runtime.host.DeliveryPosition;
+import dev.casty.runtime.host.RemoteCaller;
+import dev.casty.runtime.host.DeferredEffect;
+import dev.casty.runtime.host.AskFailure;
+import dev.casty.runtime.host.SystemHost;
 import dev.casty.runtime.host.HostedSystem;
-import dev.casty.runtime.host.LateFailure;
-import dev.casty.runtime.host.Participant;
+import dev.casty.runtime.host.AsyncFailure;
+import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.PendingAsk;
 import dev.casty.runtime.host.PermanentFailure;
-import dev.casty.runtime.host.Seams;
+import dev.casty.runtime.host.Platform;
 import dev.casty.runtime.host.SystemConfig;
-import dev.casty.runtime.host.Waker;
-import dev.casty.runtime.telemetry.Listeners;
+import dev.casty.runtime.host.WakeUpPoller;
+import dev.casty.runtime.telemetry.SystemListeners;
 import dev.casty.spi.ActorType;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -37,14 +37,14 @@ import org.jspecify.annotations.Nullable;
 public final class HostedLocalSystem extends LocalSystem implements HostedSystem {
     private final CellEnvironment environment;
 
-    private HostedLocalSystem(SystemConfig config, Seams seams, Host host) {
-        super(config, seams, open(config), host);
+    private HostedLocalSystem(SystemConfig config, Platform platform, SystemHost host) {
+        super(config, platform, open(config), host);
         environment = cellEnvironment();
     }
 
     /** Starts the system. The host starts its reminders separately. */
-    public static HostedSystem start(SystemConfig config, Seams seams, Host host) {
-        return new HostedLocalSystem(config, seams, host);
+    public static HostedSystem start(SystemConfig config, Platform platform, SystemHost host) {
+        return new HostedLocalSystem(config, platform, host);
     }
 
     // ---- actors
@@ -70,8 +70,8 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
     }
 
     @Override
-    public ReplyTo<Object> nobody() {
-        return new FormerAsker(environment.eventBus());
+    public ReplyTo<Object> deadLetterReplyTo() {
+        return new DeadLetterReplyTo(environment.eventBus());
     }
 
     @Override
@@ -85,42 +85,42 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
     }
 
     @Override
-    public Waker waker(OpenJournal woken, Consumer<String> wake) {
-        return environment.newWaker(woken, wake);
+    public WakeUpPoller newWakeUpPoller(OpenJournal polled, Consumer<String> wake) {
+        return environment.newWakeUpPoller(polled, wake);
     }
 
     // ---- sending for the host's targets
 
     @Override
-    public void tell(Participant to, Object message) {
-        Asking.tell(environment, to, message);
+    public void tell(ActorEndpoint to, Object message) {
+        Sending.tell(environment, to, message);
     }
 
     @Override
-    public @Nullable Object ask(Participant asked, Object message, @Nullable Duration timeout) {
-        return Asking.ask(environment, asked, message, timeout);
+    public @Nullable Object ask(ActorEndpoint asked, Object message, @Nullable Duration timeout) {
+        return Sending.ask(environment, asked, message, timeout);
     }
 
     @Override
     public <T extends @Nullable Object> CompletableFuture<T> askAsync(
-            Participant asked, Object message, @Nullable Duration timeout) {
-        return Asking.askAsync(environment, asked, message, timeout);
+            ActorEndpoint asked, Object message, @Nullable Duration timeout) {
+        return Sending.askAsync(environment, asked, message, timeout);
     }
 
     @Override
-    public void whenSafe(Effect effect) {
-        Asking.whenSafe(effect);
+    public void whenDurable(DeferredEffect effect) {
+        Sending.afterCommit(effect);
     }
 
     // ---- incoming messages
 
     @Override
-    public PendingAsk arrivedAsk(Object message, Participant asked, DistantAsker asker) {
-        return new ArrivedAsk(message, asked, environment, asker);
+    public PendingAsk receivedAsk(Object message, ActorEndpoint asked, RemoteCaller asker) {
+        return new ReceivedAsk(message, asked, environment, asker);
     }
 
     @Override
-    public PendingAsk arrivedDelivery(Object message, Participant asked, DistantAsker sender, DeliveryNumber number) {
+    public PendingAsk receivedDelivery(Object message, ActorEndpoint asked, RemoteCaller sender, DeliveryPosition number) {
         return new DeliveredMessage(
                 message,
                 asked,
@@ -129,22 +129,22 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
                 // Switch threads, because this may be a journal's thread.
                 (delivered, reply, failure) -> sender.execute(() -> {
                     if (failure instanceof AskException why) {
-                        sender.undelivered(classified(delivered, () -> why));
+                        sender.sendDeliveryFailure(classify(delivered, () -> why));
                     } else {
-                        sender.answered(delivered, reply);
+                        sender.sendReply(delivered, reply);
                     }
                 }));
     }
 
-    private static Failure classified(DeliveredMessage delivered, Failure why) {
+    private static AskFailure classify(DeliveredMessage delivered, AskFailure why) {
         return delivered.isPermanent()
                 ? new PermanentFailure(why)
-                : delivered.hasFailedLate() ? new LateFailure(why) : why;
+                : delivered.hasFailedAsync() ? new AsyncFailure(why) : why;
     }
 
     @Override
-    public void deliverTogether(Runnable deliveries) {
-        new Burst().run(deliveries);
+    public void deliverBatch(Runnable deliveries) {
+        new WakeUpBatch().run(deliveries);
     }
 
     // ---- time, threads and events
@@ -170,7 +170,7 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
     }
 
     @Override
-    public Listeners listeners() {
+    public SystemListeners listeners() {
         return environment.listeners();
     }
 

@@ -10,7 +10,7 @@ import dev.casty.runtime.ask.Ask;
 import dev.casty.runtime.cell.Cell;
 import dev.casty.runtime.cell.Environment;
 import dev.casty.runtime.cell.PathTarget;
-import dev.casty.runtime.host.TypeIndex;
+import dev.casty.runtime.spec.TypeIndex;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Addresses;
 import dev.casty.spi.GeneratedRef;
@@ -32,8 +32,8 @@ final class LocalAddresses implements Addresses {
     private static final String SINGLETON = "$";
 
     private final Environment environment;
-    private final WeakNumbers<Ask> askers = new WeakNumbers<>();
-    private final WeakNumbers<Cell> nameless = new WeakNumbers<>();
+    private final WeakIdRegistry<Ask> askers = new WeakIdRegistry<>();
+    private final WeakIdRegistry<Cell> unnamedActors = new WeakIdRegistry<>();
     private @Nullable TypeIndex types;
 
     LocalAddresses(Environment environment) {
@@ -45,10 +45,10 @@ final class LocalAddresses implements Addresses {
         if (actor instanceof Cell cell && !cell.hasLastingPath()) {
             out.packArrayHeader(2);
             out.packString(cell.path());
-            out.packLong(nameless.number(cell, environment.random()));
+            out.packLong(unnamedActors.idOf(cell, environment.random()));
         } else {
             if (actor instanceof Cell cell) {
-                cell.referenced();
+                cell.markReferenced();
             }
             out.packString(actor.path());
         }
@@ -67,7 +67,7 @@ final class LocalAddresses implements Addresses {
             throw new CodecException("expected an actor's path and its number");
         }
         var path = in.unpackString();
-        var cell = nameless.get(in.unpackLong());
+        var cell = unnamedActors.get(in.unpackLong());
         return cell != null && cell.actorType().standsFor() == type ? cell : byPath(path, type);
     }
 
@@ -126,25 +126,25 @@ final class LocalAddresses implements Addresses {
         if (ref != null) {
             packAnyActor(out, ref);
         } else if (recipient instanceof Ask ask) {
-            out.packLong(askers.number(ask, environment.random()));
+            out.packLong(askers.idOf(ask, environment.random()));
         } else {
             out.packBoolean(false);
         }
     }
 
-    private Recipient<?> nobody() {
-        return new FormerAsker(environment.eventBus());
+    private Recipient<?> deadLetterReplyTo() {
+        return new DeadLetterReplyTo(environment.eventBus());
     }
 
     @Override
     public Recipient<?> unpackRecipient(Unpacker in, Protocol protocol) {
         if (in.nextType() == ValueType.BOOLEAN) {
             in.unpackBoolean();
-            return nobody();
+            return deadLetterReplyTo();
         }
         if (in.nextType() == ValueType.INTEGER) {
             var asker = askers.get(in.unpackLong());
-            return asker == null ? nobody() : asker;
+            return asker == null ? deadLetterReplyTo() : asker;
         }
         return GeneratedRef.of(unpackAnyActor(in)).anyRecipient();
     }

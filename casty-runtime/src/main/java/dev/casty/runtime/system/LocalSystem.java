@@ -11,17 +11,17 @@ import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.cell.Cell;
 import dev.casty.runtime.cell.Environment;
 import dev.casty.runtime.cell.PathTarget;
-import dev.casty.runtime.cell.SpawnRules;
+import dev.casty.runtime.spawn.SpawnRules;
 import dev.casty.runtime.cell.TopLevelActors;
-import dev.casty.runtime.dispatch.Runner;
-import dev.casty.runtime.flight.RecordingWatch;
-import dev.casty.runtime.host.Host;
-import dev.casty.runtime.host.MissingProvisions;
-import dev.casty.runtime.host.ScopedSpecs;
-import dev.casty.runtime.host.Seams;
+import dev.casty.runtime.dispatch.TaskRunner;
+import dev.casty.runtime.jfr.RecordingMonitor;
+import dev.casty.runtime.host.SystemHost;
+import dev.casty.runtime.spec.DependencyCheck;
+import dev.casty.runtime.host.ScopedSpecAdapter;
+import dev.casty.runtime.host.Platform;
 import dev.casty.runtime.host.SystemConfig;
-import dev.casty.runtime.host.Waker;
-import dev.casty.runtime.telemetry.Listeners;
+import dev.casty.runtime.host.WakeUpPoller;
+import dev.casty.runtime.telemetry.SystemListeners;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.SystemListener;
@@ -39,45 +39,45 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed class LocalSystem implements ActorSystem permits HostedLocalSystem {
     private final SystemConfig config;
-    private final Seams seams;
+    private final Platform platform;
     private final @Nullable OpenJournal journal;
-    private final Listeners listeners;
-    private final @Nullable RecordingWatch recordings;
+    private final SystemListeners listeners;
+    private final @Nullable RecordingMonitor recordings;
     private final TopLevelActors actors = new TopLevelActors();
     private final CellEnvironment environment;
     /** Null unless the system accepts scoped specs. Set before any actor runs. */
-    private @Nullable ScopedSpecs scopedSpecs;
+    private @Nullable ScopedSpecAdapter scopedSpecs;
 
-    LocalSystem(SystemConfig config, Seams seams, @Nullable OpenJournal journal, @Nullable Host host) {
+    LocalSystem(SystemConfig config, Platform platform, @Nullable OpenJournal journal, @Nullable SystemHost host) {
         this.config = config;
-        this.seams = seams;
+        this.platform = platform;
         this.journal = journal;
-        listeners = new Listeners(seams.clock(), seams.scheduler(), seams.callbacks(), config.listeners());
-        recordings = seams.isOfThisMachine() ? new RecordingWatch(listeners::add) : null;
+        listeners = new SystemListeners(platform.clock(), platform.scheduler(), platform.callbacks(), config.listeners());
+        recordings = platform.isProduction() ? new RecordingMonitor(listeners::add) : null;
         if (journal != null) {
             journal.onWrite(listeners::journalWritten);
         }
-        environment = new CellEnvironment(this, config, seams, listeners, actors, journal, host);
+        environment = new CellEnvironment(this, config, platform, listeners, actors, journal, host);
     }
 
     /** Starts a system on real threads and real time, with this many workers. */
     public static ActorSystem start(SystemConfig config, int workers) {
         // Do everything that can fail before starting any threads, so that a failure leaks nothing.
-        MissingProvisions.check(config.name(), config.provisions());
+        DependencyCheck.check(config.name(), config.provisions());
         var journal = open(config);
-        return new LocalSystem(config, Seams.ofThisMachine(config.name(), workers), journal, null).awake();
+        return new LocalSystem(config, Platform.production(config.name(), workers), journal, null).startWakeUps();
     }
 
     /** Starts a system on the given platform. */
-    public static LocalSystem start(SystemConfig config, Seams seams) {
-        return new LocalSystem(config, seams, open(config), null).awake();
+    public static LocalSystem start(SystemConfig config, Platform platform) {
+        return new LocalSystem(config, platform, open(config), null).startWakeUps();
     }
 
     /** Starts a system on the given platform that runs scoped specs as local actors. */
-    public static LocalSystem start(SystemConfig config, Seams seams, ScopedSpecs scopedSpecs) {
-        var system = new LocalSystem(config, seams, open(config), null);
+    public static LocalSystem start(SystemConfig config, Platform platform, ScopedSpecAdapter scopedSpecs) {
+        var system = new LocalSystem(config, platform, open(config), null);
         system.scopedSpecs = scopedSpecs;
-        return system.awake();
+        return system.startWakeUps();
     }
 
     static @Nullable OpenJournal open(SystemConfig config) {
@@ -86,10 +86,10 @@ public sealed class LocalSystem implements ActorSystem permits HostedLocalSystem
     }
 
     /** Starts reminders. Separate from the constructor, because waking an actor needs a complete system. */
-    private LocalSystem awake() {
-        var waker = ownWaker();
-        if (waker != null) {
-            waker.begin();
+    private LocalSystem startWakeUps() {
+        var poller = ownWakeUpPoller();
+        if (poller != null) {
+            poller.start();
         }
         return this;
     }
@@ -151,7 +151,7 @@ public sealed class LocalSystem implements ActorSystem permits HostedLocalSystem
 
     @Override
     public final InstantSource clock() {
-        return seams.clock();
+        return platform.clock();
     }
 
     // ---- monitoring
@@ -163,7 +163,7 @@ public sealed class LocalSystem implements ActorSystem permits HostedLocalSystem
 
     @Override
     public final Inspector inspector() {
-        return new SystemInspector(this, environment, journal, seams, actors);
+        return new SystemInspector(this, environment, journal, platform, actors);
     }
 
     @Override
@@ -184,8 +184,8 @@ public sealed class LocalSystem implements ActorSystem permits HostedLocalSystem
 
     @Override
     public final List<Figure> figures() {
-        var figures = new ArrayList<Figure>(Census.of(actors));
-        figures.addAll(Census.of(seams.dispatcher().load()));
+        var figures = new ArrayList<Figure>(ActorGauges.of(actors));
+        figures.addAll(ActorGauges.of(platform.dispatcher().load()));
         figures.addAll(listeners.figures());
         figures.addAll(environment.effects().figures());
         if (journal != null) {
@@ -198,29 +198,29 @@ public sealed class LocalSystem implements ActorSystem permits HostedLocalSystem
 
     @Override
     public final void close() {
-        stopWaking();
-        listeners.end();
+        stopWakeUps();
+        listeners.stopSampling();
         if (recordings != null) {
             recordings.close();
         }
-        if (Runner.currentTask() instanceof Cell cell && isOwn(cell.system())) {
-            environment.shutdown().begin();
+        if (TaskRunner.currentTask() instanceof Cell cell && isOwn(cell.system())) {
+            environment.shutdown().runAsync();
         } else {
             environment.shutdown().run();
         }
     }
 
     /** Gives the actors up to this long to drain their mailboxes, then stops them. */
-    public final void stopActors(long handlingNanos) {
-        stopWaking();
-        environment.shutdown().stopActors(handlingNanos);
+    public final void stopActors(long drainNanos) {
+        stopWakeUps();
+        environment.shutdown().stopActors(drainNanos);
     }
 
-    private void stopWaking() {
+    private void stopWakeUps() {
         environment.effects().close();
-        var waker = ownWaker();
-        if (waker != null) {
-            waker.stop();
+        var poller = ownWakeUpPoller();
+        if (poller != null) {
+            poller.stop();
         }
     }
 
@@ -230,8 +230,8 @@ public sealed class LocalSystem implements ActorSystem permits HostedLocalSystem
     }
 
     /** Returns the poller of this system's own journal, or null if it has none. */
-    public final @Nullable Waker ownWaker() {
-        return environment.waker();
+    public final @Nullable WakeUpPoller ownWakeUpPoller() {
+        return environment.wakeUpPoller();
     }
 
     @Override

@@ -3,12 +3,12 @@ package dev.casty.runtime.system;
 import dev.casty.codec.CodecException;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.cell.Cell;
-import dev.casty.runtime.cell.Reactivation;
+import dev.casty.runtime.spawn.Reactivation;
 import dev.casty.runtime.cell.TopLevelActors;
-import dev.casty.runtime.durable.StateParts;
-import dev.casty.runtime.host.WakeControl;
-import dev.casty.runtime.host.WrittenSpec;
-import dev.casty.runtime.insight.StoredState;
+import dev.casty.runtime.durable.parts.StateParts;
+import dev.casty.runtime.host.WakeUpGate;
+import dev.casty.runtime.spec.StoredSpec;
+import dev.casty.runtime.inspection.StoredState;
 import dev.casty.spi.ActorType;
 import java.time.Duration;
 import java.util.List;
@@ -27,38 +27,38 @@ final class Reactivator {
 
     private final CellEnvironment environment;
     private final TopLevelActors actors;
-    private final WakeControl control;
+    private final WakeUpGate gate;
 
-    Reactivator(CellEnvironment environment, TopLevelActors actors, WakeControl control) {
+    Reactivator(CellEnvironment environment, TopLevelActors actors, WakeUpGate gate) {
         this.environment = environment;
         this.actors = actors;
-        this.control = control;
+        this.gate = gate;
     }
 
     /** Wakes a local actor that the journal reports as due. */
     void wake(String path) {
-        if (control.isPostponed(path)) {
+        if (gate.isPostponed(path)) {
             return;
         }
         var names = List.of(path.substring(1).split("/", -1));
         var below = names.subList(1, names.size());
         var top = running(names.getFirst());
         if (top != null && (below.isEmpty() || !top.isPlaceholder())) {
-            top.remind(below);
+            top.checkReminders(below);
             return;
         }
         read(path, stored -> {
             var parts = StateParts.read(stored.entries());
-            var recipe = parts.recipe().bytes();
-            if (recipe != null) {
-                var spawned = spawn(path, recipe, !below.isEmpty() && !parts.isDeleted());
+            var storedSpec = parts.activationRecord().bytes();
+            if (storedSpec != null) {
+                var spawned = spawn(path, storedSpec, !below.isEmpty() && !parts.isDeleted());
                 if (spawned != null && !below.isEmpty()) {
-                    spawned.remind(below);
+                    spawned.checkReminders(below);
                 }
             } else if (below.isEmpty() && parts.isDeleted()) {
                 spawn(path, () -> Reactivation.placeholder(typeOf(stored)));
             } else if (top != null) {
-                top.remind(below);
+                top.checkReminders(below);
             } else if (!stored.entries().isEmpty()) {
                 postpone(path, "only the application can spawn it");
             }
@@ -83,22 +83,22 @@ final class Reactivator {
     }
 
     /** Reactivates the top-level actor of a path if its state has a spec, and reports the cell that has the name. */
-    void bringBack(String path, Consumer<@Nullable Cell> back) {
+    void bringBack(String path, Consumer<@Nullable Cell> callback) {
         var name = topOf(path);
         read(
                 "/" + name,
                 stored -> {
                     var parts = StateParts.read(stored.entries());
-                    var recipe = parts.recipe().bytes();
-                    if (recipe != null && !parts.isDeleted()) {
-                        spawn("/" + name, recipe, false);
+                    var storedSpec = parts.activationRecord().bytes();
+                    if (storedSpec != null && !parts.isDeleted()) {
+                        spawn("/" + name, storedSpec, false);
                     }
                 },
-                () -> back.accept(actors.get(name)));
+                () -> callback.accept(actors.get(name)));
     }
 
     /** Reactivates the receiver of a delivery. Its own stored spec is preferred to the sender's copy. */
-    void reactivate(List<String> names, ActorType<?, ?> type, byte @Nullable [] recipe, Runnable done) {
+    void reactivate(List<String> names, ActorType<?, ?> type, byte @Nullable [] storedSpec, Runnable done) {
         var name = names.getFirst();
         var below = names.subList(1, names.size());
         Runnable findChild = () -> {
@@ -110,7 +110,7 @@ final class Reactivator {
             }
         };
         var top = running(name);
-        if (name.contains("/") || top != null && (recipe == null || !top.isPlaceholder())) {
+        if (name.contains("/") || top != null && (storedSpec == null || !top.isPlaceholder())) {
             findChild.run(); // the cluster reactivates its own actors
             return;
         }
@@ -118,8 +118,8 @@ final class Reactivator {
         read(
                 path,
                 stored -> {
-                    var own = StateParts.read(stored.entries()).recipe().bytes();
-                    var chosen = own != null ? own : recipe;
+                    var own = StateParts.read(stored.entries()).activationRecord().bytes();
+                    var chosen = own != null ? own : storedSpec;
                     if (chosen != null) {
                         spawn(path, chosen, !below.isEmpty());
                     } else if (below.isEmpty() && type.durable() && environment.journal(path) != null) {
@@ -131,7 +131,7 @@ final class Reactivator {
 
     private @Nullable Cell running(String name) {
         var cell = actors.get(name);
-        return cell == null || cell.endsSoon() ? null : cell;
+        return cell == null || cell.isTerminating() ? null : cell;
     }
 
     private void read(String path, Consumer<Stored> action) {
@@ -141,7 +141,7 @@ final class Reactivator {
     /** A journal that can't be read has already reported its failure to the actors that write to it. */
     private void read(String path, Consumer<Stored> action, Runnable finish) {
         var journal = path.startsWith("/") ? environment.journal(path) : null;
-        var reading = journal == null ? environment.look(path) : journal.readAsync(path);
+        var reading = journal == null ? environment.readForInspection(path) : journal.readAsync(path);
         var unused = reading.whenCompleteAsync(
                 (stored, failure) -> {
                     try {
@@ -149,7 +149,7 @@ final class Reactivator {
                             action.accept(stored);
                         }
                     } catch (CodecException | IllegalArgumentException e) {
-                        control.postpone(path);
+                        gate.postpone(path);
                         warn(path, "this program can't create the actor: " + e.getMessage());
                     } finally {
                         finish.run();
@@ -158,11 +158,11 @@ final class Reactivator {
                 environment.callbacks());
     }
 
-    private @Nullable Cell spawn(String path, byte[] recipe, boolean forDescendant) {
+    private @Nullable Cell spawn(String path, byte[] storedSpec, boolean forDescendant) {
         return spawn(
                 path,
                 () -> Reactivation.of(
-                        WrittenSpec.read(recipe, environment.types(), environment.surroundings(path)),
+                        StoredSpec.read(storedSpec, environment.types(), environment.surroundings(path)),
                         forDescendant
                                 ? Reactivation.WithoutState.START_UNLESS_DELETED
                                 : Reactivation.WithoutState.STAY_DORMANT));
@@ -178,7 +178,7 @@ final class Reactivator {
     }
 
     private void postpone(String path, String reason) {
-        if (control.postpone(path).compareTo(QUIET_TIME) >= 0) {
+        if (gate.postpone(path).compareTo(QUIET_TIME) >= 0) {
             warn(path, reason);
         }
     }

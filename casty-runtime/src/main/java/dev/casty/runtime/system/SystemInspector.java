@@ -17,8 +17,8 @@ import dev.casty.runtime.cell.ActorTree;
 import dev.casty.runtime.cell.Cell;
 import dev.casty.runtime.cell.CellInspection;
 import dev.casty.runtime.cell.TopLevelActors;
-import dev.casty.runtime.host.Seams;
-import dev.casty.runtime.insight.ReadableState;
+import dev.casty.runtime.host.Platform;
+import dev.casty.runtime.inspection.StateDisplay;
 import dev.casty.runtime.journal.FileLog;
 import dev.casty.spi.ActorType;
 import dev.casty.telemetry.StuckEffect;
@@ -37,31 +37,31 @@ import org.jspecify.annotations.Nullable;
 /** Implements the {@link Inspector} API for the actors and the journal of the local system. */
 final class SystemInspector implements Inspector {
     /** How long to wait for a busy actor to respond. Short, because a person is waiting for the result. */
-    private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long RESPONSE_TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    private static final Stored NOTHING = new Stored(0, List.of());
+    private static final Stored EMPTY = new Stored(0, List.of());
 
     private final ActorSystem system;
     private final CellEnvironment environment;
     private final @Nullable OpenJournal journal;
-    private final Seams seams;
+    private final Platform platform;
     private final ActorTree tree;
 
     SystemInspector(
             ActorSystem system,
             CellEnvironment environment,
             @Nullable OpenJournal journal,
-            Seams seams,
+            Platform platform,
             TopLevelActors actors) {
         this.system = system;
         this.environment = environment;
         this.journal = journal;
-        this.seams = seams;
+        this.platform = platform;
         tree = new ActorTree(actors);
     }
 
-    private Handlers running() {
-        return Handlers.of(seams.dispatcher());
+    private HandlerSnapshot running() {
+        return HandlerSnapshot.of(platform.dispatcher());
     }
 
     /** The totals for one actor class. */
@@ -78,7 +78,7 @@ final class SystemInspector implements Inspector {
         tree.visitAll((actor, parent) -> {
             var count = counts.computeIfAbsent(actor.actorType(), any -> new Count());
             count.actors++;
-            count.waiting += CellInspection.waiting(actor, running.contains(actor));
+            count.waiting += CellInspection.mailboxSize(actor, running.contains(actor));
             count.troubled += actor.phase().isTroubled() ? 1 : 0;
         });
         var classes = counts.entrySet().stream()
@@ -91,7 +91,7 @@ final class SystemInspector implements Inspector {
                 .toList();
         return new SystemReport(
                 system.name(),
-                Instant.ofEpochMilli(seams.clock().wallMillis()),
+                Instant.ofEpochMilli(platform.clock().wallMillis()),
                 system.health(),
                 classes,
                 journal != null);
@@ -99,7 +99,7 @@ final class SystemInspector implements Inspector {
 
     @Override
     public ActorPage actors(ActorQuery query) {
-        return ActorSelection.find(
+        return ActorPageCollector.find(
                 tree, Objects.requireNonNull(query, "query"), running().cells());
     }
 
@@ -119,20 +119,20 @@ final class SystemInspector implements Inspector {
         if (actor == null) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
-        var own = new CompletableFuture<CellInspection>();
-        CellInspection.request(actor, own);
-        var late = seams.scheduler().schedule(TURN_NANOS, () -> own.complete(CellInspection.NONE));
-        return own.thenApplyAsync(
+        var inspection = new CompletableFuture<CellInspection>();
+        CellInspection.request(actor, inspection);
+        var timeout = platform.scheduler().schedule(RESPONSE_TIMEOUT_NANOS, () -> inspection.complete(CellInspection.NONE));
+        return inspection.thenApplyAsync(
                 found -> {
-                    late.cancel();
+                    timeout.cancel();
                     return Optional.of(report(actor, found));
                 },
-                seams.callbacks());
+                platform.callbacks());
     }
 
-    private ActorReport report(Cell actor, CellInspection own) {
+    private ActorReport report(Cell actor, CellInspection inspection) {
         var running = running();
-        boolean answered = own != CellInspection.NONE;
+        boolean answered = inspection != CellInspection.NONE;
         var handler = running.reportOf(actor);
         // An actor that has responded and is running without a message is most likely serving this inspection.
         boolean isHandling = handler != null && !(answered && handler.message().isEmpty());
@@ -144,11 +144,11 @@ final class SystemInspector implements Inspector {
                 running.waitingFor(actor.path()),
                 CellInspection.capacity(actor),
                 CellInspection.failure(actor),
-                own.behaviors(),
-                own.stashed(),
-                own.timers(),
-                own.state(),
-                own.stateNote());
+                inspection.behaviors(),
+                inspection.stashed(),
+                inspection.timers(),
+                inspection.state(),
+                inspection.stateNote());
     }
 
     @Override
@@ -160,8 +160,8 @@ final class SystemInspector implements Inspector {
                 .thenApplyAsync(
                         stored -> stored.entries().isEmpty()
                                 ? Optional.empty()
-                                : Optional.of(ReadableState.history(stored, sensitive)),
-                        seams.callbacks());
+                                : Optional.of(StateDisplay.history(stored, sensitive)),
+                        platform.callbacks());
     }
 
     private @Nullable Set<String> sensitiveNames(String storedType) {
@@ -176,31 +176,31 @@ final class SystemInspector implements Inspector {
     public CompletableFuture<Optional<JournalSummary>> journal() {
         return switch (journal) {
             case null -> CompletableFuture.completedFuture(Optional.empty());
-            case FileLog log -> log.describe().thenApplyAsync(Optional::of, seams.callbacks());
+            case FileLog log -> log.describe().thenApplyAsync(Optional::of, platform.callbacks());
             case OpenJournal other ->
                 CompletableFuture.completedFuture(other)
-                        .thenComposeAsync(OpenJournal::countStates, seams.callbacks())
+                        .thenComposeAsync(OpenJournal::countStates, platform.callbacks())
                         .thenApplyAsync(
-                                count -> Optional.of(new JournalSummary("", count, 0, 0, 0)), seams.callbacks());
+                                count -> Optional.of(new JournalSummary("", count, 0, 0, 0)), platform.callbacks());
         };
     }
 
     /** Reads an actor's stored state, which the actor may be writing concurrently. */
     private CompletableFuture<Stored> read(String path, @Nullable Cell actor) {
         if (environment.journal(path) != journal) {
-            return environment.look(path);
+            return environment.readForInspection(path);
         }
         if (journal == null) {
-            return CompletableFuture.completedFuture(NOTHING);
+            return CompletableFuture.completedFuture(EMPTY);
         }
         if (actor == null || journal instanceof FileLog) {
             return journal.readAsync(path);
         }
         // Other journals allow only one thread at a time per key, so read on the actor's thread.
         var read = new CompletableFuture<Stored>();
-        var late = seams.scheduler().schedule(TURN_NANOS, () -> read.complete(NOTHING));
-        CellInspection.inTurn(actor, () -> {
-            late.cancel();
+        var timeout = platform.scheduler().schedule(RESPONSE_TIMEOUT_NANOS, () -> read.complete(EMPTY));
+        CellInspection.runInTurn(actor, () -> {
+            timeout.cancel();
             if (read.isDone()) {
                 return;
             }

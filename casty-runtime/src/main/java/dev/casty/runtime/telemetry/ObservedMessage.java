@@ -15,30 +15,30 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ObservedMessage extends Envelope implements MessageInfo {
     /** The listeners at the time of sending, so that each context goes back to the listener that created it. */
-    private final MessageWatch watch;
+    private final MessageListeners listeners;
 
     private final Kind kind;
     private final ActorInfo receiver;
     private Object message;
     private final long sentAt;
-    private long arrivedAt;
+    private long enqueuedAt;
     private long begunAt;
     private long waited = -1;
     private long handled = -1;
     private @Nullable Object context;
     private @Nullable Object reply;
 
-    ObservedMessage(MessageWatch watch, Kind kind, ActorInfo receiver, Object message) {
-        this.watch = watch;
+    ObservedMessage(MessageListeners listeners, Kind kind, ActorInfo receiver, Object message) {
+        this.listeners = listeners;
         this.kind = kind;
         this.receiver = receiver;
         this.message = message;
-        sentAt = watch.nanoTime();
-        arrivedAt = sentAt;
+        sentAt = listeners.nanoTime();
+        enqueuedAt = sentAt;
     }
 
     /** Returns the wrapped message, or the element itself if it is not a wrapper. */
-    public static Object plain(Object element) {
+    public static Object unwrap(Object element) {
         return element instanceof ObservedMessage observed ? observed.message : element;
     }
 
@@ -46,23 +46,23 @@ public final class ObservedMessage extends Envelope implements MessageInfo {
      * Wraps a follow-up message, such as a retry, with the context of the original element. Returns the message
      * unchanged if the element was not observed.
      */
-    public static Object after(@Nullable Object element, ActorInfo receiver, Object message) {
+    public static Object followUp(@Nullable Object element, ActorInfo receiver, Object message) {
         if (!(element instanceof ObservedMessage first)) {
             return message;
         }
-        var observed = new ObservedMessage(first.watch, first.kind, receiver, message);
+        var observed = new ObservedMessage(first.listeners, first.kind, receiver, message);
         observed.context = first.context;
         return observed;
     }
 
     /** Returns the headers that accompany an element to another node. */
-    public static Map<String, String> textsOf(Object element) {
-        return element instanceof ObservedMessage observed ? observed.watch.texts(observed.context) : Map.of();
+    public static Map<String, String> headersOf(Object element) {
+        return element instanceof ObservedMessage observed ? observed.listeners.headers(observed.context) : Map.of();
     }
 
     /** Returns the time at which the message was enqueued. */
-    public long arrivedAt() {
-        return arrivedAt;
+    public long enqueuedAt() {
+        return enqueuedAt;
     }
 
     void context(@Nullable Object taken) {
@@ -72,35 +72,35 @@ public final class ObservedMessage extends Envelope implements MessageInfo {
     // ---- lifecycle
 
     /** Records that the message is being enqueued now, later than it was sent. */
-    public void arrives() {
-        arrivedAt = watch.nanoTime();
+    public void markEnqueued() {
+        enqueuedAt = listeners.nanoTime();
     }
 
-    /** Like {@link #arrives()}, for a continuation, whose message is not known until now. */
-    public void arrives(Object result) {
+    /** Like {@link #markEnqueued()}, for a continuation, whose message is not known until now. */
+    public void markEnqueued(Object result) {
         message = result;
-        arrives();
+        markEnqueued();
     }
 
     /** Reports the start of the handler. Pass the result to {@link #ended}. */
     public @Nullable Object begun() {
         handled = -1;
-        waited = watch.nanoTime() - arrivedAt;
-        var running = watch.begun(this, context);
-        begunAt = watch.nanoTime();
+        waited = listeners.nanoTime() - enqueuedAt;
+        var running = listeners.begun(this, context);
+        begunAt = listeners.nanoTime();
         return running;
     }
 
     /** Reports the end of the handler. */
     public void ended(@Nullable Object running, @Nullable Throwable failure) {
-        handled = watch.nanoTime() - begunAt;
-        watch.ended(this, running, failure);
+        handled = listeners.nanoTime() - begunAt;
+        listeners.ended(this, running, failure);
     }
 
     /** Reports that the caller has received a reply or a failure. */
-    public void answered(@Nullable Object with, @Nullable Throwable failure) {
-        reply = with;
-        watch.answered(this, context, watch.nanoTime() - sentAt, failure);
+    public void answered(@Nullable Object value, @Nullable Throwable failure) {
+        reply = value;
+        listeners.answered(this, context, listeners.nanoTime() - sentAt, failure);
     }
 
     // ---- MessageInfo

@@ -1,6 +1,6 @@
 /**
  * Notifies a system's listeners of events and messages, and counts messages. While there are no message listeners there
- * is no {@link dev.casty.runtime.telemetry.MessageWatch}, and messages are not wrapped.
+ * is no {@link dev.casty.runtime.telemetry.MessageListeners}, and messages are not wrapped.
  */
 @NullMarked
 package dev.casty.runtime.telemetry;

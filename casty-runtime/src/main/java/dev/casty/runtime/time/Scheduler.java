@@ -15,8 +15,8 @@ public interface Scheduler {
      * that makes cancellation cheaper.
      */
     default void expire(Expiring expiring) {
-        var scheduled = schedule(expiring.nanosToExpire(), expiring::expire);
-        expiring.keptAt(index -> scheduled.cancel(), 0);
+        var scheduled = schedule(expiring.timeoutNanos(), expiring::expire);
+        expiring.registeredAt(index -> scheduled.cancel(), 0);
     }
 
     /** Shuts down after the pending tasks have run, so that callers of unanswered asks still get their timeouts. */

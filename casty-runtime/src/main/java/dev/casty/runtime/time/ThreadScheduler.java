@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ThreadScheduler implements Scheduler {
     private final ScheduledThreadPoolExecutor executor;
-    private final Deadlines deadlines = new Deadlines(System::nanoTime, this);
+    private final TimeoutSweeper sweeper = new TimeoutSweeper(System::nanoTime, this);
 
     /** Creates a scheduler whose thread is named after the system. */
     public ThreadScheduler(String system) {
@@ -28,20 +28,20 @@ public final class ThreadScheduler implements Scheduler {
 
     @Override
     public Cancellable schedule(long delayNanos, Runnable task) {
-        var future = later(delayNanos, () -> run(task));
+        var future = submit(delayNanos, () -> run(task));
         return () -> future.cancel(false);
     }
 
     @Override
     public void expire(Expiring expiring) {
-        if (expiring.nanosToExpire() < Deadlines.SHORTEST_NANOS) {
+        if (expiring.timeoutNanos() < TimeoutSweeper.MIN_TIMEOUT_NANOS) {
             Scheduler.super.expire(expiring);
         } else {
-            deadlines.add(expiring);
+            sweeper.add(expiring);
         }
     }
 
-    private Future<?> later(long delayNanos, Runnable task) {
+    private Future<?> submit(long delayNanos, Runnable task) {
         try {
             return executor.schedule(task, delayNanos, TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException closed) {

@@ -15,7 +15,7 @@ public final class StashedTimerMessage extends Envelope {
 
     @Override
     public Object message() {
-        return ObservedMessage.plain(content);
+        return ObservedMessage.unwrap(content);
     }
 
     public @Nullable ObservedMessage observed() {

@@ -1,7 +1,7 @@
 package dev.casty.runtime.timer;
 
 import dev.casty.inspect.ActorReport;
-import dev.casty.runtime.host.Wording;
+import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.send.ReceivingCell;
 import dev.casty.runtime.telemetry.ObservedMessage;
 import dev.casty.telemetry.MessageInfo;
@@ -35,7 +35,7 @@ public final class Timer extends ScheduledMessage {
         if (!isEnqueued) {
             isEnqueued = true;
             if (observed != null) {
-                observed.arrives();
+                observed.markEnqueued();
             }
             enqueue();
         }
@@ -66,7 +66,7 @@ public final class Timer extends ScheduledMessage {
     /** Describes the timer for inspection. The due time may be one tick out of date. */
     ActorReport.Timer report() {
         return new ActorReport.Timer(
-                Wording.name(message()),
+                Descriptions.name(message()),
                 Duration.ofNanos(dueNanos - now()),
                 intervalNanos > 0 ? Duration.ofNanos(intervalNanos) : null);
     }

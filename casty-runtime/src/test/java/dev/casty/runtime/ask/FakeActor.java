@@ -1,10 +1,10 @@
 package dev.casty.runtime.ask;
 
-import dev.casty.runtime.host.Participant;
+import dev.casty.runtime.host.ActorEndpoint;
 import org.jspecify.annotations.Nullable;
 
 /** A receiver of asks that can itself be blocked on an ask. */
-final class FakeActor implements Participant {
+final class FakeActor implements ActorEndpoint {
     private final String path;
     private @Nullable BlockingAsk waitsIn;
 
@@ -28,7 +28,7 @@ final class FakeActor implements Participant {
     public void deadLetter(Object message, String reason) {}
 
     @Override
-    public @Nullable BlockingAsk waitsIn() {
+    public @Nullable BlockingAsk blockingAsk() {
         return waitsIn;
     }
 }

@@ -10,7 +10,7 @@ import java.util.concurrent.Executor;
 
 /** The caller's system, assembled from test doubles. */
 record FakeSystem(Dispatcher dispatcher, ManualTime time, EventBus eventBus, Executor callbacks)
-        implements AskerSystem {
+        implements AskEnvironment {
     /** For asks that return a future. */
     FakeSystem(EventBus eventBus, Executor callbacks) {
         this(new ManualDispatcher(), new ManualTime(), eventBus, callbacks);

@@ -249,7 +249,7 @@ class FutureAskChainTest {
         var other = new FutureAsk("question", new FakeActor("/a"), new FakeSystem(events, callbacks::add));
         var seen = new AtomicReference<Throwable>();
         // The timeout is cancelled after the ask is abandoned, but before its future is cancelled.
-        other.keptAt(index -> other.future().whenComplete((reply, failure) -> seen.set(failure)), 0);
+        other.registeredAt(index -> other.future().whenComplete((reply, failure) -> seen.set(failure)), 0);
 
         assertThat(other.future().cancel(false)).isTrue();
 

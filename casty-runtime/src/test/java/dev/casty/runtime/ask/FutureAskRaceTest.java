@@ -261,7 +261,7 @@ class FutureAskRaceTest {
         var futures = futures();
         if (continued) {
             for (var ask : futures.asks) {
-                FutureAsk.Continued counting = (reply, failure) -> calls.incrementAndGet();
+                FutureAsk.InlineListener counting = (reply, failure) -> calls.incrementAndGet();
                 assertThat(((FutureAsk.Reply) ask.future()).continueWith(counting))
                         .isTrue();
             }

@@ -2,7 +2,7 @@ package dev.casty.runtime.cell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.casty.runtime.host.Seams;
+import dev.casty.runtime.host.Platform;
 import dev.casty.runtime.host.SystemConfig;
 import dev.casty.runtime.manual.ManualDispatcher;
 import dev.casty.runtime.manual.ManualTime;
@@ -27,7 +27,7 @@ class CallDepthTest {
     private final ManualDispatcher dispatcher = new ManualDispatcher();
     private final LocalSystem system = LocalSystem.start(
             new SystemConfig("depth", Duration.ofSeconds(1), null),
-            new Seams(time, time, dispatcher, Runnable::run, () -> 1));
+            new Platform(time, time, dispatcher, Runnable::run, () -> 1));
 
     @Test
     void theCallsBetweenTwoTurnsCanAllBeInlined() {

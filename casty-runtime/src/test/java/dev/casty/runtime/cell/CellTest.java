@@ -20,7 +20,7 @@ import dev.casty.runtime.effects.SystemEffects;
 import dev.casty.runtime.event.EventBus;
 import dev.casty.runtime.manual.ManualDispatcher;
 import dev.casty.runtime.manual.ManualTime;
-import dev.casty.runtime.telemetry.Listeners;
+import dev.casty.runtime.telemetry.SystemListeners;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -220,7 +220,7 @@ class CellTest {
         run();
         before.requestStop();
         dispatcher.runOne();
-        assertThat(before.endsSoon()).isTrue();
+        assertThat(before.isTerminating()).isTrue();
         assertThat(before.isStopped()).isFalse();
         var next = Cell.topLevel(environment, "a", Script.spec(Script::new));
         next.startAfter(before);
@@ -571,13 +571,13 @@ class CellTest {
     }
 
     private final class TestEnvironment implements Environment {
-        private final Listeners listeners = new Listeners(time, List.of());
+        private final SystemListeners listeners = new SystemListeners(time, List.of());
         private long numbers;
         private final EventBus bus = new EventBus("test", time, Runnable::run);
         private final List<Cell> stopped = new ArrayList<>();
 
         @Override
-        public Listeners listeners() {
+        public SystemListeners listeners() {
             return listeners;
         }
 
@@ -642,7 +642,7 @@ class CellTest {
         }
 
         @Override
-        public void lost(Cell cell) {
+        public void stateLost(Cell cell) {
             throw new AssertionError("no state is lost here");
         }
 

@@ -1,7 +1,7 @@
 package dev.casty.runtime.cell;
 
 import dev.casty.ActorSpec;
-import dev.casty.runtime.host.Seams;
+import dev.casty.runtime.host.Platform;
 import dev.casty.runtime.host.SystemConfig;
 import dev.casty.runtime.manual.ManualDispatcher;
 import dev.casty.runtime.manual.ManualTime;
@@ -14,7 +14,7 @@ final class IdleCells {
     private static final ManualTime TIME = new ManualTime();
     private static final Environment ENVIRONMENT = LocalSystem.start(
                     new SystemConfig("idle", Duration.ofSeconds(1), null),
-                    new Seams(
+                    new Platform(
                             TIME,
                             TIME,
                             new ManualDispatcher(),

@@ -57,7 +57,7 @@ class TopLevelActorsTest {
     void aPassivatedActorCanBeRemoved() {
         var cell = IdleCells.named("a");
         registry.addIfFree(cell);
-        registry.letSleep(cell);
+        registry.markPassivated(cell);
         assertThat(registry.get("a")).isSameAs(cell);
 
         registry.remove(cell);
@@ -75,8 +75,8 @@ class TopLevelActorsTest {
         var anonymous = IdleCells.anonymous();
         var other = IdleCells.anonymous();
         registry.addIfFree(named);
-        registry.addNameless(anonymous);
-        registry.addNameless(other);
+        registry.addAnonymous(anonymous);
+        registry.addAnonymous(other);
 
         assertThat(registry.all()).containsExactlyInAnyOrder(named, anonymous, other);
         registry.remove(anonymous);
@@ -89,7 +89,7 @@ class TopLevelActorsTest {
         var anonymous = IdleCells.anonymous();
 
         assertThat(registry.isEmpty()).isTrue();
-        registry.addNameless(anonymous);
+        registry.addAnonymous(anonymous);
         assertThat(registry.isEmpty()).isFalse();
         registry.addIfFree(named);
         registry.remove(anonymous);
@@ -102,7 +102,7 @@ class TopLevelActorsTest {
     @Test
     void anAnonymousActorIsNotFoundByItsGeneratedName() {
         var anonymous = IdleCells.anonymous();
-        registry.addNameless(anonymous);
+        registry.addAnonymous(anonymous);
 
         var name = anonymous.name();
 
@@ -133,7 +133,7 @@ class TopLevelActorsTest {
         for (int i = 0; i < 200 * FIRST_TABLE; i++) {
             registry.remove(alive.remove());
             var cell = IdleCells.anonymous();
-            registry.addNameless(cell);
+            registry.addAnonymous(cell);
             alive.add(cell);
             largest = Math.max(largest, cell.slotId);
         }
@@ -151,7 +151,7 @@ class TopLevelActorsTest {
             int place = random.nextInt(alive.size());
             registry.remove(alive.get(place));
             var cell = IdleCells.anonymous();
-            registry.addNameless(cell);
+            registry.addAnonymous(cell);
             alive.set(place, cell);
             largest = Math.max(largest, cell.slotId);
         }
@@ -168,7 +168,7 @@ class TopLevelActorsTest {
             var burst = add(2 * FIRST_TABLE);
             for (int i = 0; i < 400 * FIRST_TABLE; i++) {
                 var cell = IdleCells.anonymous();
-                registry.addNameless(cell);
+                registry.addAnonymous(cell);
                 registry.remove(cell);
                 largest = Math.max(largest, cell.slotId);
             }
@@ -225,7 +225,7 @@ class TopLevelActorsTest {
         }
         for (int round = 0; round < Depth.scaled(60); round++) {
             barrier.await(1, TimeUnit.MINUTES);
-            mine.forEach(registry::addNameless);
+            mine.forEach(registry::addAnonymous);
             barrier.await(1, TimeUnit.MINUTES);
             assertThat(registry.all()).hasSize(THREADS * count);
             barrier.await(1, TimeUnit.MINUTES);
@@ -247,7 +247,7 @@ class TopLevelActorsTest {
                 if (cell.isNamed()) {
                     registry.addIfFree(cell);
                 } else {
-                    registry.addNameless(cell);
+                    registry.addAnonymous(cell);
                 }
                 mine.add(cell);
             } else {
@@ -265,7 +265,7 @@ class TopLevelActorsTest {
         var cells = new ArrayList<Cell>();
         for (int i = 0; i < count; i++) {
             var cell = IdleCells.anonymous();
-            registry.addNameless(cell);
+            registry.addAnonymous(cell);
             cells.add(cell);
         }
         return cells;

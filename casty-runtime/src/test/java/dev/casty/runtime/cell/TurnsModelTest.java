@@ -9,7 +9,7 @@ import dev.casty.runtime.dispatch.Task;
 import dev.casty.runtime.effects.SystemEffects;
 import dev.casty.runtime.event.EventBus;
 import dev.casty.runtime.mailbox.QueueNode;
-import dev.casty.runtime.telemetry.Listeners;
+import dev.casty.runtime.telemetry.SystemListeners;
 import dev.casty.runtime.time.Clock;
 import dev.casty.runtime.time.Scheduler;
 import java.time.Duration;
@@ -155,7 +155,7 @@ public class TurnsModelTest {
 
     /** A minimal environment and dispatcher that only queues the submitted tasks. */
     private static final class Turns implements Environment, Dispatcher {
-        private final Listeners listeners = new Listeners(() -> 0, List.of());
+        private final SystemListeners listeners = new SystemListeners(() -> 0, List.of());
         private final ConcurrentLinkedQueue<Task> tasks = new ConcurrentLinkedQueue<>();
 
         boolean runOne() {
@@ -172,7 +172,7 @@ public class TurnsModelTest {
         }
 
         @Override
-        public Listeners listeners() {
+        public SystemListeners listeners() {
             return listeners;
         }
 
@@ -187,7 +187,7 @@ public class TurnsModelTest {
         }
 
         @Override
-        public int batch() {
+        public int batchSize() {
             return 1;
         }
 
@@ -268,7 +268,7 @@ public class TurnsModelTest {
         }
 
         @Override
-        public void lost(Cell cell) {
+        public void stateLost(Cell cell) {
             throw new AssertionError("no state is lost here");
         }
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 class WorkerPoolStressTest {
     private static final Duration TIME = Duration.ofMillis(Depth.scaled(4_000));
     private static final long SEED = Seeds.first();
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     @Test
     void noTaskIsLostWhateverTasksDo() throws InterruptedException {
@@ -64,7 +64,7 @@ class WorkerPoolStressTest {
 
         void begin() {
             for (int i = 0; i < tasks; i++) {
-                pool.execute(new Wanderer(this, random.split(), 1 + random.nextInt(20)));
+                pool.execute(new RandomTask(this, random.split(), 1 + random.nextInt(20)));
                 if (random.nextInt(8) == 0) {
                     LockSupport.parkNanos(random.nextInt(100_000));
                 }
@@ -72,7 +72,7 @@ class WorkerPoolStressTest {
         }
 
         long await(int number) throws InterruptedException {
-            assertThat(done.await(PATIENCE.toMillis(), TimeUnit.MILLISECONDS))
+            assertThat(done.await(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS))
                     .as("seed %d, round %d: %d of %d tasks are forgotten", SEED, number, done.getCount(), tasks)
                     .isTrue();
             return steps.get();
@@ -80,13 +80,13 @@ class WorkerPoolStressTest {
     }
 
     /** A task with remaining steps. Like an actor, it is never submitted twice at the same time. */
-    private static final class Wanderer implements Task {
+    private static final class RandomTask implements Task {
         private final Round round;
         private final SplittableRandom random;
         private final AtomicInteger running = new AtomicInteger();
         private int left;
 
-        Wanderer(Round round, SplittableRandom random, int steps) {
+        RandomTask(Round round, SplittableRandom random, int steps) {
             this.round = round;
             this.random = random;
             left = steps;

@@ -59,20 +59,20 @@ class WorkerPoolTest {
     /** A spinning virtual thread would withhold its carrier from the actor that has to reply. */
     @Test
     void aVirtualThreadPollsOnlyAFewTimesBeforeItParks() throws InterruptedException {
-        var most = new AtomicInteger();
+        var maxPolls = new AtomicInteger();
         Thread.ofVirtual()
                 .start(() -> {
                     for (int i = 0; i < 1_000; i++) {
-                        var looks = new AtomicInteger();
+                        var polls = new AtomicInteger();
                         // Ensures that a worker is searching, in this iteration or the next.
                         pool.execute(() -> {});
-                        pool.awaitShortly(() -> looks.incrementAndGet() < 0);
-                        most.accumulateAndGet(looks.get(), Math::max);
+                        pool.awaitBriefly(() -> polls.incrementAndGet() < 0);
+                        maxPolls.accumulateAndGet(polls.get(), Math::max);
                     }
                 })
                 .join();
 
-        assertThat(most.get()).isBetween(2, 10);
+        assertThat(maxPolls.get()).isBetween(2, 10);
     }
 
     // ---- every task runs once
@@ -178,7 +178,7 @@ class WorkerPoolTest {
                 Thread.currentThread().setContextClassLoader(ClassLoader.getPlatformClassLoader());
             });
         }
-        other.call(() -> seen.add(Thread.currentThread().getContextClassLoader()));
+        other.executeCallback(() -> seen.add(Thread.currentThread().getContextClassLoader()));
 
         for (int i = 0; i < 3; i++) {
             assertThat(seen.poll(1, TimeUnit.MINUTES)).isSameAs(own);
@@ -416,8 +416,8 @@ class WorkerPoolTest {
         var begun = new CountDownLatch(1);
         pool.execute(() -> {
             for (int position = 0; position < WORKERS; position++) {
-                for (int takings = 0; takings < 100; takings++) {
-                    AffinityTest.takeInVain(pool.activeAt(position).affinity());
+                for (int steals = 0; steals < 100; steals++) {
+                    StealThrottleTest.wastedSteal(pool.activeAt(position).stealThrottle());
                 }
             }
             pool.execute(left::countDown);

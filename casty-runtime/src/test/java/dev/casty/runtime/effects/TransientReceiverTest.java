@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.runtime.ask.DeliveredMessage;
 import dev.casty.runtime.event.EventBus;
-import dev.casty.runtime.host.DeliveryNumber;
-import dev.casty.runtime.host.Participant;
+import dev.casty.runtime.host.DeliveryPosition;
+import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.PendingAsk;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +18,7 @@ class TransientReceiverTest {
     private final TransientReceiver receiver = new TransientReceiver();
     private final List<String> outcomes = new ArrayList<>();
 
-    private static final class Gateway implements Participant {
+    private static final class Gateway implements ActorEndpoint {
         @Override
         public String path() {
             return "/gateway";
@@ -31,7 +31,7 @@ class TransientReceiverTest {
         public void deadLetter(Object message, String reason) {}
 
         @Override
-        public @Nullable PendingAsk waitsIn() {
+        public @Nullable PendingAsk blockingAsk() {
             return null;
         }
     }
@@ -40,7 +40,7 @@ class TransientReceiverTest {
         return new DeliveredMessage(
                 "charge",
                 new Gateway(),
-                new DeliveryNumber(sequence, number, previous, -1),
+                new DeliveryPosition(sequence, number, previous, -1),
                 events,
                 (message, reply, failure) ->
                         outcomes.add(failure == null ? "confirmed" : String.valueOf(failure.getMessage())));

@@ -1,5 +1,6 @@
 package dev.casty.runtime.journal;
 
+import dev.casty.runtime.journal.segment.Segment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.journal.Entry.Kind;

@@ -89,14 +89,14 @@ class CrashPointsTest {
         Arrays.fill(next, (byte) 7);
         try {
             try (var log = new StepwiseLog(found, SEGMENT)) {
-                assertThat(workload.complaints(log::read)).as(what).isEmpty();
+                assertThat(workload.violations(log::read)).as(what).isEmpty();
                 log.append(key, log.read(key).sequence() + 1, Kind.CHANGE, next, new Outcome());
                 log.flush();
             }
             try (var log = new StepwiseLog(found.afterKill(), SEGMENT)) {
                 var there = log.read(key);
                 assertThat(there.entries().getLast().payload()).as(what).isEqualTo(next);
-                assertThat(workload.complaints(each -> before(log.read(each), each.equals(key))))
+                assertThat(workload.violations(each -> before(log.read(each), each.equals(key))))
                         .as(what + ", later")
                         .isEmpty();
             }

@@ -1,5 +1,6 @@
 package dev.casty.runtime.journal;
 
+import dev.casty.runtime.journal.segment.Segment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.fail;
@@ -35,7 +36,7 @@ class CrashTest {
 
     private static void check(Workload workload, CrashingStorage found, String what) {
         try (var again = FileLog.open(found, SEGMENT)) {
-            assertThat(workload.complaints(again)).as(what).isEmpty();
+            assertThat(workload.violations(again)).as(what).isEmpty();
         } catch (JournalException e) {
             fail(what + ": " + e.getMessage(), e);
         }
@@ -114,7 +115,7 @@ class CrashTest {
             var storage = new CrashingStorage().stopAt(random.nextInt(2, last));
             for (int crash = 0; crash < 3; crash++) {
                 try (var journal = FileLog.open(storage, SEGMENT)) {
-                    assertThat(workload.complaints(journal)).as("seed " + seed).isEmpty();
+                    assertThat(workload.violations(journal)).as("seed " + seed).isEmpty();
                 } catch (JournalException stopped) {
                     assertThat(stopped).as("seed " + seed).hasMessageContaining("the machine has stopped");
                 }

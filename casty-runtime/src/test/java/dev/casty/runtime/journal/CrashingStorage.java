@@ -23,11 +23,11 @@ import org.jspecify.annotations.Nullable;
  * or lost. Every operation is one step, and {@link #afterCrash} creates the disk that a restart finds. Thread-safe,
  * because the journal may be preallocating a segment while a test inspects the storage.
  */
-final class CrashingStorage implements Storage {
+public final class CrashingStorage implements Storage {
     /** A file's bytes, and the unsynced writes that may or may not have reached the disk. */
     private static final class Disk {
-        private byte[] safe = new byte[0];
-        private byte[] seen = new byte[0];
+        private byte[] durable = new byte[0];
+        private byte[] visible = new byte[0];
         private final List<Write> pending = new ArrayList<>();
         /** The pending writes that completed before the crash. */
         private final List<Write> ended = new ArrayList<>();
@@ -36,9 +36,9 @@ final class CrashingStorage implements Storage {
 
         void force() {
             if (forgotten) {
-                pending.forEach(each -> safe = apply(safe, each, 0, each.bytes().length));
+                pending.forEach(each -> durable = apply(durable, each, 0, each.bytes().length));
             } else {
-                safe = seen.clone();
+                durable = visible.clone();
             }
             pending.clear();
             ended.clear();
@@ -53,8 +53,8 @@ final class CrashingStorage implements Storage {
 
         Disk afterKill() {
             var copy = new Disk();
-            copy.safe = safe.clone();
-            copy.seen = seen.clone();
+            copy.durable = durable.clone();
+            copy.visible = visible.clone();
             copy.pending.addAll(ended);
             copy.ended.addAll(ended);
             copy.forgotten = forgotten;
@@ -63,7 +63,7 @@ final class CrashingStorage implements Storage {
 
         /** Applies all writes, including the one during which the machine crashed. */
         byte[] seenAfterCrash() {
-            var bytes = safe;
+            var bytes = durable;
             for (var write : pending) {
                 bytes = apply(bytes, write, 0, write.bytes().length);
             }
@@ -112,12 +112,12 @@ final class CrashingStorage implements Storage {
     }
 
     /** Makes the byte at this offset of every file unreadable. */
-    synchronized void unreadableAt(long offset) {
+    public synchronized void unreadableAt(long offset) {
         unreadable = offset;
     }
 
     /** Returns the number of reads so far. */
-    synchronized int reads() {
+    public synchronized int reads() {
         return reads;
     }
 
@@ -175,7 +175,7 @@ final class CrashingStorage implements Storage {
                                 .flatMap(bytes -> Stream.of(true, false).map(all -> {
                                     var found = new CrashingStorage();
                                     kept.forEach((name, disk) -> found.put(
-                                            name, name.equals(torn) ? bytes : all ? disk.seenAfterCrash() : disk.safe));
+                                            name, name.equals(torn) ? bytes : all ? disk.seenAfterCrash() : disk.durable));
                                     return found;
                                 }))));
     }
@@ -183,12 +183,12 @@ final class CrashingStorage implements Storage {
     /** Tears a file's last write at every byte, keeping its head or its tail, with and without the earlier writes. */
     private static Stream<byte[]> outcomes(Disk disk) {
         if (disk.pending.isEmpty()) {
-            return Stream.of(disk.safe);
+            return Stream.of(disk.durable);
         }
-        var states = new ArrayList<byte[]>(List.of(disk.safe));
+        var states = new ArrayList<byte[]>(List.of(disk.durable));
         disk.pending.forEach(write -> states.add(apply(states.getLast(), write, 0, write.bytes().length)));
         var last = disk.pending.getLast();
-        var torn = Stream.of(states.get(states.size() - 2), disk.safe)
+        var torn = Stream.of(states.get(states.size() - 2), disk.durable)
                 .distinct()
                 .flatMap(before -> IntStream.rangeClosed(0, last.bytes().length)
                         .boxed()
@@ -223,7 +223,7 @@ final class CrashingStorage implements Storage {
     }
 
     private static byte[] torn(Disk disk, RandomGenerator random) {
-        var bytes = disk.safe.clone();
+        var bytes = disk.durable.clone();
         for (var write : disk.pending) {
             switch (random.nextInt(4)) {
                 case 0 -> {}
@@ -243,8 +243,8 @@ final class CrashingStorage implements Storage {
 
     private void put(String name, byte[] bytes) {
         var disk = new Disk();
-        disk.safe = bytes;
-        disk.seen = bytes.clone();
+        disk.durable = bytes;
+        disk.visible = bytes.clone();
         names.put(name, disk);
         forceNames();
     }
@@ -261,7 +261,7 @@ final class CrashingStorage implements Storage {
     /** Returns the mutable bytes of each file. */
     synchronized Map<String, byte[]> contents() {
         var contents = new HashMap<String, byte[]>();
-        names.forEach((name, disk) -> contents.put(name, disk.seen));
+        names.forEach((name, disk) -> contents.put(name, disk.visible));
         return contents;
     }
 
@@ -359,7 +359,7 @@ final class CrashingStorage implements Storage {
                 disk.pending.add(write);
                 step("write");
                 disk.ended.add(write);
-                disk.seen = apply(disk.seen, write, 0, copy.length);
+                disk.visible = apply(disk.visible, write, 0, copy.length);
             }
         }
 
@@ -369,15 +369,15 @@ final class CrashingStorage implements Storage {
                 var half = new Write(write.position(), Arrays.copyOf(write.bytes(), write.bytes().length / 2));
                 disk.pending.add(half);
                 disk.ended.add(half);
-                disk.seen = apply(disk.seen, half, 0, half.bytes().length);
+                disk.visible = apply(disk.visible, half, 0, half.bytes().length);
                 throw new DiskFullException("No space left on device");
             }
         }
 
         private void checkRoom(long end) throws IOException {
             long used =
-                    names.values().stream().mapToLong(each -> each.seen.length).sum();
-            if (end > disk.seen.length && used + end - disk.seen.length > capacity) {
+                    names.values().stream().mapToLong(each -> each.visible.length).sum();
+            if (end > disk.visible.length && used + end - disk.visible.length > capacity) {
                 throw new DiskFullException("No space left on device");
             }
         }
@@ -389,15 +389,15 @@ final class CrashingStorage implements Storage {
                 if ("read".equals(failing) || position <= unreadable && unreadable < position + bytes.remaining()) {
                     throw new IOException("simulated failure of read");
                 }
-                int count = (int) Math.max(0, Math.min(bytes.remaining(), disk.seen.length - position));
-                bytes.put(disk.seen, (int) Math.min(position, disk.seen.length), count);
+                int count = (int) Math.max(0, Math.min(bytes.remaining(), disk.visible.length - position));
+                bytes.put(disk.visible, (int) Math.min(position, disk.visible.length), count);
             }
         }
 
         @Override
         public long size() {
             synchronized (CrashingStorage.this) {
-                return disk.seen.length;
+                return disk.visible.length;
             }
         }
 

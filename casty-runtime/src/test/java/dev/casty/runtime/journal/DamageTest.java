@@ -1,5 +1,8 @@
 package dev.casty.runtime.journal;
 
+import dev.casty.runtime.journal.segment.RecordFormat;
+import dev.casty.runtime.journal.segment.Segment;
+import dev.casty.runtime.journal.segment.SyncMark;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -55,7 +58,7 @@ class DamageTest {
     private boolean isRefused(Map<String, byte[]> contents, String what) {
         var storage = CrashingStorage.of(contents);
         try (var log = new StepwiseLog(storage, SEGMENT)) {
-            assertThat(workload.complaints(log::read)).as(what).isEmpty();
+            assertThat(workload.violations(log::read)).as(what).isEmpty();
             return false;
         } catch (JournalException e) {
             refused++;
@@ -108,7 +111,7 @@ class DamageTest {
 
     @Test
     void aClosedJournalDetectsFlippedBitsWithoutTheSyncMark() {
-        closed.remove(SyncedMark.NAME);
+        closed.remove(SyncMark.NAME);
         flipEveryBit(closed);
         assertThat(refused).isGreaterThan(flippedInSegments() / 2);
     }
@@ -156,7 +159,7 @@ class DamageTest {
     @Test
     void afterAKillOnlyBytesAfterTheSyncMarkAreDiscarded() {
         var last = segments().getLast();
-        int safe = new java.math.BigInteger(Arrays.copyOfRange(killed.get(SyncedMark.NAME), 8, 12)).intValue();
+        int safe = new java.math.BigInteger(Arrays.copyOfRange(killed.get(SyncMark.NAME), 8, 12)).intValue();
         for (int at = 0; at < SEGMENT; at++) {
             var bytes = killed.get(last).clone();
             bytes[at] ^= 1;
@@ -214,7 +217,7 @@ class DamageTest {
         while (older[end - 1] == 0) {
             end--;
         }
-        Arrays.fill(older, end - 2 * Records.MARK_BYTES, SEGMENT, (byte) 0);
+        Arrays.fill(older, end - 2 * RecordFormat.CONTROL_BYTES, SEGMENT, (byte) 0);
         closed.put(last, older);
         assertThat(isRefused(closed, "older")).isTrue();
     }
@@ -223,8 +226,8 @@ class DamageTest {
     void aSegmentThatDropsItselfIsRefusedAndKept() {
         for (long dropped : new long[] {0, 1, 2, Long.MAX_VALUE, -1}) {
             var bytes = ByteBuffer.allocate(SEGMENT).put(Segment.header(1, Segment.FIRST_FORMAT));
-            Records.putDrop(bytes, dropped);
-            Records.seal(
+            RecordFormat.putDrop(bytes, dropped);
+            RecordFormat.putHeader(
                     bytes, Segment.HEADER_BYTES, 1, Segment.HEADER_BYTES, Segment.firstCrc(1), Segment.HEADER_BYTES);
             assertThat(isRefused(Map.of(Segment.name(1), bytes.array()), "dropped " + dropped))
                     .isTrue();
@@ -241,7 +244,7 @@ class DamageTest {
                     .hasMessageMatching(
                             "disk/\\d{19}\\.segment can't be read at offset \\d+: simulated failure of read.*");
         }
-        assertThatThrownBy(() -> new Recovery(storage, SyncedMark.Place.NONE).run())
+        assertThatThrownBy(() -> new JournalRecovery(storage, SyncMark.Position.NONE).run())
                 .isInstanceOf(JournalException.class)
                 .hasMessageMatching("disk/\\d{19}\\.segment can't be read at offset 0: simulated failure of read.*");
     }
@@ -253,7 +256,7 @@ class DamageTest {
         }
         var storage = CrashingStorage.of(closed);
         try (var log = new StepwiseLog(storage, SEGMENT)) {
-            assertThat(workload.complaints(log::read)).isEmpty();
+            assertThat(workload.violations(log::read)).isEmpty();
         }
         assertThat(storage.contents()).containsEntry("5.segment", new byte[] {1, 2, 3});
         assertThat(storage.list()).containsAll(closed.keySet()).hasSize(closed.size());
@@ -273,15 +276,15 @@ class DamageTest {
                 }
             }
             try (var log = new StepwiseLog(storage.afterKill(), SEGMENT)) {
-                assertThat(workload.complaints(log::read)).isEmpty();
-                assertThat(more.complaints(log::read)).isEmpty();
+                assertThat(workload.violations(log::read)).isEmpty();
+                assertThat(more.violations(log::read)).isEmpty();
             }
         }
     }
 
     @Test
     void aSyncMarkWithoutSegmentsIsDetected() {
-        var mark = Map.of(SyncedMark.NAME, closed.get(SyncedMark.NAME));
+        var mark = Map.of(SyncMark.NAME, closed.get(SyncMark.NAME));
         assertThatThrownBy(() -> new StepwiseLog(CrashingStorage.of(mark), SEGMENT))
                 .isInstanceOf(JournalException.class)
                 .hasMessageMatching(REFUSAL);

@@ -1,5 +1,7 @@
 package dev.casty.runtime.journal;
 
+import dev.casty.runtime.journal.index.KeyIndex;
+import dev.casty.runtime.journal.segment.RecordPosition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Depth;
@@ -45,7 +47,7 @@ class DeletedKeysTest {
         }
 
         /** Continues from the recovered state. */
-        private void goOnFrom(List<String> found, long last) {
+        private void resumeFrom(List<String> found, long last) {
             done.clear();
             done.addAll(found);
             safe = found.size();
@@ -91,7 +93,7 @@ class DeletedKeysTest {
             assertThat(history.explains(found))
                     .as("%s: %s has %s", what, key, found)
                     .isTrue();
-            history.goOnFrom(found, stored.sequence());
+            history.resumeFrom(found, stored.sequence());
         });
     }
 
@@ -127,15 +129,15 @@ class DeletedKeysTest {
         var index = new KeyIndex(10);
         for (int i = 0; i < 10_000; i++) {
             var key = "/" + i;
-            var of = index.of(key);
-            long first = of.number(1);
-            index.put(of, new Position(1, 2 * i, 10, Kind.CHANGE, first, 0, true));
-            index.put(of, new Position(1, 2 * i + 1, 10, Kind.DELETION, first + 1, 0, true));
-            index.deleted(key);
+            var of = index.getOrCreate(key);
+            long first = of.toDiskSequence(1);
+            index.put(of, new RecordPosition(1, 2 * i, 10, Kind.CHANGE, first, 0, true));
+            index.put(of, new RecordPosition(1, 2 * i + 1, 10, Kind.DELETION, first + 1, 0, true));
+            index.recordDeletion(key);
         }
 
-        assertThat(index.everKnown()).hasSize(10);
+        assertThat(index.keysIncludingDeleted()).hasSize(10);
         assertThat(index.liveBytes()).isEqualTo(10 * 10);
-        assertThat(index.ready()).isEqualTo(10);
+        assertThat(index.hotCount()).isEqualTo(10);
     }
 }

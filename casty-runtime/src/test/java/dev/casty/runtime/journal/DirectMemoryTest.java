@@ -1,5 +1,6 @@
 package dev.casty.runtime.journal;
 
+import dev.casty.runtime.journal.offline.JournalInspection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.journal.Entry.Kind;
@@ -45,7 +46,7 @@ class DirectMemoryTest {
     void inspectionUsesOneBufferForAllSegments() throws IOException {
         write(20, MIB, MIB - 1000, 0);
         long before = used();
-        try (var inspection = Inspection.of(directory)) {
+        try (var inspection = JournalInspection.of(directory)) {
             assertThat(inspection.report().segments()).hasSizeGreaterThanOrEqualTo(20);
         }
         assertThat(used() - before).isLessThan(5 * MIB);

@@ -59,18 +59,18 @@ class DraftTest {
 
     /** Blocks the journal thread until it is released. */
     private static final class Brake implements Receipt {
-        private final CompletableFuture<Void> holds = new CompletableFuture<>();
-        private final CompletableFuture<Void> goOn = new CompletableFuture<>();
+        private final CompletableFuture<Void> blocked = new CompletableFuture<>();
+        private final CompletableFuture<Void> released = new CompletableFuture<>();
 
         @Override
         public void safe() {
-            holds.complete(null);
-            goOn.join();
+            blocked.complete(null);
+            released.join();
         }
 
         @Override
         public void failed(JournalException cause) {
-            holds.completeExceptionally(cause);
+            blocked.completeExceptionally(cause);
         }
     }
 
@@ -78,12 +78,12 @@ class DraftTest {
     void aDraftIsWrittenWithTheChangesAddedWhileItWaited() {
         var brake = new Brake();
         log.append("/before", 1, Kind.CHANGE, new byte[1], brake);
-        brake.holds.join();
+        brake.blocked.join();
         var change = new Growing();
         log.append("/a", 1, change);
 
         change.value = 2;
-        brake.goOn.complete(null);
+        brake.released.complete(null);
 
         assertThat(change.outcome.join()).isEqualTo("safe");
         assertThat(log.read("/a").entries())

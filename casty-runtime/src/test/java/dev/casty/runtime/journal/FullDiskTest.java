@@ -1,5 +1,6 @@
 package dev.casty.runtime.journal;
 
+import dev.casty.journal.Receipt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -26,21 +27,21 @@ import org.junit.jupiter.api.io.TempDir;
 class FullDiskTest {
     private static final int SEGMENT = 4096;
     /** Space for the sync mark. */
-    private static final int SOME = 16;
+    private static final int MARK_BYTES = 16;
 
     /** The last acknowledged sequence number of each key. */
-    private final Map<String, Long> safe = new HashMap<>();
+    private final Map<String, Long> acknowledged = new HashMap<>();
 
     private final CrashingStorage storage = new CrashingStorage();
 
     /** Writes an entry, and returns whether it was acknowledged. */
     private boolean write(StepwiseLog log, String key, Kind kind, int bytes) {
         var outcome = new Outcome();
-        long sequence = safe.getOrDefault(key, 0L) + 1;
+        long sequence = acknowledged.getOrDefault(key, 0L) + 1;
         log.append(key, sequence, kind, new byte[bytes], outcome);
         log.flush();
         if (outcome.safe) {
-            safe.put(key, sequence);
+            acknowledged.put(key, sequence);
         } else {
             assertThat(outcome.failure)
                     .isInstanceOf(JournalFullException.class)
@@ -51,14 +52,14 @@ class FullDiskTest {
 
     private void checkNothingIsLost(CrashingStorage found) throws IOException {
         try (var log = new StepwiseLog(found, SEGMENT)) {
-            safe.forEach((key, sequence) ->
+            acknowledged.forEach((key, sequence) ->
                     assertThat(log.read(key).sequence()).as(key).isEqualTo(sequence));
         }
     }
 
     @Test
     void writesAreRejectedUntilSpaceIsFreedAndNothingIsLost() throws IOException {
-        storage.capacity(4 * SEGMENT + SOME);
+        storage.capacity(4 * SEGMENT + MARK_BYTES);
         try (var log = new StepwiseLog(storage, SEGMENT)) {
             int count = 0;
             while (write(log, "/" + count, Kind.SNAPSHOT, 500)) {
@@ -68,7 +69,7 @@ class FullDiskTest {
             assertThat(write(log, "/again", Kind.SNAPSHOT, 500)).isFalse();
             checkNothingIsLost(storage.afterKill());
 
-            storage.capacity(5 * SEGMENT + SOME);
+            storage.capacity(5 * SEGMENT + MARK_BYTES);
             assertThat(write(log, "/again", Kind.SNAPSHOT, 500)).isTrue();
         }
         checkNothingIsLost(storage.afterKill());
@@ -84,7 +85,7 @@ class FullDiskTest {
                 storage.capacity(0);
                 // The rejected batch starts with the same bytes as the next one, but is longer.
                 var refused = List.of(new Outcome(), new Outcome());
-                long sequence = safe.get("/a") + 1;
+                long sequence = acknowledged.get("/a") + 1;
                 log.append("/a", sequence, Kind.CHANGE, new byte[300], refused.getFirst());
                 log.append("/a", sequence + 1, Kind.CHANGE, new byte[300], refused.getLast());
                 log.flush();
@@ -116,7 +117,7 @@ class FullDiskTest {
 
     @Test
     void twoSegmentsSufficeForASmallLiveSet() throws IOException {
-        storage.capacity(2 * SEGMENT + SOME);
+        storage.capacity(2 * SEGMENT + MARK_BYTES);
         try (var log = new StepwiseLog(storage, SEGMENT)) {
             for (int i = 0; i < 1000; i++) {
                 assertThat(write(log, "/" + i % 4, Kind.SNAPSHOT, 200))
@@ -130,7 +131,7 @@ class FullDiskTest {
     @Test
     void compactionMakesProgressOnAFullDisk() throws IOException {
         // Fill the disk with live entries until no spare fits, and then supersede them.
-        storage.capacity(6 * SEGMENT + SOME);
+        storage.capacity(6 * SEGMENT + MARK_BYTES);
         try (var log = new StepwiseLog(storage, SEGMENT)) {
             for (int i = 0; i < 5 * 7 - 2; i++) {
                 assertThat(write(log, "/" + i, Kind.SNAPSHOT, 500)).isTrue();
@@ -143,7 +144,7 @@ class FullDiskTest {
             }
             assertThat(refused).as("without any room").isPositive();
 
-            storage.capacity(6 * SEGMENT + SOME);
+            storage.capacity(6 * SEGMENT + MARK_BYTES);
             for (int i = 0; i < 1000; i++) {
                 assertThat(write(log, "/" + i % 20, Kind.SNAPSHOT, 10))
                         .as("entry %d", i)
@@ -164,7 +165,7 @@ class FullDiskTest {
     @Test
     void spaceIsReservedForAnOldestSegmentThatIsEntirelyLive() throws IOException {
         // The first segment is all live and the others half, which triggers compaction only on a full disk.
-        storage.capacity(11 * SEGMENT + SOME);
+        storage.capacity(11 * SEGMENT + MARK_BYTES);
         try (var log = new StepwiseLog(storage, SEGMENT)) {
             for (int i = 0; i < 7 + 30; i++) {
                 assertThat(write(log, "/" + i, Kind.SNAPSHOT, 500)).isTrue();
@@ -185,7 +186,7 @@ class FullDiskTest {
             assertThat(write(log, "/large", Kind.SNAPSHOT, 2 * SEGMENT)).isTrue();
         }
         for (int free = 0; free < 6 * SEGMENT; free += 500) {
-            storage.capacity(3 * SEGMENT + SOME + free);
+            storage.capacity(3 * SEGMENT + MARK_BYTES + free);
             try (var log = new StepwiseLog(storage, SEGMENT)) {
                 for (int i = 0; i < 50; i++) {
                     write(log, "/hot", Kind.SNAPSHOT, 500);
@@ -200,7 +201,7 @@ class FullDiskTest {
         boolean stopped = true;
         for (int step = 1; stopped; step++) {
             var disk = new CrashingStorage().stopAt(step);
-            disk.capacity(4 * SEGMENT + SOME);
+            disk.capacity(4 * SEGMENT + MARK_BYTES);
             var kept = new Outcome();
             stopped = isStoppedAfterALongEntry(disk, kept);
             var killed = disk.afterKill();
@@ -246,7 +247,7 @@ class FullDiskTest {
 
     /** Writes entries of various sizes to a disk whose capacity occasionally grows. */
     private void fillAtRandom(SplittableRandom random, String what) throws IOException {
-        long capacity = random.nextLong(2, 12) * SEGMENT + random.nextInt(SEGMENT) + SOME;
+        long capacity = random.nextLong(2, 12) * SEGMENT + random.nextInt(SEGMENT) + MARK_BYTES;
         storage.capacity(capacity);
         int keys = random.nextInt(1, 60);
         int longest = random.nextInt(10, random.nextInt(3) == 0 ? 3 * SEGMENT : 600);
@@ -318,7 +319,7 @@ class FullDiskTest {
 
     private static boolean isWritten(OpenJournal journal, String key) {
         var done = new CompletableFuture<Void>();
-        journal.append(key, 1, Kind.CHANGE, new byte[1000], new dev.casty.journal.Receipt() {
+        journal.append(key, 1, Kind.CHANGE, new byte[1000], new Receipt() {
             @Override
             public void safe() {
                 done.complete(null);

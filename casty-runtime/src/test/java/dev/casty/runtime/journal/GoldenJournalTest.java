@@ -1,5 +1,7 @@
 package dev.casty.runtime.journal;
 
+import dev.casty.runtime.journal.segment.Segment;
+import dev.casty.runtime.journal.segment.SyncMark;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -65,7 +67,7 @@ class GoldenJournalTest {
     private static List<String> lines(CrashingStorage storage) {
         return storage.contents().entrySet().stream()
                 .filter(each ->
-                        Segment.isSegment(each.getKey()) || each.getKey().equals(SyncedMark.NAME))
+                        Segment.isSegment(each.getKey()) || each.getKey().equals(SyncMark.NAME))
                 .map(each -> line(each.getKey(), each.getValue()))
                 .sorted()
                 .toList();

@@ -1,5 +1,8 @@
 package dev.casty.runtime.journal;
 
+import dev.casty.runtime.journal.segment.RecordFormat;
+import dev.casty.runtime.journal.segment.Segment;
+import dev.casty.runtime.journal.segment.SyncMark;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.JournalException;
 import java.io.IOException;
@@ -25,7 +28,7 @@ public final class JournalFuzz {
         var files = new HashMap<String, byte[]>();
         switch (input[0] & 7) {
             case 0 -> files.put(Segment.name(1), rest);
-            case 1 -> files.put(SyncedMark.NAME, rest);
+            case 1 -> files.put(SyncMark.NAME, rest);
             case 2 -> files.put(Segment.name(1), segment(1, rest, false));
             case 3 -> files.put(Segment.name(1), segment(1, rest, true));
             case 4 -> {
@@ -35,7 +38,7 @@ public final class JournalFuzz {
             }
             case 5 -> {
                 files.put(Segment.name(1), segment(1, rest, true));
-                files.put(SyncedMark.NAME, mark(rest));
+                files.put(SyncMark.NAME, mark(rest));
             }
             case 6 -> {
                 files.put(Segment.name(1), segment(1, new byte[] {3, 16, 0, 0}, true));
@@ -64,14 +67,14 @@ public final class JournalFuzz {
         int batch = bytes.position();
         for (int at = 0; at < rest.length; ) {
             int length = Math.min(rest[at] & 0x7f, rest.length - at - 1);
-            if (length == 0 || bytes.remaining() < Records.HEADER_BYTES + length) {
+            if (length == 0 || bytes.remaining() < RecordFormat.HEADER_BYTES + length) {
                 return;
             }
             int start = bytes.position();
             batch = rest[at] % 2 == 0 ? batch : start;
-            bytes.position(start + Records.HEADER_BYTES);
+            bytes.position(start + RecordFormat.HEADER_BYTES);
             bytes.put(rest, at + 1, length);
-            before = Records.seal(bytes, start, number, start, before, batch);
+            before = RecordFormat.putHeader(bytes, start, number, start, before, batch);
             at += 1 + length;
         }
     }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ManyEntriesTest {
     private static final int ENTRIES = 100_000;
     /** About 20 MB of memory, even for empty entries. */
-    private static final int MOST_WAITING = 40_000;
+    private static final int MAX_QUEUED = 40_000;
 
     @TempDir
     Path directory;
@@ -57,7 +57,7 @@ class ManyEntriesTest {
             int waiting = appended.get();
             writes.countDown();
             thread.join();
-            assertThat(waiting).isLessThan(MOST_WAITING);
+            assertThat(waiting).isLessThan(MAX_QUEUED);
         }
     }
 }

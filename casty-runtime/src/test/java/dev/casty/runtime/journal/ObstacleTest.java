@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests that a journal reports what blocks its writes, and detects automatically when the problem ends. */
 class ObstacleTest {
     private static final int SEGMENT = 4096;
-    private static final Duration PATIENT = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final CrashingStorage storage = new CrashingStorage();
 
@@ -27,7 +27,7 @@ class ObstacleTest {
 
     private static Obstacle awaitObstacle(OpenJournal journal) {
         return Awaitility.await()
-                .atMost(PATIENT)
+                .atMost(TIMEOUT)
                 .until(journal::obstacle, each -> each.isPresent())
                 .orElseThrow();
     }
@@ -40,7 +40,7 @@ class ObstacleTest {
         }
         try (var journal = FileLog.open(storage, SEGMENT)) {
             assertThat(write(journal, 1).safe).isTrue();
-            Awaitility.await().atMost(PATIENT).until(() -> journal.obstacle().isEmpty());
+            Awaitility.await().atMost(TIMEOUT).until(() -> journal.obstacle().isEmpty());
 
             storage.capacity(0);
             for (int sequence = 2; write(journal, sequence).safe; sequence++) {}
@@ -50,7 +50,7 @@ class ObstacleTest {
             assertThat(awaitObstacle(journal).since()).as("asked again").isEqualTo(obstacle.since());
 
             storage.capacity(Long.MAX_VALUE);
-            Awaitility.await().atMost(PATIENT).until(() -> journal.obstacle().isEmpty());
+            Awaitility.await().atMost(TIMEOUT).until(() -> journal.obstacle().isEmpty());
         }
     }
 

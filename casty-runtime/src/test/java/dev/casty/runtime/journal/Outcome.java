@@ -5,7 +5,7 @@ import dev.casty.journal.Receipt;
 import org.jspecify.annotations.Nullable;
 
 /** A receipt that records its outcome. */
-final class Outcome implements Receipt {
+public final class Outcome implements Receipt {
     boolean safe;
 
     @Nullable

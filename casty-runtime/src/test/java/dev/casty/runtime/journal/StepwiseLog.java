@@ -1,5 +1,6 @@
 package dev.casty.runtime.journal;
 
+import dev.casty.runtime.journal.segment.SyncMark;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
@@ -9,31 +10,31 @@ import java.nio.charset.StandardCharsets;
 import java.util.Set;
 
 /** A {@link FileLog} without its thread. The test triggers each step, so runs are deterministic. */
-final class StepwiseLog implements AutoCloseable {
+public final class StepwiseLog implements AutoCloseable {
     private final LogWriter writer;
 
-    StepwiseLog(Storage storage, int segmentBytes) throws IOException {
-        var mark = new SyncedMark(storage);
-        var recovery = new Recovery(storage, mark.read());
+    public StepwiseLog(Storage storage, int segmentBytes) throws IOException {
+        var mark = new SyncMark(storage);
+        var recovery = new JournalRecovery(storage, mark.read());
         recovery.run();
-        writer = new LogWriter(storage, segmentBytes, mark, recovery, new Obstacles());
+        writer = new LogWriter(storage, segmentBytes, mark, recovery, new FileJournalHealth());
     }
 
-    void append(String key, long sequence, Kind kind, byte[] payload, Receipt receipt) {
+    public void append(String key, long sequence, Kind kind, byte[] payload, Receipt receipt) {
         var bytes = key.getBytes(StandardCharsets.UTF_8);
         writer.append(new LogWriter.Append(key, bytes, sequence, kind, payload, receipt));
     }
 
     /** Writes the batch and runs the maintenance that follows it. */
-    void flush() {
+    public void flush() {
         writer.flush();
         writer.keepUp();
     }
 
     /** Runs the maintenance of an idle journal. */
     void idle() {
-        while (writer.hasWork()) {
-            writer.work();
+        while (writer.needsMaintenance()) {
+            writer.maintain();
         }
     }
 

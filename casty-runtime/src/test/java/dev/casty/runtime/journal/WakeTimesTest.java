@@ -1,5 +1,7 @@
 package dev.casty.runtime.journal;
 
+import dev.casty.runtime.journal.index.KeyIndex;
+import dev.casty.runtime.journal.segment.Segment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Depth;
@@ -80,17 +82,17 @@ class WakeTimesTest {
     private static void check(OpenJournal journal, SplittableRandom random, String what) {
         var expected = written(journal);
         long now = random.nextInt(TIMES);
-        var told = new ArrayList<String>();
+        var reported = new ArrayList<String>();
         long next;
         do {
             var due = due(journal, now, TIMES, 1 + random.nextInt(3));
-            told.addAll(due.keys());
+            reported.addAll(due.keys());
             next = due.nextMillis();
         } while (next <= now);
-        var inOrder = told.stream().map(expected::get).toList();
+        var inOrder = reported.stream().map(expected::get).toList();
         assertThat(inOrder).as(what).isSorted();
         expected.values().removeIf(time -> time > now);
-        assertThat(told).as(what).containsExactlyInAnyOrderElementsOf(expected.keySet());
+        assertThat(reported).as(what).containsExactlyInAnyOrderElementsOf(expected.keySet());
         // Nothing was written since, so each key becomes due again.
         assertThat(new TreeSet<>(due(journal, TIMES, 2 * TIMES, KEYS).keys()))
                 .as(what)
@@ -154,7 +156,7 @@ class WakeTimesTest {
             append(journal, 1, 30, new byte[500]);
             assertThat(formats(storage)).isNotEmpty().containsOnly(Segment.FIRST_FORMAT);
             append(journal, 31, 31, WakeTime.put(5, new byte[500]));
-            assertThat(formats(storage)).contains(Segment.WAKING_FORMAT);
+            assertThat(formats(storage)).contains(Segment.WAKE_TIME_FORMAT);
         }
         try (var journal = FileLog.open(storage.afterKill(), SEGMENT)) {
             assertThat(due(journal, 5, 6, 1).keys()).containsExactly("/a");
@@ -166,7 +168,7 @@ class WakeTimesTest {
         var storage = new CrashingStorage();
         try (var journal = FileLog.open(storage, SEGMENT)) {
             append(journal, 1, 1, WakeTime.put(5, new byte[500]));
-            assertThat(formats(storage)).containsOnly(Segment.WAKING_FORMAT);
+            assertThat(formats(storage)).containsOnly(Segment.WAKE_TIME_FORMAT);
             append(journal, 2, 200, new byte[500]);
             assertThat(formats(storage)).containsOnly(Segment.FIRST_FORMAT);
         }

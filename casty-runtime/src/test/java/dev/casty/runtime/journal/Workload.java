@@ -15,7 +15,7 @@ import java.util.function.Function;
 /** Generates actors' entries, and checks that a journal holds a prefix of them that includes all acknowledged ones. */
 final class Workload {
     private final Map<String, Long> appended = new TreeMap<>();
-    private final Map<String, Long> safe = new TreeMap<>();
+    private final Map<String, Long> acknowledged = new TreeMap<>();
     private final int longest;
 
     Workload() {
@@ -44,7 +44,7 @@ final class Workload {
         journal.append(key, sequence, kind, payload, new Receipt() {
             @Override
             public void safe() {
-                safe.merge(key, sequence, Math::max);
+                acknowledged.merge(key, sequence, Math::max);
             }
 
             @Override
@@ -57,7 +57,7 @@ final class Workload {
         appended.keySet().forEach(key -> {
             long there = journal.apply(key).sequence();
             appended.put(key, there);
-            safe.put(key, there);
+            acknowledged.put(key, there);
         });
     }
 
@@ -65,22 +65,22 @@ final class Workload {
         return key + " " + sequence + " " + "x".repeat((int) (sequence * 37 % longest));
     }
 
-    List<String> complaints(OpenJournal journal) {
-        return complaints(journal::read);
+    List<String> violations(OpenJournal journal) {
+        return violations(journal::read);
     }
 
     /** Returns the ways in which the journal violates its guarantees, if any. */
-    List<String> complaints(Function<String, Stored> journal) {
-        var complaints = new ArrayList<String>();
+    List<String> violations(Function<String, Stored> journal) {
+        var violations = new ArrayList<String>();
         appended.forEach((key, last) -> {
             var stored = journal.apply(key);
-            long needed = safe.getOrDefault(key, 0L);
+            long needed = acknowledged.getOrDefault(key, 0L);
             if (stored.sequence() < needed || stored.sequence() > last) {
-                complaints.add(key + " has " + stored.sequence() + ", acknowledged were " + needed + " of " + last);
+                violations.add(key + " has " + stored.sequence() + ", acknowledged were " + needed + " of " + last);
             }
-            complaints.addAll(wrongEntries(key, stored));
+            violations.addAll(wrongEntries(key, stored));
         });
-        return complaints;
+        return violations;
     }
 
     private List<String> wrongEntries(String key, Stored stored) {

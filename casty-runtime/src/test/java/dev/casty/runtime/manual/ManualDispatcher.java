@@ -1,7 +1,7 @@
 package dev.casty.runtime.manual;
 
 import dev.casty.runtime.dispatch.Dispatcher;
-import dev.casty.runtime.dispatch.Runner;
+import dev.casty.runtime.dispatch.TaskRunner;
 import dev.casty.runtime.dispatch.Task;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -10,7 +10,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 
 /** Runs tasks when a test says so, on the test's thread. What a wait does is the test's choice, too. */
-public final class ManualDispatcher extends Runner implements Dispatcher {
+public final class ManualDispatcher extends TaskRunner implements Dispatcher {
     private final ArrayDeque<Task> tasks = new ArrayDeque<>();
     private final List<Thread> unparked = new ArrayList<>();
     private LongConsumer onPark = nanos -> {
@@ -80,12 +80,12 @@ public final class ManualDispatcher extends Runner implements Dispatcher {
     }
 
     @Override
-    public boolean givesWay() {
+    public boolean shouldYield() {
         return givesWay;
     }
 
     @Override
-    public int batch() {
+    public int batchSize() {
         return batch;
     }
 

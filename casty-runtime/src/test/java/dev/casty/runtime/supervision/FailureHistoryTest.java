@@ -33,25 +33,25 @@ class FailureHistoryTest {
         var supervision = Supervision.restart().maxRestarts(maxRestarts);
 
         for (int i = 0; i < maxRestarts; i++) {
-            assertThat(failAt(supervision, i)).isEqualTo(new Decision.Restart(0));
+            assertThat(failAt(supervision, i)).isEqualTo(new SupervisionDecision.Restart(0));
         }
 
         assertThat(failAt(supervision, maxRestarts))
-                .isEqualTo(new Decision.Stop(
+                .isEqualTo(new SupervisionDecision.Stop(
                         "it was restarted " + maxRestarts + " times within PT1M, which is its limit"));
     }
 
     @Test
     void withALimitOfZeroTheFirstFailureStopsTheActor() {
-        assertThat(failAt(Supervision.restart().maxRestarts(0), 0)).isInstanceOf(Decision.Stop.class);
+        assertThat(failAt(Supervision.restart().maxRestarts(0), 0)).isInstanceOf(SupervisionDecision.Stop.class);
     }
 
     @Test
     void aLimitAboveTheRecordedMaximumIsUnlimited() {
-        var supervision = Supervision.restart().maxRestarts(FailureHistory.MAX_REMEMBERED + 1);
+        var supervision = Supervision.restart().maxRestarts(FailureHistory.MAX_RECORDED + 1);
 
-        for (int i = 0; i < 3 * FailureHistory.MAX_REMEMBERED; i++) {
-            assertThat(failAt(supervision, i)).isInstanceOf(Decision.Restart.class);
+        for (int i = 0; i < 3 * FailureHistory.MAX_RECORDED; i++) {
+            assertThat(failAt(supervision, i)).isInstanceOf(SupervisionDecision.Restart.class);
         }
     }
 
@@ -62,7 +62,7 @@ class FailureHistoryTest {
         assertRestarts(supervision, 0);
         assertRestarts(supervision, 9 * SECOND);
         assertRestarts(supervision, 10 * SECOND); // the first has just left the window
-        assertThat(failAt(supervision, 11 * SECOND)).isInstanceOf(Decision.Stop.class);
+        assertThat(failAt(supervision, 11 * SECOND)).isInstanceOf(SupervisionDecision.Stop.class);
     }
 
     @Test
@@ -71,7 +71,7 @@ class FailureHistoryTest {
 
         assertRestarts(supervision, 0);
 
-        assertThat(failAt(supervision, 10 * SECOND - 1)).isInstanceOf(Decision.Stop.class);
+        assertThat(failAt(supervision, 10 * SECOND - 1)).isInstanceOf(SupervisionDecision.Stop.class);
     }
 
     @Test
@@ -79,26 +79,26 @@ class FailureHistoryTest {
         var supervision = Supervision.restart().maxRestarts(1);
 
         for (int i = 0; i < 10; i++) {
-            assertThat(history.decide(supervision, i, random)).isInstanceOf(Decision.Restart.class);
+            assertThat(history.decide(supervision, i, random)).isInstanceOf(SupervisionDecision.Restart.class);
         }
         assertThat(history.restarted(supervision, 10, 0)).isEqualTo(1);
-        assertThat(history.decide(supervision, 11, random)).isInstanceOf(Decision.Stop.class);
+        assertThat(history.decide(supervision, 11, random)).isInstanceOf(SupervisionDecision.Stop.class);
     }
 
     @Test
     void theStrategyDecidesBeforeAnythingIsCounted() {
-        assertThat(failAt(Supervision.stop(), 0)).isEqualTo(new Decision.Stop("its strategy is STOP"));
-        assertThat(failAt(Supervision.escalate(), 0)).isEqualTo(new Decision.Escalate());
+        assertThat(failAt(Supervision.stop(), 0)).isEqualTo(new SupervisionDecision.Stop("its strategy is STOP"));
+        assertThat(failAt(Supervision.escalate(), 0)).isEqualTo(new SupervisionDecision.Escalate());
     }
 
     @Test
     void anExplicitRestartIsSubjectToTheLimitWhateverTheStrategy() {
         var supervision = Supervision.stop().maxRestarts(1);
 
-        assertThat(history.restart(supervision, 0, random)).isEqualTo(new Decision.Restart(0));
+        assertThat(history.restart(supervision, 0, random)).isEqualTo(new SupervisionDecision.Restart(0));
         history.restarted(supervision, 0, 0);
 
-        assertThat(history.restart(supervision, 1, random)).isInstanceOf(Decision.Stop.class);
+        assertThat(history.restart(supervision, 1, random)).isInstanceOf(SupervisionDecision.Stop.class);
     }
 
     @Test
@@ -118,8 +118,8 @@ class FailureHistoryTest {
                 .backoff(Duration.ofSeconds(1), Duration.ofMinutes(1), 2);
         waits(supervision, 3, 0);
 
-        assertThat(failAt(supervision, 3_600 * SECOND)).isEqualTo(new Decision.Restart(1 * SECOND));
-        assertThat(failAt(supervision, 3_601 * SECOND)).isEqualTo(new Decision.Restart(2 * SECOND));
+        assertThat(failAt(supervision, 3_600 * SECOND)).isEqualTo(new SupervisionDecision.Restart(1 * SECOND));
+        assertThat(failAt(supervision, 3_601 * SECOND)).isEqualTo(new SupervisionDecision.Restart(2 * SECOND));
     }
 
     @Test
@@ -162,7 +162,7 @@ class FailureHistoryTest {
             var fresh = new FailureHistory();
             fresh.restarted(supervision, origin, 0);
             assertThat(fresh.decide(supervision, origin + 1_000_000 * SECOND, random))
-                    .isInstanceOf(Decision.Stop.class);
+                    .isInstanceOf(SupervisionDecision.Stop.class);
         }
     }
 
@@ -186,8 +186,8 @@ class FailureHistoryTest {
                                 .filter(time -> at - time < within)
                                 .count();
                         var decision = tested.decide(supervision, now, random);
-                        assertThat(decision instanceof Decision.Restart).isEqualTo(inWindow < limit);
-                        if (decision instanceof Decision.Restart) {
+                        assertThat(decision instanceof SupervisionDecision.Restart).isEqualTo(inWindow < limit);
+                        if (decision instanceof SupervisionDecision.Restart) {
                             restarts.add(now);
                             assertThat(tested.restarted(supervision, now, 0)).isEqualTo((int) inWindow + 1);
                         }
@@ -235,16 +235,16 @@ class FailureHistoryTest {
     }
 
     /** Decides on a failure, and records the restart if there is one. */
-    private Decision failAt(Supervision supervision, long now) {
+    private SupervisionDecision failAt(Supervision supervision, long now) {
         var decision = history.decide(supervision, now, random);
-        if (decision instanceof Decision.Restart(long delay)) {
+        if (decision instanceof SupervisionDecision.Restart(long delay)) {
             history.restarted(supervision, now, delay);
         }
         return decision;
     }
 
     private void assertRestarts(Supervision supervision, long now) {
-        assertThat(failAt(supervision, now)).isInstanceOf(Decision.Restart.class);
+        assertThat(failAt(supervision, now)).isInstanceOf(SupervisionDecision.Restart.class);
     }
 
     /** Returns the backoffs of an actor that fails as soon as it runs. */
@@ -252,7 +252,7 @@ class FailureHistoryTest {
         var waits = new ArrayList<Long>();
         long now = start;
         for (int i = 0; i < failures; i++) {
-            var restart = (Decision.Restart) failAt(supervision, now);
+            var restart = (SupervisionDecision.Restart) failAt(supervision, now);
             waits.add(restart.delayNanos());
             now += Math.min(restart.delayNanos(), 1_000 * SECOND);
         }
@@ -264,6 +264,6 @@ class FailureHistoryTest {
         for (int i = 0; i < failures; i++) {
             fresh.restarted(supervision, i, 0);
         }
-        return ((Decision.Restart) fresh.decide(supervision, failures, random)).delayNanos();
+        return ((SupervisionDecision.Restart) fresh.decide(supervision, failures, random)).delayNanos();
     }
 }

@@ -24,7 +24,7 @@ class DeadlinesStressTest {
     private static final int PER_ADDER = Depth.scaled(100_000);
 
     private final HastyScheduler scheduler = new HastyScheduler();
-    private final Deadlines deadlines = new Deadlines(scheduler.now::get, scheduler);
+    private final TimeoutSweeper deadlines = new TimeoutSweeper(scheduler.now::get, scheduler);
     private final Thread sweeper = new Thread(scheduler, "sweeper");
 
     @BeforeEach
@@ -63,11 +63,11 @@ class DeadlinesStressTest {
 
     /** Alternates between entries that expire within a few sweeps and entries that it settles. */
     private static final class Adder implements Runnable {
-        private final Deadlines deadlines;
+        private final TimeoutSweeper deadlines;
         private final List<Once> kept = new ArrayList<>();
         private final List<Once> settled = new ArrayList<>();
 
-        Adder(Deadlines deadlines) {
+        Adder(TimeoutSweeper deadlines) {
             this.deadlines = deadlines;
         }
 
@@ -91,7 +91,7 @@ class DeadlinesStressTest {
     private static final class Once implements Expiring {
         private final long nanos;
         private final AtomicInteger expirations = new AtomicInteger();
-        private Place place = index -> {};
+        private Slots place = index -> {};
         private int index;
 
         Once(Duration life) {
@@ -99,7 +99,7 @@ class DeadlinesStressTest {
         }
 
         void settle() {
-            place.leave(index);
+            place.clear(index);
         }
 
         boolean hasExpired() {
@@ -107,12 +107,12 @@ class DeadlinesStressTest {
         }
 
         @Override
-        public long nanosToExpire() {
+        public long timeoutNanos() {
             return nanos;
         }
 
         @Override
-        public void keptAt(Place kept, int at) {
+        public void registeredAt(Slots kept, int at) {
             place = kept;
             index = at;
         }

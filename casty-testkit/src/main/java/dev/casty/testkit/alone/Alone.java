@@ -4,7 +4,7 @@ import dev.casty.ActorRef;
 import dev.casty.ReplyTo;
 import dev.casty.spi.GeneratedContext;
 import dev.casty.testkit.Answer;
-import dev.casty.testkit.known.KnownActors;
+import dev.casty.testkit.lookup.ActorTypeLookup;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -26,16 +26,17 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  *
  * @param <C> the actor's generated context class
+ * @since 0.1.0
  */
 public final class Alone<C extends GeneratedContext<?>> {
-    private static final Instant BEGINNING = Instant.parse("2001-09-09T01:46:40Z");
+    private static final Instant START = Instant.parse("2001-09-09T01:46:40Z");
 
-    private final Notes notes = new Notes();
+    private final EffectLog log = new EffectLog();
     private final C context;
-    private Instant now = BEGINNING;
+    private Instant now = START;
 
     private Alone(Class<C> type) {
-        context = KnownActors.context(type, new NotingCell(notes, () -> now));
+        context = ActorTypeLookup.context(type, new RecordingCell(log, () -> now));
     }
 
     /** Creates an instance for the given generated context class, such as {@code CartContext.class}. */
@@ -50,7 +51,7 @@ public final class Alone<C extends GeneratedContext<?>> {
 
     /** Creates a ref with the path {@code "/" + name} that records the messages and asks sent through it. */
     public <R extends ActorRef> R ref(String name, Class<R> ref) {
-        return KnownActors.byRef(ref).ref(new NotingTarget(notes, "/" + name, context::system));
+        return ActorTypeLookup.byRef(ref).ref(new RecordingTarget(log, "/" + name, context::system));
     }
 
     /**
@@ -60,7 +61,7 @@ public final class Alone<C extends GeneratedContext<?>> {
      * @return this instance
      */
     public <M> Alone<C> answer(Class<M> type, Answer<? super M> answer) {
-        notes.answer(type, answer);
+        log.answer(type, answer);
         return this;
     }
 
@@ -69,7 +70,7 @@ public final class Alone<C extends GeneratedContext<?>> {
      * {@link Effect.Refused} when the handler uses it.
      */
     public <R extends @Nullable Object> ReplyTo<R> replyTo() {
-        return new NotingAsker<>(notes);
+        return new RecordingReplyTo<>(log);
     }
 
     /** Returns the context's clock, which starts at a fixed instant and changes only through {@link #advance}. */
@@ -84,6 +85,6 @@ public final class Alone<C extends GeneratedContext<?>> {
 
     /** Returns the effects recorded so far, in order. Timers that have been canceled are omitted. */
     public List<Effect> effects() {
-        return notes.all();
+        return log.all();
     }
 }

@@ -4,7 +4,11 @@ import dev.casty.Behavior;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** A call that a handler made to its context or to an actor ref, as recorded by {@link Alone}. */
+/**
+ * A call that a handler made to its context or to an actor ref, as recorded by {@link Alone}.
+ *
+ * @since 0.1.0
+ */
 public sealed interface Effect {
     /**
      * The handler sent a message.

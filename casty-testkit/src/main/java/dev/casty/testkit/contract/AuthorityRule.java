@@ -8,25 +8,29 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** Contract tests for {@link Authority} implementations. Each constant is a rule that every authority must obey. */
+/**
+ * Contract tests for {@link Authority} implementations. Each constant is a rule that every authority must obey.
+ *
+ * @since 0.1.0
+ */
 public enum AuthorityRule {
     /** A register that has never been written reads as {@link Register#EMPTY}. */
-    AN_UNKNOWN_REGISTER_IS_EMPTY(authority -> Check.same("an unknown register", Register.EMPTY, read(authority))),
+    AN_UNKNOWN_REGISTER_IS_EMPTY(authority -> Check.equal("an unknown register", Register.EMPTY, read(authority))),
 
     /** Each successful write increments the version, and is visible to later reads. */
     A_CHANGE_COUNTS_THE_VERSION_UP(authority -> {
-        Check.same("the result of the first write", new Register(1, bytes("a")), change(authority, 0, "a"));
-        Check.same("the result of the second write", new Register(2, bytes("b")), change(authority, 1, "b"));
-        Check.same("the register after both writes", new Register(2, bytes("b")), read(authority));
+        Check.equal("the result of the first write", new Register(1, bytes("a")), change(authority, 0, "a"));
+        Check.equal("the result of the second write", new Register(2, bytes("b")), change(authority, 1, "b"));
+        Check.equal("the register after both writes", new Register(2, bytes("b")), read(authority));
     }),
 
     /** A write with the wrong expected version has no effect, and returns the register's current content. */
     AN_OLD_VERSION_CHANGES_NOTHING(authority -> {
         change(authority, 0, "a");
-        Check.same("the result of a write with an old version", new Register(1, bytes("a")), change(authority, 0, "b"));
-        Check.same(
+        Check.equal("the result of a write with an old version", new Register(1, bytes("a")), change(authority, 0, "b"));
+        Check.equal(
                 "the result of a write with a future version", new Register(1, bytes("a")), change(authority, 2, "c"));
-        Check.same("the register after the rejected writes", new Register(1, bytes("a")), read(authority));
+        Check.equal("the register after the rejected writes", new Register(1, bytes("a")), read(authority));
     }),
 
     /** Of several concurrent writes with the same expected version, exactly one succeeds. */
@@ -38,8 +42,8 @@ public enum AuthorityRule {
                             CompletableFuture.supplyAsync(() -> change(authority, version, version + "/" + each)))
                     .toList();
             var results = changes.stream().map(Check::get).distinct().toList();
-            Check.same("the number of distinct results of eight concurrent writes", 1, results.size());
-            Check.same(
+            Check.equal("the number of distinct results of eight concurrent writes", 1, results.size());
+            Check.equal(
                     "the version after the concurrent writes",
                     version + 1,
                     results.getFirst().version());
@@ -49,7 +53,7 @@ public enum AuthorityRule {
     /** Writing one register doesn't affect another. */
     REGISTERS_ARE_APART(authority -> {
         change(authority, 0, "a");
-        Check.same("another register", Register.EMPTY, Check.get(authority.read("b")));
+        Check.equal("another register", Register.EMPTY, Check.get(authority.read("b")));
     }),
 
     /** Values of 64 KiB and empty values can be written and read back. */
@@ -57,7 +61,7 @@ public enum AuthorityRule {
         for (var value : List.of(new byte[64 * 1024], new byte[0])) {
             long version = read(authority).version();
             Check.get(authority.change("a", version, value));
-            Check.same("the register after the write", new Register(version + 1, value), read(authority));
+            Check.equal("the register after the write", new Register(version + 1, value), read(authority));
         }
     });
 

@@ -9,13 +9,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Assertions for the contract tests, which don't depend on a test framework. */
 final class Check {
-    private static final long PATIENCE_SECONDS = 30;
+    private static final long TIMEOUT_SECONDS = 30;
 
     private Check() {}
 
-    static void same(String what, @Nullable Object expected, @Nullable Object found) {
-        if (!Objects.equals(expected, found)) {
-            throw new AssertionError(what + ": expected " + expected + ", but was " + found);
+    static void equal(String description, @Nullable Object expected, @Nullable Object actual) {
+        if (!Objects.equals(expected, actual)) {
+            throw new AssertionError(description + ": expected " + expected + ", but was " + actual);
         }
     }
 
@@ -28,11 +28,11 @@ final class Check {
     /** Waits for a future's result, and turns a failure or timeout into an {@link AssertionError}. */
     static <T> T get(CompletableFuture<T> future) {
         try {
-            return future.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            return future.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
             throw new AssertionError("the operation failed: " + e.getCause(), e.getCause());
         } catch (TimeoutException e) {
-            throw new AssertionError("the operation did not complete within " + PATIENCE_SECONDS + " s", e);
+            throw new AssertionError("the operation did not complete within " + TIMEOUT_SECONDS + " s", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new AssertionError("interrupted", e);

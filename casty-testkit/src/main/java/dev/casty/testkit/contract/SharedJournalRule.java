@@ -15,16 +15,18 @@ import java.util.stream.IntStream;
 /**
  * Contract tests for {@link SharedJournal} implementations. Each constant is a rule that the journal must obey while
  * two nodes have it open. {@link JournalRule} has the rules that apply to every journal.
+ *
+ * @since 0.1.0
  */
 public enum SharedJournalRule {
     /** A node can read the entries that another node has written, and append to them. */
     NODES_SEE_WHAT_OTHERS_WROTE((one, other) -> {
         one.fence(3, 1);
         one.append(3, 1, "cart", 1, Kind.SNAPSHOT, "a");
-        Check.same("the entries that the other node reads", List.of("a"), other.read("cart"));
+        Check.equal("the entries that the other node reads", List.of("a"), other.read("cart"));
         other.fence(3, 2);
         other.append(3, 2, "cart", 2, Kind.CHANGE, "b");
-        Check.same("the entries that the first node reads", List.of("a", "b"), one.read("cart"));
+        Check.equal("the entries that the first node reads", List.of("a", "b"), one.read("cart"));
     }),
 
     /** After a fence, an entry with an older token is rejected and leaves no trace. */
@@ -36,15 +38,15 @@ public enum SharedJournalRule {
                 one.isSuperseded(3, 1, "cart", 2, "b"),
                 "an entry with an older token must fail with a SupersededException");
         Check.that(one.isSuperseded(3, 1, "another", 1, "b"), "a first entry with an older token must also fail");
-        Check.same("the remaining entries", List.of("a"), other.read("cart"));
+        Check.equal("the remaining entries", List.of("a"), other.read("cart"));
         other.append(3, 2, "cart", 2, Kind.CHANGE, "c");
     }),
 
     /** Fencing is idempotent. A fence with an older token has no effect, and returns the current token. */
     THE_GREATEST_TOKEN_COUNTS((one, other) -> {
-        Check.same("the first fence", 5L, one.fence(3, 5));
-        Check.same("the repeated fence", 5L, one.fence(3, 5));
-        Check.same("a fence with an older token", 5L, other.fence(3, 4));
+        Check.equal("the first fence", 5L, one.fence(3, 5));
+        Check.equal("the repeated fence", 5L, one.fence(3, 5));
+        Check.equal("a fence with an older token", 5L, other.fence(3, 4));
         one.append(3, 5, "cart", 1, Kind.SNAPSHOT, "a");
     }),
 
@@ -62,7 +64,7 @@ public enum SharedJournalRule {
                 .mapToObj(each -> one.appendAsync(new Claim(3 + each % 2, 1), "cart-" + each, 1, Kind.SNAPSHOT, "a"))
                 .toList();
         for (int each = 0; each < entries.size(); each++) {
-            Check.same(
+            Check.equal(
                     "whether entry " + each + " was acknowledged",
                     each % 2 == 1,
                     Check.get(entries.get(each)).isEmpty());
@@ -83,8 +85,8 @@ public enum SharedJournalRule {
             var read = other.read(key);
             long safe =
                     entries.stream().map(Check::get).filter(Optional::isEmpty).count();
-            Check.same("the number of entries that the next owner reads", safe, (long) read.size());
-            Check.same("the final entries", read, one.read(key));
+            Check.equal("the number of entries that the next owner reads", safe, (long) read.size());
+            Check.equal("the final entries", read, one.read(key));
         }
     }),
 
@@ -98,8 +100,8 @@ public enum SharedJournalRule {
             boolean isSecond = Check.get(second).isEmpty();
             Check.that(isFirst != isSecond, "exactly one of two nodes must write entry " + number + " of a key");
             var expected = List.of(isFirst ? "one" : "other");
-            Check.same("the entries that the first node reads", expected, one.read("lease"));
-            Check.same("the entries that the second node reads", expected, other.read("lease"));
+            Check.equal("the entries that the first node reads", expected, one.read("lease"));
+            Check.equal("the entries that the second node reads", expected, other.read("lease"));
         }
     }),
 
@@ -112,15 +114,15 @@ public enum SharedJournalRule {
         one.append(4, 1, "session", 1, Kind.SNAPSHOT, "a");
         one.append(4, 1, "session", 2, Kind.DELETION, "");
         Check.get(one.appendAsync("lease", 1, "a"));
-        Check.same(
+        Check.equal(
                 "the keys of one range",
                 List.of("account"),
                 Check.get(other.journal().keys(Set.of(4, 5))));
-        Check.same(
+        Check.equal(
                 "the keys of both ranges",
                 Set.of("account", "cart"),
                 Set.copyOf(Check.get(other.journal().keys(Set.of(3, 4)))));
-        Check.same("the keys of no ranges", List.of(), Check.get(other.journal().keys(Set.of())));
+        Check.equal("the keys of no ranges", List.of(), Check.get(other.journal().keys(Set.of())));
     }),
 
     /** A query for due actors covers only the given ranges, so each actor is woken by the owner of its range. */
@@ -131,16 +133,16 @@ public enum SharedJournalRule {
         one.appendWaking(4, 1, "account", 2_000);
         one.appendWaking(4, 1, "session", 9_000);
         var journal = other.journal();
-        Check.same("the due keys of another range", Due.NOTHING, Check.get(journal.due(Set.of(5), 5_000, 6_000, 10)));
-        Check.same(
+        Check.equal("the due keys of another range", Due.NOTHING, Check.get(journal.due(Set.of(5), 5_000, 6_000, 10)));
+        Check.equal(
                 "the due keys of one range",
                 new Due(List.of("account"), 6_000),
                 Check.get(journal.due(Set.of(4), 5_000, 6_000, 10)));
-        Check.same(
+        Check.equal(
                 "the due keys of both ranges",
                 new Due(List.of("cart"), 6_000),
                 Check.get(journal.due(Set.of(3, 4), 5_000, 7_000, 10)));
-        Check.same(
+        Check.equal(
                 "the keys that are due again",
                 new Due(List.of("account"), 7_000),
                 Check.get(journal.due(Set.of(3, 4), 6_500, WakeTime.NEVER - 1, 1)));
@@ -151,15 +153,15 @@ public enum SharedJournalRule {
         one.fence(3, 1);
         one.append(3, 1, "cart", 1, Kind.SNAPSHOT, "a");
         one.journal().close();
-        Check.same("the entries that the other node reads", List.of("a"), other.read("cart"));
+        Check.equal("the entries that the other node reads", List.of("a"), other.read("cart"));
         other.fence(3, 2);
         other.append(3, 2, "cart", 2, Kind.CHANGE, "b");
     });
 
     @SuppressWarnings("ImmutableEnumChecker") // the lambdas are stateless
-    private final BiConsumer<SharedNode, SharedNode> rule;
+    private final BiConsumer<SharedJournalTester, SharedJournalTester> rule;
 
-    SharedJournalRule(BiConsumer<SharedNode, SharedNode> rule) {
+    SharedJournalRule(BiConsumer<SharedJournalTester, SharedJournalTester> rule) {
         this.rule = rule;
     }
 
@@ -173,7 +175,7 @@ public enum SharedJournalRule {
     public void check(SharedJournal journal) {
         try (var one = journal.openShared();
                 var other = journal.openShared()) {
-            rule.accept(new SharedNode(one), new SharedNode(other));
+            rule.accept(new SharedJournalTester(one), new SharedJournalTester(other));
         }
     }
 }

@@ -15,6 +15,7 @@ import java.util.function.Supplier;
  *
  * @param <I> the type of the inputs, typically messages
  * @param <O> the type of the outputs, typically replies
+ * @since 0.1.0
  */
 public final class History<I, O> {
     private final AtomicLong clock = new AtomicLong();

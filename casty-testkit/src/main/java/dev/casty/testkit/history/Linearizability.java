@@ -14,6 +14,8 @@ import java.util.TreeMap;
  * <p>The checker uses Wing and Gong's search with Lowe's memoization of visited configurations (Lowe, "Testing for
  * linearizability", 2017). The problem is NP-complete, but the search is fast if few operations overlap and the replies
  * reveal much of the state. If the search for a key exceeds the step limit, the key is reported as undecided.
+ *
+ * @since 0.1.0
  */
 public final class Linearizability {
     /** The default limit on the number of model steps per key. */
@@ -44,9 +46,9 @@ public final class Linearizability {
         var violations = new ArrayList<Report.Violation>();
         var undecided = new ArrayList<String>();
         for (var each : byKey.entrySet()) {
-            var search = new Search<>(each.getValue(), model, mostSteps);
+            var search = new LinearizationSearch<>(each.getValue(), model, mostSteps);
             switch (search.run()) {
-                case EXPLAINED -> {}
+                case LINEARIZABLE -> {}
                 case VIOLATED -> violations.add(new Report.Violation(each.getKey(), search.explanation()));
                 case UNDECIDED -> undecided.add(each.getKey());
             }

@@ -11,6 +11,7 @@ import java.util.function.BiFunction;
  * @param <S> the state type, which must be immutable and implement {@code equals} and {@code hashCode}
  * @param <I> the type of the inputs, typically messages
  * @param <O> the type of the replies, which must implement {@code equals}
+ * @since 0.1.0
  */
 public interface Model<S, I, O> {
     /** Creates a model from an initial state and a function that returns the next state and the reply. */

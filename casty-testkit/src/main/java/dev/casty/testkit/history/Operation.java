@@ -12,6 +12,7 @@ package dev.casty.testkit.history;
  *     ignores it if the outcome is unknown
  * @param <I> the input type
  * @param <O> the output type
+ * @since 0.1.0
  */
 public record Operation<I, O>(String key, I input, Outcome<O> outcome, long began, long ended) {
     /**

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionException;
  * The outcome of an operation, as its client observed it.
  *
  * @param <O> the reply type
+ * @since 0.1.0
  */
 public sealed interface Outcome<O> {
     /** The client received a reply, so the operation took effect at some point between its start and its end. */

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
  * @param steps the total number of search steps
  * @param violations the keys whose histories are not linearizable
  * @param undecided the keys for which the search reached the step limit
+ * @since 0.1.0
  */
 public record Report(int keys, int operations, long steps, List<Violation> violations, List<String> undecided) {
     /** Creates a report with immutable copies of the lists. */

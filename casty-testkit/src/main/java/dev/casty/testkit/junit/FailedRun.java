@@ -11,7 +11,7 @@ final class FailedRun {
 
     static AssertionError withTrace(Seed seed, Throwable failure, TestRun run) {
         return append(
-                failure, "What happened, in virtual time:\n" + run.trace() + blindSpots(run) + "\n" + replay(seed));
+                failure, "What happened, in virtual time:\n" + run.trace() + nondeterministicCalls(run) + "\n" + replay(seed));
     }
 
     /** For a run whose trace can't be read, because one of its threads may still be running. */
@@ -24,14 +24,14 @@ final class FailedRun {
                 failure.cause(),
                 "This failure occurred with seed " + failure.seed() + ", but not when the run was repeated. The test"
                         + " depends on something that the seed doesn't control, such as state left by an earlier run,"
-                        + " another thread or a random number.\n" + blindSpots(replay));
+                        + " another thread or a random number.\n" + nondeterministicCalls(replay));
     }
 
     private static String replay(Seed seed) {
         return "Run this test again with -Dcasty.seed=" + seed + "\n";
     }
 
-    private static String blindSpots(TestRun run) {
+    private static String nondeterministicCalls(TestRun run) {
         var all = run.blindSpots().stream().map(each -> "    " + each + "\n").collect(Collectors.joining());
         return all.isEmpty() ? "" : "\nCalls that the simulation can't control:\n" + all;
     }

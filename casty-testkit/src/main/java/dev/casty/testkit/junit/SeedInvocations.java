@@ -36,7 +36,7 @@ final class SeedInvocations {
                 });
     }
 
-    private static String nameOf(Attempt attempt) {
+    private static String nameOf(RunRequest attempt) {
         return switch (attempt.purpose()) {
             case SEARCH -> "seed " + attempt.seed();
             case SHRINK -> "shrinking seed " + attempt.seed();

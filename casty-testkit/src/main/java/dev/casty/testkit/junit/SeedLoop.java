@@ -1,7 +1,7 @@
 package dev.casty.testkit.junit;
 
 import dev.casty.testkit.TestRun;
-import dev.casty.testkit.junit.Attempt.Purpose;
+import dev.casty.testkit.junit.RunRequest.Purpose;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
@@ -12,7 +12,7 @@ import org.opentest4j.TestAbortedException;
 /** An invocation that performs all runs of a test without a {@link Fixture}, by calling its method repeatedly. */
 final class SeedLoop implements TestInvocation {
     private final SeedSearch search;
-    private final Attempt first;
+    private final RunRequest first;
     private final TestRun firstRun;
     private volatile boolean hasStarted;
 
@@ -22,7 +22,7 @@ final class SeedLoop implements TestInvocation {
         firstRun = runFor(first);
     }
 
-    private TestRun runFor(Attempt attempt) {
+    private TestRun runFor(RunRequest attempt) {
         return new TestRun(attempt.seed(), attempt.decisions(), attempt.purpose() == Purpose.REPLAY, search.settings());
     }
 
@@ -64,7 +64,7 @@ final class SeedLoop implements TestInvocation {
     }
 
     /** A timeout during shrinking must not hide the failure that was being shrunk. */
-    private AssertionError abandoned(Attempt attempt, Throwable reason) {
+    private AssertionError abandoned(RunRequest attempt, Throwable reason) {
         return attempt.purpose() == Purpose.SEARCH
                 ? FailedRun.withSeed(attempt.seed(), reason)
                 : FailedRun.withSeed(search.failure().seed(), search.failure().cause());

@@ -1,8 +1,8 @@
 package dev.casty.testkit.junit;
 
 import dev.casty.testkit.CastyTest;
-import dev.casty.testkit.junit.Attempt.Purpose;
-import dev.casty.testkit.seeds.Reduction;
+import dev.casty.testkit.junit.RunRequest.Purpose;
+import dev.casty.testkit.seeds.Shrinker;
 import dev.casty.testkit.seeds.Seed;
 import java.util.Arrays;
 import java.util.Objects;
@@ -25,7 +25,7 @@ final class SeedSearch {
     private int started;
     private @Nullable Failure failure;
     /** Null if the failing seed was already shrunk when the user passed it in. */
-    private @Nullable Reduction reduction;
+    private @Nullable Shrinker shrinker;
 
     private boolean wasReproduced;
     private volatile boolean isFinished;
@@ -60,38 +60,38 @@ final class SeedSearch {
         return settings;
     }
 
-    Attempt first() {
+    RunRequest first() {
         started = 1;
-        return new Attempt(Purpose.SEARCH, firstSeed);
+        return new RunRequest(Purpose.SEARCH, firstSeed);
     }
 
     /** Returns the attempt after the last one, or null if the search is over. */
     @Nullable
-    Attempt next() {
+    RunRequest next() {
         if (isFinished) {
             return null;
         }
         if (failure == null) {
-            return started < seeds ? new Attempt(Purpose.SEARCH, Seed.of(firstSeed.number() + started++)) : null;
+            return started < seeds ? new RunRequest(Purpose.SEARCH, Seed.of(firstSeed.number() + started++)) : null;
         }
         var seed = failure.seed();
-        if (reduction != null) {
-            var fewer = reduction.next(wasReproduced);
+        if (shrinker != null) {
+            var fewer = shrinker.next(wasReproduced);
             wasReproduced = false;
             if (fewer != null) {
-                return new Attempt(Purpose.SHRINK, seed, fewer);
+                return new RunRequest(Purpose.SHRINK, seed, fewer);
             }
-            seed = seed.with(reduction.result());
+            seed = seed.with(shrinker.result());
         }
         isFinished = true;
-        return new Attempt(Purpose.REPLAY, seed);
+        return new RunRequest(Purpose.REPLAY, seed);
     }
 
     /** Records that the last attempt has failed. */
-    void failed(Attempt attempt, Throwable cause) {
+    void failed(RunRequest attempt, Throwable cause) {
         if (attempt.purpose() == Purpose.SEARCH) {
             failure = new Failure(attempt.seed(), cause);
-            reduction = attempt.seed().isWhole() ? new Reduction(attempt.decisions()) : null;
+            shrinker = attempt.seed().isUnshrunk() ? new Shrinker(attempt.decisions()) : null;
         } else {
             wasReproduced = isOriginal(cause);
         }

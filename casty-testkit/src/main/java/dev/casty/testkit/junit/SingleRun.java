@@ -1,7 +1,7 @@
 package dev.casty.testkit.junit;
 
 import dev.casty.testkit.TestRun;
-import dev.casty.testkit.junit.Attempt.Purpose;
+import dev.casty.testkit.junit.RunRequest.Purpose;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
@@ -15,7 +15,7 @@ import org.opentest4j.TestAbortedException;
  */
 final class SingleRun implements TestInvocation {
     private final SeedSearch search;
-    private final Attempt attempt;
+    private final RunRequest attempt;
     private final TestRun run;
 
     /** The run's first exception, and the exception that JUnit received in its place. */
@@ -23,7 +23,7 @@ final class SingleRun implements TestInvocation {
 
     private @Nullable Throwable reported;
 
-    SingleRun(SeedSearch search, Attempt attempt) {
+    SingleRun(SeedSearch search, RunRequest attempt) {
         this.search = search;
         this.attempt = attempt;
         run = new TestRun(attempt.seed(), attempt.decisions(), attempt.purpose() != Purpose.SHRINK, search.settings());

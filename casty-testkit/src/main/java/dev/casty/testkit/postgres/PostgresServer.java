@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * {@link #isInstalled} reports whether they exist, and {@link #MISSING} explains how to install them. A POSIX system is
  * required. If the JVM runs as root, the server runs as the user {@code postgres} or {@code nobody}, through
  * {@code setpriv}.
+ *
+ * @since 0.1.0
  */
 public final class PostgresServer implements AutoCloseable {
     /** A message that explains how to install PostgreSQL, for use as the reason for skipping a test. */
@@ -34,18 +36,18 @@ public final class PostgresServer implements AutoCloseable {
             "PostgreSQL is not installed. Put its programs on the PATH: with \"apt-get install postgresql\" on Debian,"
                     + " or \"micromamba create -c conda-forge postgresql\" anywhere";
 
-    private static final int SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = 60;
     /** PostgreSQL does not run as root. */
-    private static final List<String> OTHER_USERS = List.of("postgres", "nobody");
+    private static final List<String> UNPRIVILEGED_USERS = List.of("postgres", "nobody");
 
-    private final Path programs;
+    private final Path binaries;
     private final Path directory;
     private final int port;
     private final List<String> settings;
     private @Nullable Process process;
 
-    private PostgresServer(Path programs, Path directory, int port, List<String> settings) {
-        this.programs = programs;
+    private PostgresServer(Path binaries, Path directory, int port, List<String> settings) {
+        this.binaries = binaries;
         this.directory = directory;
         this.port = port;
         this.settings = settings;
@@ -53,7 +55,7 @@ public final class PostgresServer implements AutoCloseable {
 
     /** Returns whether the PostgreSQL binaries {@code initdb} and {@code postgres} are installed. */
     public static boolean isInstalled() {
-        return PostgresPrograms.directory().isPresent();
+        return PostgresBinaries.directory().isPresent();
     }
 
     /**
@@ -64,22 +66,22 @@ public final class PostgresServer implements AutoCloseable {
      * @throws IllegalStateException if PostgreSQL is not installed, fails to start, or isn't ready within 60 s
      */
     public static PostgresServer start(String... settings) {
-        var programs = PostgresPrograms.directory().orElseThrow(() -> new IllegalStateException(MISSING));
-        var server = create(programs, List.of(settings));
+        var binaries = PostgresBinaries.directory().orElseThrow(() -> new IllegalStateException(MISSING));
+        var server = create(binaries, List.of(settings));
         server.execute(
                 "initdb", "-D", server.data(), "-U", "casty", "-A", "trust", "-E", "UTF8", "--locale=C", "--no-sync");
         server.startAgain();
         return server;
     }
 
-    private static PostgresServer create(Path programs, List<String> settings) {
+    private static PostgresServer create(Path binaries, List<String> settings) {
         try {
             var directory = Files.createTempDirectory("casty-postgres");
             if (isRoot()) {
                 var users = directory.getFileSystem().getUserPrincipalLookupService();
                 Files.setOwner(directory, users.lookupPrincipalByName(user()));
             }
-            var server = new PostgresServer(programs, directory, freePort(), settings);
+            var server = new PostgresServer(binaries, directory, freePort(), settings);
             Runtime.getRuntime().addShutdownHook(new Thread(server::kill));
             return server;
         } catch (IOException e) {
@@ -92,7 +94,7 @@ public final class PostgresServer implements AutoCloseable {
      * connections. Replication is asynchronous unless the settings include {@code synchronous_standby_names=*}.
      */
     public PostgresServer startStandby() {
-        var standby = create(programs, settings);
+        var standby = create(binaries, settings);
         standby.follow(this);
         return standby;
     }
@@ -144,11 +146,11 @@ public final class PostgresServer implements AutoCloseable {
 
     private static String user() throws IOException {
         var known = Files.readString(Path.of("/etc/passwd"));
-        return OTHER_USERS.stream()
+        return UNPRIVILEGED_USERS.stream()
                 .filter(each -> known.lines().anyMatch(line -> line.startsWith(each + ":")))
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException(
-                        "PostgreSQL can't run as root, and this machine has none of the users " + OTHER_USERS));
+                        "PostgreSQL can't run as root, and this machine has none of the users " + UNPRIVILEGED_USERS));
     }
 
     private Process run(String program, String... arguments) throws IOException {
@@ -157,7 +159,7 @@ public final class PostgresServer implements AutoCloseable {
             command.addAll(List.of("setpriv", "--reuid=" + user(), "--clear-groups"));
         }
         // The PATH may have links to only some of the programs.
-        command.add(programs.resolve("postgres")
+        command.add(binaries.resolve("postgres")
                 .toRealPath()
                 .resolveSibling(program)
                 .toString());
@@ -199,7 +201,7 @@ public final class PostgresServer implements AutoCloseable {
     /** Polls the last line of {@code postmaster.pid}, which reports readiness after crash recovery too. */
     private void awaitReady(Process started) throws IOException {
         var state = Path.of(data(), "postmaster.pid");
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
         while (!isReady(state, started.pid())) {
             if (!started.isAlive() || System.nanoTime() - end > 0) {
                 throw new IllegalStateException("PostgreSQL failed to start: " + log());
@@ -283,12 +285,12 @@ public final class PostgresServer implements AutoCloseable {
         });
     }
 
-    private static int await(Process ending) {
+    private static int await(Process child) {
         try {
-            if (!ending.waitFor(SECONDS, TimeUnit.SECONDS)) {
-                throw new IllegalStateException(ending.info() + " did not exit within " + SECONDS + " s");
+            if (!child.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                throw new IllegalStateException(child.info() + " did not exit within " + TIMEOUT_SECONDS + " s");
             }
-            return ending.exitValue();
+            return child.exitValue();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while waiting for a PostgreSQL process to exit", e);

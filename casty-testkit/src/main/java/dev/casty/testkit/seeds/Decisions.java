@@ -8,31 +8,31 @@ import java.util.BitSet;
  * Not thread-safe.
  */
 public final class Decisions {
-    private final Kept kept;
+    private final DecisionMask mask;
     private int choices;
     private int events;
     private final BitSet large = new BitSet();
 
     /** Creates the decisions of a run in which only those in the mask are random. */
-    public Decisions(Kept kept) {
-        this.kept = kept;
+    public Decisions(DecisionMask mask) {
+        this.mask = mask;
     }
 
     /** Returns whether the test's next choice is random. */
-    public boolean chooseByChance() {
-        return Kept.contains(kept.choices(), choices++);
+    public boolean isNextChoiceRandom() {
+        return DecisionMask.contains(mask.choices(), choices++);
     }
 
     /** Returns the value of the test's next choice: the random value, or 1 or 0 if it has been shrunk. */
-    public int choose(int byChance) {
+    public int choose(int randomValue) {
         int number = choices;
-        large.set(number, byChance > 1);
-        return chooseByChance() ? Math.min(byChance, kept.small().get(number) ? 1 : byChance) : 0;
+        large.set(number, randomValue > 1);
+        return isNextChoiceRandom() ? Math.min(randomValue, mask.small().get(number) ? 1 : randomValue) : 0;
     }
 
     /** Returns whether the simulator's next decision is random. */
-    public boolean byChance() {
-        return Kept.contains(kept.events(), events++);
+    public boolean isNextEventRandom() {
+        return DecisionMask.contains(mask.events(), events++);
     }
 
     /** Returns the number of choices that the test has made. */

@@ -4,12 +4,12 @@ package dev.casty.testkit.seeds;
  * Identifies a reproducible run. It is printed as {@code 42}, or as {@code 42:0,2/17-20} if it has been shrunk.
  *
  * @param number the seed of the random number generator
- * @param kept the decisions that stay random
+ * @param mask the decisions that stay random
  */
-public record Seed(long number, Kept kept) {
+public record Seed(long number, DecisionMask mask) {
     /** Returns a seed for which every decision is random. */
     public static Seed of(long number) {
-        return new Seed(number, Kept.ALL);
+        return new Seed(number, DecisionMask.ALL);
     }
 
     /**
@@ -22,7 +22,7 @@ public record Seed(long number, Kept kept) {
             int colon = text.indexOf(':');
             return colon < 0
                     ? of(Long.parseLong(text))
-                    : new Seed(Long.parseLong(text.substring(0, colon)), Kept.parse(text.substring(colon + 1)));
+                    : new Seed(Long.parseLong(text.substring(0, colon)), DecisionMask.parse(text.substring(colon + 1)));
         } catch (IndexOutOfBoundsException | IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     "casty.seed must be a number or a seed from a failed test, such as 42:0,2/17-20, but was " + text,
@@ -31,17 +31,17 @@ public record Seed(long number, Kept kept) {
     }
 
     /** Returns a copy with another mask. */
-    public Seed with(Kept fewer) {
-        return new Seed(number, fewer);
+    public Seed with(DecisionMask newMask) {
+        return new Seed(number, newMask);
     }
 
     /** Returns whether every decision is still random. */
-    public boolean isWhole() {
-        return kept.equals(Kept.ALL);
+    public boolean isUnshrunk() {
+        return mask.equals(DecisionMask.ALL);
     }
 
     @Override
     public String toString() {
-        return isWhole() ? Long.toString(number) : number + ":" + kept;
+        return isUnshrunk() ? Long.toString(number) : number + ":" + mask;
     }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A test that blocks forever ends, and is not run again. The nested classes run only when a test launches them. */
 class TimeoutTest {
-    private static final String PATIENCE = "casty.patience";
+    private static final String MAX_BLOCKED_PROPERTY = "casty.patience";
     private static final AtomicInteger RUNS = new AtomicInteger();
 
     @BeforeEach
@@ -29,8 +29,8 @@ class TimeoutTest {
     }
 
     @AfterEach
-    void resetPatience() {
-        System.clearProperty(PATIENCE);
+    void resetMaxBlocked() {
+        System.clearProperty(MAX_BLOCKED_PROPERTY);
     }
 
     /** Blocks an actor's thread in a way that ignores interrupts. */
@@ -107,7 +107,7 @@ class TimeoutTest {
 
     @Test
     void aStallIsDiagnosedOnJUnitsThread() {
-        System.setProperty(PATIENCE, "1");
+        System.setProperty(MAX_BLOCKED_PROPERTY, "1");
 
         assertThat(Results.of(Stalled.class).failures())
                 .extracting(Throwable::getMessage)

@@ -235,7 +235,7 @@ class AskFailureTest {
     void anExceptionWhoseGetMessageThrowsStillReachesTheCaller() {
         Simulations.forEachSeed(sim -> {
             var puppet = puppet(sim);
-            var cause = new Unspeakable();
+            var cause = new UnprintableException();
             var begin = sim.now();
             var failure = catchThrowableOfType(ActorFailedException.class, () -> puppet.ask(failing(cause)));
             assertThat(failure.getCause()).isSameAs(cause);
@@ -249,7 +249,7 @@ class AskFailureTest {
     void anExceptionWhoseGetMessageThrowsCanBePassedToReplyToFail() {
         Simulations.forEachSeed(sim -> {
             var puppet = puppet(sim);
-            var cause = new Unspeakable();
+            var cause = new UnprintableException();
             var failure = catchThrowableOfType(
                     ActorFailedException.class,
                     () -> puppet.ask(new Puppet.Defer((ctx, replyTo) -> replyTo.fail(cause))));
@@ -258,7 +258,7 @@ class AskFailureTest {
     }
 
     /** An exception whose {@code getMessage} throws. */
-    private static final class Unspeakable extends RuntimeException {
+    private static final class UnprintableException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
         @Override

@@ -32,11 +32,11 @@ class AskInterruptTest {
     private final PuppetRef asker = system.actor("asker", PuppetRef.spec(new Script()));
 
     /** The outcome of an ask, and whether its thread's interrupt flag was set afterwards. */
-    private record End(Object reply, Throwable failure, boolean interrupted) {
-        static End of(Callable<Object> ask) {
+    private record Outcome(Object reply, Throwable failure, boolean interrupted) {
+        static Outcome of(Callable<Object> ask) {
             var reply = new AtomicReference<Object>();
             var failure = catchThrowable(() -> reply.set(ask.call()));
-            return new End(reply.get(), failure, Thread.currentThread().isInterrupted());
+            return new Outcome(reply.get(), failure, Thread.currentThread().isInterrupted());
         }
 
         void isInterrupted() {
@@ -57,24 +57,24 @@ class AskInterruptTest {
     void onAPlatformThreadAPendingInterruptEndsTheAskAndKeepsTheFlag() {
         Thread.currentThread().interrupt();
 
-        End.of(() -> asked.ask(NEVER)).isInterrupted();
+        Outcome.of(() -> asked.ask(NEVER)).isInterrupted();
     }
 
     @Test
     void inAHandlerAPendingInterruptEndsTheAskAndKeepsTheFlag() {
         Object end = asker.ask(new Puppet.Compute(ctx -> {
             Thread.currentThread().interrupt();
-            return End.of(() -> asked.ask(NEVER));
+            return Outcome.of(() -> asked.ask(NEVER));
         }));
 
-        ((End) end).isInterrupted();
+        ((Outcome) end).isInterrupted();
     }
 
     // ---- interrupted while waiting
 
     @Test
     void onAPlatformThreadAnInterruptEndsTheWaitAndKeepsTheFlag() throws Exception {
-        var task = new FutureTask<>(() -> End.of(() -> asked.ask(NEVER)));
+        var task = new FutureTask<>(() -> Outcome.of(() -> asked.ask(NEVER)));
         var thread = Thread.ofPlatform().start(task);
         interruptWhileItWaits(thread);
 
@@ -83,7 +83,7 @@ class AskInterruptTest {
 
     @Test
     void onAVirtualThreadAnInterruptEndsTheWaitAndKeepsTheFlag() throws Exception {
-        var task = new FutureTask<>(() -> End.of(() -> asked.ask(NEVER)));
+        var task = new FutureTask<>(() -> Outcome.of(() -> asked.ask(NEVER)));
         var thread = Thread.ofVirtual().start(task);
         interruptWhileItWaits(thread);
 
@@ -95,12 +95,12 @@ class AskInterruptTest {
         var handling = new AtomicReference<Thread>();
         var end = asker.askAsync(new Puppet.Compute(ctx -> {
             handling.set(Thread.currentThread());
-            return End.of(() -> asked.ask(NEVER));
+            return Outcome.of(() -> asked.ask(NEVER));
         }));
         await().atMost(Duration.ofMinutes(1)).until(() -> handling.get() != null);
         interruptWhileItWaits(handling.get());
 
-        ((End) end.get(1, TimeUnit.MINUTES)).isInterrupted();
+        ((Outcome) end.get(1, TimeUnit.MINUTES)).isInterrupted();
         Object flagAfterwards =
                 asker.ask(new Puppet.Compute(ctx -> Thread.currentThread().isInterrupted()));
         assertThat(flagAfterwards).isEqualTo(false);
@@ -118,8 +118,8 @@ class AskInterruptTest {
 
     @Test
     void onAPlatformThreadEveryAskEndsWithItsOwnReplyOrTheInterrupt() {
-        try (var nuisance = new Nuisance(Thread.currentThread())) {
-            askOverAndOver(nuisance);
+        try (var interrupter = new Interrupter(Thread.currentThread())) {
+            askRepeatedly(interrupter);
         }
     }
 
@@ -127,18 +127,18 @@ class AskInterruptTest {
     void inAHandlerEveryAskEndsWithItsOwnReplyOrTheInterrupt() {
         asker.ask(
                 new Puppet.Act(ctx -> {
-                    try (var nuisance = new Nuisance(Thread.currentThread())) {
-                        askOverAndOver(nuisance);
+                    try (var interrupter = new Interrupter(Thread.currentThread())) {
+                        askRepeatedly(interrupter);
                     }
                 }),
                 Duration.ofSeconds(50));
     }
 
-    private void askOverAndOver(Nuisance nuisance) {
-        nuisance.start();
+    private void askRepeatedly(Interrupter interrupter) {
+        interrupter.start();
         for (int round = 0; round < ROUNDS; round++) {
             int number = round;
-            var end = End.of(() -> asked.ask(new Puppet.Compute(ctx -> number)));
+            var end = Outcome.of(() -> asked.ask(new Puppet.Compute(ctx -> number)));
             if (end.failure() == null) {
                 assertThat(end.reply()).isEqualTo(number);
             } else {
@@ -153,7 +153,7 @@ class AskInterruptTest {
         var asking = Thread.currentThread();
         for (int round = 0; round < ROUNDS; round++) {
             var reply = "reply " + round;
-            var end = End.of(() -> asked.ask(new Puppet.Defer((ctx, replyTo) -> {
+            var end = Outcome.of(() -> asked.ask(new Puppet.Defer((ctx, replyTo) -> {
                 replyTo.send(reply);
                 asking.interrupt();
             })));
@@ -168,11 +168,11 @@ class AskInterruptTest {
     }
 
     /** Interrupts a thread repeatedly. */
-    private static final class Nuisance implements AutoCloseable {
+    private static final class Interrupter implements AutoCloseable {
         private final AtomicBoolean over = new AtomicBoolean();
         private final Thread thread;
 
-        Nuisance(Thread victim) {
+        Interrupter(Thread victim) {
             thread = Thread.ofPlatform().unstarted(() -> {
                 while (!over.get()) {
                     LockSupport.parkNanos(20_000);

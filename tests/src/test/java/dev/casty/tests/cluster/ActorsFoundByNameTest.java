@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.codec.CodecException;
-import dev.casty.runtime.host.TypeIndex;
+import dev.casty.runtime.spec.TypeIndex;
 import dev.casty.tests.docs.Compiled;
 import java.io.IOException;
 import java.net.URL;
@@ -41,13 +41,13 @@ class ActorsFoundByNameTest {
     private Path classes;
 
     @BeforeAll
-    static void twoActorsAreCompiled() throws IOException {
+    static void compileActors() throws IOException {
         compile(compiled, Map.of("shop/Cart.java", ACTOR.formatted("Cart"), "shop/Till.java", ACTOR.formatted("Till")));
     }
 
     /** Each test modifies its own copy of the classes. */
     @BeforeEach
-    void theirClassesAreCopied() throws IOException {
+    void copyClasses() throws IOException {
         classes = folder.resolve("classes");
         try (var files = Files.walk(compiled)) {
             for (var each : files.toList()) {
@@ -145,7 +145,7 @@ class ActorsFoundByNameTest {
         compile(classes, Map.of("shop/OldCart.java", old));
 
         with(classes, types -> {
-            types.requireClearNames();
+            types.requireUniqueNames();
             assertThat(types.require("shop.Cart").name()).isEqualTo("Cart");
         });
     }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 class BackpressureTest {
     private static final Duration LONG = Duration.ofHours(1);
     private static final int NOTES = 200;
-    private static final int AT_ONCE = 10;
+    private static final int BATCH_SIZE = 10;
     private static final int SEEDS = Depth.scaled(10);
 
     private final List<String> deadLetters = new ArrayList<>();
@@ -38,7 +38,7 @@ class BackpressureTest {
     private final List<SlowpokeRef> refs = new ArrayList<>();
 
     /** Spawns the slow actor on node 0 and blocks it. */
-    private void begin(ClusterSimulation cluster) {
+    private void startBlockedActor(ClusterSimulation cluster) {
         deadLetters.clear();
         for (int node = 0; node < cluster.size(); node++) {
             cluster.node(node)
@@ -73,10 +73,10 @@ class BackpressureTest {
                 .mapToObj(node -> cluster.node(node).actor(NoterRef.spec()))
                 .toList();
         var sent = new ArrayList<CompletableFuture<Integer>>();
-        for (int first = 0; first < NOTES; first += AT_ONCE) {
+        for (int first = 0; first < NOTES; first += BATCH_SIZE) {
             sent.clear();
             for (int i = 0; i < nodes.length; i++) {
-                var notes = new Noter.Send(refs.get(nodes[i]), "noter-" + i, first, AT_ONCE);
+                var notes = new Noter.Send(refs.get(nodes[i]), "noter-" + i, first, BATCH_SIZE);
                 sent.add(noters.get(i).askAsync(notes, LONG));
             }
             cluster.advance(Duration.ofMillis(10));
@@ -88,7 +88,7 @@ class BackpressureTest {
     void remoteSendersBlockAndNothingIsLostOrReordered() {
         Seeds.forEach(SEEDS, seed -> {
             ClusterSimulation.run(seed, 3, cluster -> {
-                begin(cluster);
+                startBlockedActor(cluster);
                 var sent = send(cluster, 0, 1, 2, 0, 1, 2);
                 disturb(cluster);
                 assertThat(sent).noneMatch(CompletableFuture::isDone);
@@ -128,10 +128,10 @@ class BackpressureTest {
                         .actor(
                                 "new-" + node,
                                 bounded.scope(ClusterScope.cluster().onThisNode()));
-                for (int i = 0; i < AT_ONCE; i++) {
+                for (int i = 0; i < BATCH_SIZE; i++) {
                     there.send(new Slowpoke.Note("me", i));
                 }
-                assertThat(there.ask(new Slowpoke.Notes()).get("me")).hasSize(AT_ONCE);
+                assertThat(there.ask(new Slowpoke.Notes()).get("me")).hasSize(BATCH_SIZE);
             }
         });
     }
@@ -139,7 +139,7 @@ class BackpressureTest {
     @Test
     void aBlockedAskStillTimesOut() {
         ClusterSimulation.run(1, 2, cluster -> {
-            begin(cluster);
+            startBlockedActor(cluster);
             var sent = send(cluster, 1).getFirst();
             var before = cluster.now();
             assertThatThrownBy(() -> refs.get(1).ask(new Slowpoke.Notes(), Duration.ofSeconds(2)))
@@ -152,7 +152,7 @@ class BackpressureTest {
     @Test
     void otherActorsAreUnaffected() {
         ClusterSimulation.run(1, 2, cluster -> {
-            begin(cluster);
+            startBlockedActor(cluster);
             var sent = send(cluster, 1).getFirst();
             var ledger = cluster.node(0)
                     .actor(
@@ -190,25 +190,25 @@ class BackpressureTest {
             AcquaintanceRef there =
                     cluster.node(1).actor("acquaintance", AcquaintanceRef.spec().scope(ClusterScope.cluster()));
             var known = (SlowpokeRef) there.ask(new Acquaintance.Introduce());
-            for (int i = 0; i < AT_ONCE; i++) {
+            for (int i = 0; i < BATCH_SIZE; i++) {
                 known.send(new Slowpoke.Note("me", i));
             }
             there.ask(new Acquaintance.Introduce());
             opened.send(new Latch.Open());
-            assertThat(known.ask(new Slowpoke.Notes()).get("me")).hasSize(AT_ONCE);
+            assertThat(known.ask(new Slowpoke.Notes()).get("me")).hasSize(BATCH_SIZE);
         });
     }
 
     @Test
     void stoppingTheActorUnblocksItsSenders() {
         ClusterSimulation.run(1, 2, cluster -> {
-            begin(cluster);
+            startBlockedActor(cluster);
             var sent = send(cluster, 1).getFirst();
             assertThat(sent).isNotDone();
             cluster.node(0).stop(slowpoke);
             latch.send(new Latch.Open());
             cluster.advance(Duration.ofSeconds(10));
-            assertThat(sent).isCompletedWithValue(AT_ONCE);
+            assertThat(sent).isCompletedWithValue(BATCH_SIZE);
             assertThat(deadLetters).hasSize(NOTES);
             assertThatThrownBy(() -> refs.get(1).ask(new Slowpoke.Notes())).isInstanceOf(ActorStoppedException.class);
         });

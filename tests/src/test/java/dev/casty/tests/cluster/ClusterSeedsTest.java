@@ -58,15 +58,15 @@ class ClusterSeedsTest {
 
     @Test
     void nodesConvergeAfterAnyFaultsAndNothingIsDeliveredTwice() {
-        Seeds.forEach(SEEDS, seed -> ClusterSimulation.run(seed, NODES, ClusterSeedsTest::disturb));
+        Seeds.forEach(SEEDS, seed -> ClusterSimulation.run(seed, NODES, ClusterSeedsTest::injectFaults));
     }
 
-    private static void disturb(ClusterSimulation cluster) {
+    private static void injectFaults(ClusterSimulation cluster) {
         var random = new SplittableRandom(cluster.seed());
         cluster.loss(0.02);
         cluster.duplication(0.02);
         boolean killed = false;
-        long said = 0;
+        long sent = 0;
         for (int round = 0; round < 25; round++) {
             switch (random.nextInt(8)) {
                 case 0 -> cluster.isolate(random.nextInt(NODES));
@@ -78,15 +78,15 @@ class ClusterSeedsTest {
                         killed = true;
                     }
                 }
-                default -> calm(cluster);
+                default -> endFaults(cluster);
             }
             for (int actor = 0; actor < ACTORS; actor++) {
-                ledger(cluster, 0, actor).send(new Ledger.Note("zero", said));
+                ledger(cluster, 0, actor).send(new Ledger.Note("zero", sent));
             }
-            said++;
+            sent++;
             cluster.advance(Duration.ofMillis(random.nextInt(8_000)));
         }
-        calm(cluster);
+        endFaults(cluster);
         cluster.loss(0);
         int live = killed ? 2 : 3;
         assertThat(cluster.await(Duration.ofMinutes(5), () -> agree(cluster, live)))
@@ -102,7 +102,7 @@ class ClusterSeedsTest {
         }
     }
 
-    private static void calm(ClusterSimulation cluster) {
+    private static void endFaults(ClusterSimulation cluster) {
         cluster.heal();
         for (int node = 0; node < NODES; node++) {
             cluster.pause(node, false);
@@ -137,7 +137,7 @@ class ClusterSeedsTest {
         var first = new ArrayList<Duration>();
         for (int i = 0; i < 2; i++) {
             ClusterSimulation.run(7, NODES, cluster -> {
-                disturb(cluster);
+                injectFaults(cluster);
                 first.add(cluster.now());
             });
         }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** The exceptions that local and remote callers see when a clustered actor fails. */
 class FailuresTest {
     /** Also covers asynchronous asks, and failures reported through {@code ReplyTo}. */
-    private static void eachAskerFinds(Till.Way way, Consumer<Throwable> expectation) {
+    private static void assertEveryCallerSees(Till.Way way, Consumer<Throwable> expectation) {
         ClusterSimulation.run(1, 2, cluster -> {
             var tills = nodes(cluster).stream()
                     .map(node -> node.actor("till", TillRef.spec().scope(ClusterScope.cluster())))
@@ -43,7 +43,7 @@ class FailuresTest {
 
     @Test
     void aJdkExceptionKeepsItsClass() {
-        eachAskerFinds(
+        assertEveryCallerSees(
                 Till.Way.JDK,
                 cause -> assertThat(cause)
                         .isExactlyInstanceOf(IllegalStateException.class)
@@ -52,7 +52,7 @@ class FailuresTest {
 
     @Test
     void anExceptionIsRebuiltFromItsConstructor() {
-        eachAskerFinds(
+        assertEveryCallerSees(
                 Till.Way.RECORD_LIKE,
                 cause -> assertThat(cause)
                         .hasMessage("ada lacks 3")
@@ -64,7 +64,7 @@ class FailuresTest {
 
     @Test
     void anExceptionKeepsItsCause() {
-        eachAskerFinds(
+        assertEveryCallerSees(
                 Till.Way.WITH_CAUSE,
                 cause -> assertThat(cause)
                         .isExactlyInstanceOf(Till.Offline.class)
@@ -76,13 +76,13 @@ class FailuresTest {
 
     @Test
     void anExceptionIsRebuiltByItsCodec() {
-        eachAskerFinds(Till.Way.BY_CODEC, cause -> assertThat(cause).isExactlyInstanceOf(Till.Jammed.class));
+        assertEveryCallerSees(Till.Way.BY_CODEC, cause -> assertThat(cause).isExactlyInstanceOf(Till.Jammed.class));
     }
 
     @Test
     void anExceptionThatCannotBeRebuiltIsReportedByClassName() {
         Stream.of(Till.Way.OTHER_MESSAGE, Till.Way.HIDDEN_FIELD)
-                .forEach(way -> eachAskerFinds(
+                .forEach(way -> assertEveryCallerSees(
                         way,
                         cause -> assertThat(cause)
                                 .isInstanceOfSatisfying(

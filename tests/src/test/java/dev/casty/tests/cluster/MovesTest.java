@@ -21,7 +21,7 @@ class MovesTest {
     void aPartitionThatHealsMovesAnActorAtMostOnce() {
         Seeds.forEach(SEEDS, seed -> {
             Settler.BEGUN.clear();
-            ClusterSimulation.run(seed, NODES, MovesTest::partAndMeetAgain);
+            ClusterSimulation.run(seed, NODES, MovesTest::partitionAndHeal);
             assertThat(Settler.BEGUN.values())
                     .as("seed " + seed)
                     .hasSize(ACTORS)
@@ -31,10 +31,10 @@ class MovesTest {
 
     @Test
     void aDuplicateCreatedDuringAPartitionIsDiscardedCompletely() {
-        Seeds.forEach(SEEDS, seed -> ClusterSimulation.run(seed, 2, MovesTest::makeTwo));
+        Seeds.forEach(SEEDS, seed -> ClusterSimulation.run(seed, 2, MovesTest::createDuplicate));
     }
 
-    private static void makeTwo(ClusterSimulation cluster) {
+    private static void createDuplicate(ClusterSimulation cluster) {
         cluster.isolate(1);
         cluster.advance(Duration.ofSeconds(20));
         for (int node = 0; node < 2; node++) {
@@ -61,7 +61,7 @@ class MovesTest {
         return node.actor("ledger", LedgerRef.spec("ledger").scope(ClusterScope.cluster()));
     }
 
-    private static void partAndMeetAgain(ClusterSimulation cluster) {
+    private static void partitionAndHeal(ClusterSimulation cluster) {
         var random = new SplittableRandom(cluster.seed());
         cluster.delay(Duration.ofMillis(1), Duration.ofMillis(2 + random.nextInt(50)));
         greet(cluster, Duration.ofSeconds(3));

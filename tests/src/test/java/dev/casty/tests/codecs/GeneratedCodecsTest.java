@@ -47,10 +47,10 @@ class GeneratedCodecsTest {
     @Test
     void everyMessageRoundTripsWithItsElementOrder() {
         for (int run = 0; run < RUNS; run++) {
-            for (var message : new Parcels(SEED + run).all()) {
+            for (var message : new RandomMessages(SEED + run).all()) {
                 var codec = codecs.message(numberOf(message));
                 var back = read(codec, write(codec, message));
-                assertThat(Parcels.inOrder(back)).as("seed %d", SEED + run).isEqualTo(Parcels.inOrder(message));
+                assertThat(RandomMessages.inOrder(back)).as("seed %d", SEED + run).isEqualTo(RandomMessages.inOrder(message));
             }
         }
     }
@@ -58,7 +58,7 @@ class GeneratedCodecsTest {
     @Test
     void theReferenceImplementationReadsAndWritesTheSameBytes() throws IOException {
         for (int run = 0; run < RUNS; run++) {
-            for (var message : new Parcels(SEED + run).all()) {
+            for (var message : new RandomMessages(SEED + run).all()) {
                 var bytes = write(codecs.message(numberOf(message)), message);
                 try (var reference = MessagePack.newDefaultUnpacker(bytes);
                         var packer = MessagePack.newDefaultBufferPacker()) {
@@ -69,9 +69,9 @@ class GeneratedCodecsTest {
                     if (!(message instanceof Courier.Primitives)) { // the reference widens floats to doubles
                         assertThat(again).as("seed %d: %s", SEED + run, value).isEqualTo(bytes);
                     }
-                    assertThat(Parcels.inOrder(read(codecs.message(numberOf(message)), again)))
+                    assertThat(RandomMessages.inOrder(read(codecs.message(numberOf(message)), again)))
                             .as("seed %d: %s", SEED + run, value)
-                            .isEqualTo(Parcels.inOrder(message));
+                            .isEqualTo(RandomMessages.inOrder(message));
                 }
             }
         }
@@ -80,7 +80,7 @@ class GeneratedCodecsTest {
     @Test
     void repliesHaveCodecsToo() {
         int number = codecs.numberOf(Courier.Values.class.getName());
-        var reply = new Parcels(SEED).all().get(2);
+        var reply = new RandomMessages(SEED).all().get(2);
 
         assertThat(read(codecs.reply(number), write(codecs.reply(number), reply)))
                 .isEqualTo(reply);
@@ -93,7 +93,7 @@ class GeneratedCodecsTest {
         assertThat(codecs.numberOf("courier.Pay"))
                 .isNotNegative()
                 .isEqualTo(CourierDispatch.TYPE.messages().indexOf(Courier.Pay.class));
-        assertThat(shown(new Parcels(SEED).all().get(6))).contains("\"amount\"").doesNotContain("\"sum\"");
+        assertThat(shown(new RandomMessages(SEED).all().get(6))).contains("\"amount\"").doesNotContain("\"sum\"");
         var shapes = new Courier.Shapes(
                 new Courier.Box4(1, 2),
                 java.util.List.of(),
@@ -126,7 +126,7 @@ class GeneratedCodecsTest {
     void anyInputYieldsAMessageOrACodecException() {
         Seeds.once(seed -> {
             var random = new Random(seed);
-            var messages = new Parcels(seed).all();
+            var messages = new RandomMessages(seed).all();
             for (int run = 0; run < MUTATIONS; run++) {
                 var message = messages.get(random.nextInt(messages.size()));
                 var codec = codecs.message(numberOf(message));

@@ -60,7 +60,7 @@ class GoldenBytesTest {
     void everyMessageHasGoldenBytes() throws IOException {
         var golden = golden().stream().map(Golden::message).toList();
         var missing = Stream.iterate(1L, seed -> seed <= VALUES, seed -> seed + 1)
-                .flatMap(seed -> new Parcels(seed).all().stream())
+                .flatMap(seed -> new RandomMessages(seed).all().stream())
                 .map(this::goldenOf)
                 .filter(each -> !golden.contains(each.message()))
                 .toList();

@@ -22,7 +22,7 @@ class TimersTest {
 
     @Test
     void aScheduledMessageArrivesOnceWhenItIsDue() {
-        each((sim, puppet) -> {
+        forEachSeed((sim, puppet) -> {
             puppet.ask(act(ctx -> ctx.schedule(Duration.ofMillis(30), new Puppet.Note("ring"))));
             sim.advance(Duration.ofMillis(29));
             assertThat(script.log()).doesNotContain("ring");
@@ -35,7 +35,7 @@ class TimersTest {
 
     @Test
     void aZeroDelayFiresImmediately() {
-        each((sim, puppet) -> {
+        forEachSeed((sim, puppet) -> {
             puppet.ask(act(ctx -> ctx.schedule(Duration.ZERO, new Puppet.Note("ring"))));
             sim.runUntilIdle();
             assertThat(script.log()).contains("ring");
@@ -44,7 +44,7 @@ class TimersTest {
 
     @Test
     void aTickFiresAfterOneIntervalAndThenAtAFixedRate() {
-        each((sim, puppet) -> {
+        forEachSeed((sim, puppet) -> {
             puppet.ask(act(ctx -> ctx.tick(Duration.ofMillis(10), timed(sim))));
             sim.advance(Duration.ofMillis(45));
             assertThat(script.log()).containsExactly("start#1", "at 10", "at 20", "at 30", "at 40");
@@ -53,7 +53,7 @@ class TimersTest {
 
     @Test
     void aLateTickDoesNotShiftLaterOnes() {
-        each((sim, puppet) -> {
+        forEachSeed((sim, puppet) -> {
             var other = sim.system().actor("other", PuppetRef.spec(new Script()));
             puppet.ask(act(ctx -> ctx.tick(Duration.ofMillis(10), timed(sim))));
             // The actor is busy from 5 to 17 ms, so the tick due at 10 runs at 17, and the next at 20.
@@ -66,7 +66,7 @@ class TimersTest {
 
     @Test
     void atMostOneTickIsQueued() {
-        each((sim, puppet) -> {
+        forEachSeed((sim, puppet) -> {
             var other = sim.system().actor("other", PuppetRef.spec(new Script()));
             puppet.ask(act(ctx -> ctx.tick(Duration.ofMillis(10), timed(sim))));
             sim.advance(Duration.ofMillis(5));
@@ -78,7 +78,7 @@ class TimersTest {
 
     @Test
     void aCancelledTimerDoesNotFire() {
-        each((sim, puppet) -> {
+        forEachSeed((sim, puppet) -> {
             var timer = timer(puppet, Duration.ofMillis(10), false);
             var tick = timer(puppet, Duration.ofMillis(10), true);
             timer.cancel();
@@ -92,7 +92,7 @@ class TimersTest {
 
     @Test
     void aQueuedTimerMessageCanStillBeCancelled() {
-        each((sim, puppet) -> {
+        forEachSeed((sim, puppet) -> {
             var other = sim.system().actor("other", PuppetRef.spec(new Script()));
             var timer = timer(puppet, Duration.ofMillis(10), false);
             puppet.send(act(ctx -> {
@@ -106,7 +106,7 @@ class TimersTest {
 
     @Test
     void timersDieWithTheActorAndLeaveNoDeadLetter() {
-        each((sim, puppet) -> {
+        forEachSeed((sim, puppet) -> {
             var events = new Recorder(sim.system());
             timer(puppet, Duration.ofMillis(10), false);
             timer(puppet, Duration.ofMillis(10), true);
@@ -119,7 +119,7 @@ class TimersTest {
 
     @Test
     void timersOfTheOldInstanceDoNotReachTheNewOne() {
-        each((sim, puppet) -> {
+        forEachSeed((sim, puppet) -> {
             timer(puppet, Duration.ofMillis(10), false);
             timer(puppet, Duration.ofMillis(10), true);
             puppet.ask(act(ctx -> ctx.receiveTimeout(Duration.ofMillis(10), new Puppet.Note("quiet"))));
@@ -131,7 +131,7 @@ class TimersTest {
 
     @Test
     void queuedTimerMessagesDoNotReachTheNewInstance() {
-        each((sim, puppet) -> {
+        forEachSeed((sim, puppet) -> {
             var other = sim.system().actor("other", PuppetRef.spec(new Script()));
             timer(puppet, Duration.ofMillis(10), false);
             timer(puppet, Duration.ofMillis(10), true);
@@ -146,7 +146,7 @@ class TimersTest {
 
     @Test
     void stashedTimerMessagesDoNotReachTheNewInstance() {
-        each((sim, puppet) -> {
+        forEachSeed((sim, puppet) -> {
             puppet.ask(act(ctx -> {
                 ctx.schedule(Duration.ofMillis(10), stashing("once"));
                 ctx.tick(Duration.ofMillis(10), stashing("tick"));
@@ -163,7 +163,7 @@ class TimersTest {
 
     @Test
     void aStashedTimerMessageReturnsToTheSameInstance() {
-        each((sim, puppet) -> {
+        forEachSeed((sim, puppet) -> {
             puppet.ask(act(ctx -> ctx.schedule(Duration.ofMillis(10), stashing("once"))));
             sim.advance(Duration.ofMillis(20));
             open = true;
@@ -192,7 +192,7 @@ class TimersTest {
 
     @Test
     void invalidDurationsAreRejected() {
-        each((sim, puppet) -> {
+        forEachSeed((sim, puppet) -> {
             var thrown = new AtomicReference<Throwable>();
             var note = new Puppet.Note("never");
             record Bad(String expected, Puppet.Action action) {}
@@ -219,7 +219,7 @@ class TimersTest {
 
     @Test
     void aDurationBeyondTheClocksRangeNeverFires() {
-        each((sim, puppet) -> {
+        forEachSeed((sim, puppet) -> {
             var forever = Duration.ofSeconds(Long.MAX_VALUE);
             puppet.ask(act(ctx -> {
                 ctx.schedule(forever, new Puppet.Note("never"));
@@ -233,7 +233,7 @@ class TimersTest {
 
     @Test
     void theSmallestIntervalDoesNotFloodTheActor() {
-        each((sim, puppet) -> {
+        forEachSeed((sim, puppet) -> {
             var timer = new AtomicReference<Cancellable>();
             puppet.ask(act(ctx -> timer.set(ctx.tick(Duration.ofNanos(1), new Puppet.Note("tick")))));
             sim.advance(Duration.ofNanos(20));
@@ -244,7 +244,7 @@ class TimersTest {
 
     @Test
     void aReceiveTimeoutFiresAfterAnIdlePeriod() {
-        each((sim, puppet) -> {
+        forEachSeed((sim, puppet) -> {
             puppet.ask(act(ctx -> ctx.receiveTimeout(Duration.ofMillis(10), timed(sim))));
             for (int i = 0; i < 5; i++) {
                 sim.advance(Duration.ofMillis(9));
@@ -259,7 +259,7 @@ class TimersTest {
 
     @Test
     void aReceiveTimeoutFiresAgainAfterEachIdlePeriod() {
-        each((sim, puppet) -> {
+        forEachSeed((sim, puppet) -> {
             puppet.ask(act(ctx -> ctx.receiveTimeout(Duration.ofMillis(10), timed(sim))));
             sim.advance(Duration.ofMillis(35));
             assertThat(script.log()).containsExactly("start#1", "at 10", "at 20", "at 30");
@@ -268,7 +268,7 @@ class TimersTest {
 
     @Test
     void aCancelledReceiveTimeoutDoesNotFire() {
-        each((sim, puppet) -> {
+        forEachSeed((sim, puppet) -> {
             puppet.ask(act(ctx -> ctx.receiveTimeout(Duration.ofMillis(10), new Puppet.Note("quiet"))));
             puppet.ask(act(ctx -> {
                 ctx.cancelReceiveTimeout();
@@ -281,7 +281,7 @@ class TimersTest {
 
     @Test
     void aSecondReceiveTimeoutReplacesTheFirst() {
-        each((sim, puppet) -> {
+        forEachSeed((sim, puppet) -> {
             puppet.ask(act(ctx -> {
                 ctx.receiveTimeout(Duration.ofMillis(10), new Puppet.Note("first"));
                 ctx.receiveTimeout(Duration.ofMillis(20), new Puppet.Note("second"));
@@ -295,7 +295,7 @@ class TimersTest {
         void run(Simulation sim, PuppetRef puppet);
     }
 
-    private void each(Body body) {
+    private void forEachSeed(Body body) {
         Simulations.forEachSeed(sim -> {
             script = new Script();
             open = false;

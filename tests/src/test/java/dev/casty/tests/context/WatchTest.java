@@ -23,7 +23,7 @@ class WatchTest {
 
     @Test
     void theWatcherReceivesItsChosenMessageWhenTheActorStops() {
-        each((sim, watcher, other, script) -> {
+        forEachSeed((sim, watcher, other, script) -> {
             watcher.ask(act(ctx -> ctx.watch(other, GONE)));
             sim.runUntilIdle();
             assertThat(script.log()).doesNotContain("gone");
@@ -50,7 +50,7 @@ class WatchTest {
 
     @Test
     void watchingAStoppedActorNotifiesImmediately() {
-        each((sim, watcher, other, script) -> {
+        forEachSeed((sim, watcher, other, script) -> {
             sim.system().stop(other);
             sim.runUntilIdle();
             watcher.ask(act(ctx -> ctx.watch(other, GONE)));
@@ -61,7 +61,7 @@ class WatchTest {
 
     @Test
     void aRestartDoesNotNotifyWatchers() {
-        each((sim, watcher, other, script) -> {
+        forEachSeed((sim, watcher, other, script) -> {
             watcher.ask(act(ctx -> ctx.watch(other, GONE)));
             other.send(failing());
             sim.runUntilIdle();
@@ -87,7 +87,7 @@ class WatchTest {
 
     @Test
     void aSecondWatchOnlyChangesTheMessage() {
-        each((sim, watcher, other, script) -> {
+        forEachSeed((sim, watcher, other, script) -> {
             watcher.ask(act(ctx -> {
                 ctx.watch(other, GONE);
                 ctx.watch(other, new Puppet.Note("second"));
@@ -100,7 +100,7 @@ class WatchTest {
 
     @Test
     void unwatchCancelsTheWatch() {
-        each((sim, watcher, other, script) -> {
+        forEachSeed((sim, watcher, other, script) -> {
             watcher.ask(act(ctx -> {
                 ctx.watch(other, GONE);
                 ctx.unwatch(other);
@@ -114,7 +114,7 @@ class WatchTest {
 
     @Test
     void unwatchDropsANotificationThatIsAlreadyQueued() {
-        each((sim, watcher, other, script) -> {
+        forEachSeed((sim, watcher, other, script) -> {
             var third = sim.system().actor("third", PuppetRef.spec(new Script()));
             watcher.ask(act(ctx -> ctx.watch(other, GONE)));
             watcher.send(act(ctx -> {
@@ -134,7 +134,7 @@ class WatchTest {
 
     @Test
     void anActorCanWatchAgainAfterUnwatch() {
-        each((sim, watcher, other, script) -> {
+        forEachSeed((sim, watcher, other, script) -> {
             watcher.ask(act(ctx -> {
                 ctx.watch(other, GONE);
                 ctx.unwatch(other);
@@ -148,7 +148,7 @@ class WatchTest {
 
     @Test
     void anActorCannotWatchItself() {
-        each((sim, watcher, other, script) -> {
+        forEachSeed((sim, watcher, other, script) -> {
             var failure = catchThrowableOfType(
                     ActorFailedException.class, () -> watcher.ask(act(ctx -> ctx.watch(ctx.self(), GONE))));
             assertThat(failure.getCause())
@@ -160,7 +160,7 @@ class WatchTest {
 
     @Test
     void aStoppedWatcherIsNotNotifiedAndLeavesNoDeadLetter() {
-        each((sim, watcher, other, script) -> {
+        forEachSeed((sim, watcher, other, script) -> {
             var events = new Recorder(sim.system());
             watcher.ask(act(ctx -> ctx.watch(other, GONE)));
             sim.system().stop(watcher);
@@ -174,7 +174,7 @@ class WatchTest {
 
     @Test
     void aRestartedWatcherStillWatches() {
-        each((sim, watcher, other, script) -> {
+        forEachSeed((sim, watcher, other, script) -> {
             watcher.ask(act(ctx -> ctx.watch(other, GONE)));
             watcher.send(failing());
             watcher.ask(new Puppet.Note("restarted"));
@@ -203,7 +203,7 @@ class WatchTest {
         void run(Simulation sim, PuppetRef watcher, PuppetRef other, Script script);
     }
 
-    private static void each(Body body) {
+    private static void forEachSeed(Body body) {
         Simulations.forEachSeed(sim -> {
             var script = new Script();
             var watcher = sim.system().actor("watcher", PuppetRef.spec(script));

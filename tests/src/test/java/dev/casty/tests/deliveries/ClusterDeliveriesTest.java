@@ -18,7 +18,7 @@ class ClusterDeliveriesTest {
     private static final int ORDERS = 12;
     private static final long SEEDS = Math.max(2, Depth.scaled(20));
     private static final ClusterScope SCOPE = ClusterScope.replicas(3);
-    private static final Duration PATIENT = Duration.ofMinutes(1);
+    private static final Duration ASK_TIMEOUT = Duration.ofMinutes(1);
 
     private static BankRef bank(ClusterSimulation cluster) {
         return cluster.node(0).actor("bank", BankRef.spec().scope(SCOPE));
@@ -32,7 +32,7 @@ class ClusterDeliveriesTest {
     private static void order(ClusterSimulation cluster, SplittableRandom random, boolean withDeaths) {
         for (int order = 0; order < ORDERS; order++) {
             try {
-                buyer(cluster, random.nextInt(BUYERS)).ask(new Buyer.Order(1 + random.nextInt(9)), PATIENT);
+                buyer(cluster, random.nextInt(BUYERS)).ask(new Buyer.Order(1 + random.nextInt(9)), ASK_TIMEOUT);
             } catch (AskException unknown) {
                 // The order may or may not have been handled.
             }
@@ -48,16 +48,16 @@ class ClusterDeliveriesTest {
 
     private static void check(ClusterSimulation cluster) {
         for (int number = 0; number < BUYERS; number++) {
-            buyer(cluster, number).ask(new Buyer.Look(), PATIENT); // reactivates the buyer
+            buyer(cluster, number).ask(new Buyer.Look(), ASK_TIMEOUT); // reactivates the buyer
         }
         cluster.advance(Duration.ofMinutes(2));
         int sum = 0;
         for (int number = 0; number < BUYERS; number++) {
-            var books = buyer(cluster, number).ask(new Buyer.Look(), PATIENT);
+            var books = buyer(cluster, number).ask(new Buyer.Look(), ASK_TIMEOUT);
             assertThat(books).isEqualTo(new Buyer.Books(books.ordered(), books.ordered(), books.payments(), 0));
             sum += books.ordered();
         }
-        assertThat(bank(cluster).ask(new Bank.Look(), PATIENT)).isEqualTo(sum);
+        assertThat(bank(cluster).ask(new Bank.Look(), ASK_TIMEOUT)).isEqualTo(sum);
     }
 
     @Test

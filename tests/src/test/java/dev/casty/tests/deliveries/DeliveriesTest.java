@@ -11,7 +11,7 @@ import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import dev.casty.journal.FileJournal;
 import dev.casty.journal.Stored;
-import dev.casty.runtime.insight.StoredState;
+import dev.casty.runtime.inspection.StoredState;
 import dev.casty.testkit.Simulation;
 import dev.casty.tests.deliveries.Buyer.Books;
 import io.netty.buffer.Unpooled;
@@ -123,7 +123,7 @@ class DeliveriesTest {
             journal.hold("/ada");
             simulation.advance(Duration.ofMinutes(1));
             assertThat(endsOfChannels(journal.read("/bob"))).containsExactly(0L);
-            journal.goOn();
+            journal.resume();
             simulation.advance(Duration.ofMinutes(1));
             assertThat(endsOfChannels(journal.read("/bob"))).hasSize(1).doesNotContain(0L);
         });
@@ -218,7 +218,7 @@ class DeliveriesTest {
             simulation.advance(Duration.ofSeconds(1));
             journal.write();
             simulation.advance(Duration.ofSeconds(1));
-            journal.goOn();
+            journal.resume();
             simulation.advance(LONG);
             assertThat(buyer.ask(new Buyer.Look())).isEqualTo(new Books(14, 14, 2, 0));
         });

@@ -59,7 +59,7 @@ final class StoppingJournal implements Journal {
     }
 
     /** Writes all held entries, and stops holding new ones. */
-    void goOn() {
+    void resume() {
         held = "";
         while (!waiting.isEmpty()) {
             write();

@@ -55,7 +55,7 @@ final class Source {
 
     private int index(String wanted) {
         for (int i = 0; i < lines.size(); i++) {
-            if (withoutSign(lines.get(i)).equals(wanted)) {
+            if (commentText(lines.get(i)).equals(wanted)) {
                 return i;
             }
         }
@@ -79,11 +79,11 @@ final class Source {
     }
 
     private static boolean isMark(String line) {
-        return withoutSign(line).startsWith("region ") || withoutSign(line).startsWith("endregion ");
+        return commentText(line).startsWith("region ") || commentText(line).startsWith("endregion ");
     }
 
     /** Returns the text of a comment line, or an empty string if the line is code. */
-    private static String withoutSign(String line) {
+    private static String commentText(String line) {
         var text = line.strip();
         return text.startsWith("// ") || text.startsWith("-- ")
                 ? text.substring(3)

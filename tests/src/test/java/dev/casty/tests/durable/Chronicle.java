@@ -23,13 +23,13 @@ final class Chronicle {
 
     private final Map<String, List<String>> states = new HashMap<>();
     /** Whether several changes may be coalesced into one entry. */
-    private final boolean joint;
+    private final boolean coalescing;
 
     private final List<String> violations = new ArrayList<>();
     private int lastMark;
 
-    Chronicle(boolean joint) {
-        this.joint = joint;
+    Chronicle(boolean coalescing) {
+        this.coalescing = coalescing;
     }
 
     /** Returns a unique piece of text. */
@@ -47,7 +47,7 @@ final class Chronicle {
     }
 
     /** Returns the number of states written so far. */
-    int moment(String key) {
+    int stateCount(String key) {
         return states(key).size() - 1;
     }
 
@@ -82,7 +82,7 @@ final class Chronicle {
     /** Checks that an observed text was written, and is no older than state number {@code since}. */
     void seen(String text, String key, int since, String where) {
         var known = states(key).subList(since, states(key).size());
-        if (!known.contains(text) && !(joint && isBetween(known, text))) {
+        if (!known.contains(text) && !(coalescing && isBetween(known, text))) {
             violation(where + " of " + key + " shows <" + text + ">, but since then there was only " + known);
         }
     }

@@ -32,7 +32,7 @@ class DepotSeedsTest {
         Seeds.forEach(SEEDS, seed -> {
             var journal = new SlowJournal().hold();
             if (seed % 2 == 1) {
-                journal.letJoin();
+                journal.allowCoalescing();
             }
             var history = new Depot.History();
             var replies = new ArrayList<CompletableFuture<Contents>>();

@@ -24,10 +24,10 @@ class DurableSeedsTest {
             boolean joint = seed % 2 == 1;
             var journal = new SlowJournal().hold();
             if (joint) {
-                journal.letJoin();
+                journal.allowCoalescing();
             }
             var chronicle = new Chronicle(joint);
-            journal.tell(chronicle::written);
+            journal.onWrite(chronicle::written);
             playIn(seed, journal, chronicle);
             journal.writeAll();
             recover(seed, journal, chronicle);
@@ -40,7 +40,7 @@ class DurableSeedsTest {
 
     private void playIn(long seed, SlowJournal journal, Chronicle chronicle) {
         Simulation.run(seed, journal, simulation -> {
-            var play = new VaultPlay(simulation, journal, chronicle);
+            var play = new VaultScenario(simulation, journal, chronicle);
             play.run();
             assertThat(chronicle.violations()).as("seed " + seed).isEmpty();
             assertThat(play.unanswered()).as("seed " + seed).isEmpty();
@@ -50,7 +50,7 @@ class DurableSeedsTest {
 
     private static void recover(long seed, SlowJournal journal, Chronicle chronicle) {
         Simulation.run(seed, journal, simulation -> {
-            for (var name : VaultPlay.NAMES) {
+            for (var name : VaultScenario.NAMES) {
                 var vault = simulation.system().actor(name, VaultRef.spec(chronicle));
                 assertThat(vault.ask(new Vault.Read())).as("seed " + seed).isEqualTo(chronicle.state("/" + name));
             }

@@ -129,7 +129,7 @@ class EditsTest {
         assertThat(shelf().ask(new Look()).second()).containsExactly("shared", "more");
     }
 
-    private void assertGalleryComesBack(String name) {
+    private void assertGalleryIsRecovered(String name) {
         var before = system.actor(name, GalleryRef.spec()).ask(new Gallery.Look());
 
         reopen();
@@ -144,19 +144,19 @@ class EditsTest {
         gallery.ask(new Gallery.Hang(new Gallery.Picture("one")));
         gallery.ask(new Gallery.Hang(new Gallery.Picture("two")));
 
-        assertGalleryComesBack("gallery");
+        assertGalleryIsRecovered("gallery");
     }
 
     @Test
     void aSnapshotAlsoWritesASharedCollectionWithEachFieldsType() {
         var written = new ArrayList<Entry.Kind>();
-        journal.tell((key, entry) -> written.add(entry.kind()));
+        journal.onWrite((key, entry) -> written.add(entry.kind()));
         var gallery = system.actor("gallery", GalleryRef.spec());
         while (!written.contains(Entry.Kind.SNAPSHOT)) {
             gallery.ask(new Gallery.Hang(new Gallery.Picture("one more")));
         }
 
-        assertGalleryComesBack("gallery");
+        assertGalleryIsRecovered("gallery");
     }
 
     @Test
@@ -166,7 +166,7 @@ class EditsTest {
         lender.ask(new Gallery.Hang(new Gallery.Picture("one")));
         lender.ask(new Gallery.Lend(new Gallery.Picture("two"), borrower));
 
-        assertGalleryComesBack("lender");
+        assertGalleryIsRecovered("lender");
     }
 
     @Test
@@ -214,7 +214,7 @@ class EditsTest {
         var handlers = new LongAdder();
         var entries = new LongAdder();
         Seeds.forEach(SEEDS, seed -> {
-            var simulated = new SlowJournal().hold().letJoin();
+            var simulated = new SlowJournal().hold().allowCoalescing();
             var model = new Shelf();
             handlers.add(shuffleTogether(seed, simulated, model));
             entries.add(simulated.appends());
@@ -254,7 +254,7 @@ class EditsTest {
         var withChanges = new LongAdder();
         Seeds.forEach(SEEDS / 10, seed -> {
             var snapshots = new ArrayList<byte[]>();
-            var simulated = new SlowJournal().hold().letJoin().tell((key, entry) -> {
+            var simulated = new SlowJournal().hold().allowCoalescing().onWrite((key, entry) -> {
                 if (entry.kind() == Entry.Kind.SNAPSHOT) {
                     snapshots.add(entry.payload());
                 }
@@ -343,7 +343,7 @@ class EditsTest {
     @Test
     void aStateTooLargeForASnapshotIsStoredAsChanges() {
         var small = new SlowJournal().take(SMALL);
-        small.tell((key, entry) -> assertThat(entry.payload()).hasSizeLessThanOrEqualTo(SMALL));
+        small.onWrite((key, entry) -> assertThat(entry.payload()).hasSizeLessThanOrEqualTo(SMALL));
         for (int run = 1; run <= 2; run++) {
             try (var other = PatientSystem.builder().journal(small).build()) {
                 var shelf = other.actor("shelf", ShelfRef.spec());

@@ -102,13 +102,13 @@ class GoldenStateTest {
             for (int i = 0; i < lines.size(); i++) {
                 var parts = lines.get(i).split("\t", -1);
                 var payload = HexFormat.of().parseHex(parts[1]);
-                open.append(KEY, i + 1L, Entry.Kind.valueOf(parts[0]), payload, new Kept());
+                open.append(KEY, i + 1L, Entry.Kind.valueOf(parts[0]), payload, new ThrowingReceipt());
             }
         }
         return journal;
     }
 
-    private static final class Kept implements Receipt {
+    private static final class ThrowingReceipt implements Receipt {
         @Override
         public void safe() {
             // Nothing to do.

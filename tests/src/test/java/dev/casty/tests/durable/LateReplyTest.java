@@ -74,7 +74,7 @@ class LateReplyTest extends DurableFixture {
         desk.ask(new Change(7));
         assertThat(desk.ask(new Value())).isEqualTo(7);
 
-        journal.lose();
+        journal.loseOwnership();
         assertThatThrownBy(() -> desk.ask(new Value())).isInstanceOf(AskException.class);
     }
 

@@ -59,7 +59,7 @@ class OutputCommitTest extends DurableFixture {
 
     @Test
     void pendingChangesAreCoalescedIntoOneEntry() {
-        var simulated = new SlowJournal().hold().letJoin();
+        var simulated = new SlowJournal().hold().allowCoalescing();
         Simulation.run(1, simulated, simulation -> {
             var joint = simulation.system().actor("joint", AccountRef.spec());
             var replies = Stream.generate(() -> joint.askAsync(new Deposit(5)))

@@ -30,7 +30,7 @@ final class SlowJournal implements Journal, OpenJournal {
     private final Map<String, Long> sequences = new HashMap<>();
     private final Deque<Append> waiting = new ArrayDeque<>();
     private boolean writesAtOnce = true;
-    private boolean lettingJoin;
+    private boolean coalescing;
     private boolean closed;
     private volatile int maxPayloadBytes = Integer.MAX_VALUE;
     private int appends;
@@ -75,13 +75,13 @@ final class SlowJournal implements Journal, OpenJournal {
     }
 
     /** Sets a listener that is called as each entry is written. */
-    synchronized SlowJournal tell(BiConsumer<String, Entry> reader) {
+    synchronized SlowJournal onWrite(BiConsumer<String, Entry> reader) {
         this.reader = reader;
         return this;
     }
 
     /** Simulates a loss of ownership, which invalidates everything read or appended so far. */
-    synchronized void lose() {
+    synchronized void loseOwnership() {
         lost = new JournalException("it is somebody else's");
     }
 
@@ -91,8 +91,8 @@ final class SlowJournal implements Journal, OpenJournal {
     }
 
     /** Sets the maximum payload size that the journal reports. */
-    SlowJournal take(int atMost) {
-        maxPayloadBytes = atMost;
+    SlowJournal take(int maxBytes) {
+        maxPayloadBytes = maxBytes;
         return this;
     }
 
@@ -108,8 +108,8 @@ final class SlowJournal implements Journal, OpenJournal {
     }
 
     /** Lets changes be coalesced with a held entry, as the file journal does. */
-    synchronized SlowJournal letJoin() {
-        lettingJoin = true;
+    synchronized SlowJournal allowCoalescing() {
+        coalescing = true;
         return this;
     }
 
@@ -246,15 +246,15 @@ final class SlowJournal implements Journal, OpenJournal {
 
     @Override
     public void append(String key, long sequence, Draft change) {
-        if (mayJoin()) {
+        if (isCoalescing()) {
             append(new Append(key, sequence, () -> new Entry(Entry.Kind.CHANGE, change.finish()), change));
         } else {
             OpenJournal.super.append(key, sequence, change);
         }
     }
 
-    private synchronized boolean mayJoin() {
-        return lettingJoin;
+    private synchronized boolean isCoalescing() {
+        return coalescing;
     }
 
     private void append(Append append) {

@@ -4,7 +4,7 @@ import com.sun.management.ThreadMXBean;
 import dev.casty.Behavior;
 import dev.casty.StateException;
 import dev.casty.codec.Surroundings;
-import dev.casty.runtime.durable.StateMemory;
+import dev.casty.runtime.durable.fields.StateTracker;
 import dev.casty.spi.StateType;
 import java.lang.management.ManagementFactory;
 import java.math.BigDecimal;
@@ -22,7 +22,7 @@ import java.util.UUID;
  */
 public final class StateFuzz {
     private static final StateType<Hoard> TYPE = HoardDispatch.TYPE.state();
-    private static final long BYTES_ANYWAY = 1 << 20;
+    private static final long BASE_BYTES = 1 << 20;
     private static final long BYTES_PER_BYTE = 200;
     private static final int ATTEMPTS = 3;
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -36,11 +36,11 @@ public final class StateFuzz {
         }
         var rest = Arrays.copyOfRange(input, 1, input.length);
         var entry = input[0] % 2 == 0 ? rest : changed(rest);
-        long most = BYTES_ANYWAY + BYTES_PER_BYTE * entry.length;
-        for (int attempt = 0; allocatedBy(entry) > most; attempt++) {
+        long maxBytes = BASE_BYTES + BYTES_PER_BYTE * entry.length;
+        for (int attempt = 0; allocatedBy(entry) > maxBytes; attempt++) {
             // Measure again, because the fuzzer may have loaded and instrumented a class during this attempt.
             if (attempt == ATTEMPTS) {
-                throw new AssertionError("more than " + most + " bytes were allocated");
+                throw new AssertionError("more than " + maxBytes + " bytes were allocated");
             }
         }
     }
@@ -65,7 +65,7 @@ public final class StateFuzz {
     }
 
     private static byte[] reread(byte[] entry) {
-        var memory = new StateMemory<>(TYPE, Surroundings.NONE);
+        var memory = new StateTracker<>(TYPE, Surroundings.NONE);
         memory.load(entry);
         var hoard = new Hoard();
         memory.restore(hoard);
@@ -84,7 +84,7 @@ public final class StateFuzz {
     }
 
     private static byte[] written() {
-        var memory = new StateMemory<>(TYPE, Surroundings.NONE);
+        var memory = new StateTracker<>(TYPE, Surroundings.NONE);
         var hoard = new Hoard();
         memory.restore(hoard);
         hoard.visits = 3;

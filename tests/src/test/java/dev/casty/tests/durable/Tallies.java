@@ -29,8 +29,8 @@ final class Tallies {
         var system = open(Path.of(args[0]));
         for (int thread = 0; thread < THREADS; thread++) {
             int first = thread;
-            Thread.ofPlatform().start(() -> countForEver(system, first));
-            Thread.ofPlatform().start(() -> handOnForEver(system, first));
+            Thread.ofPlatform().start(() -> countForever(system, first));
+            Thread.ofPlatform().start(() -> transferForever(system, first));
         }
     }
 
@@ -52,7 +52,7 @@ final class Tallies {
         return new int[] {(from + 1) % PURSES, (from + 7) % PURSES};
     }
 
-    private static void countForEver(ActorSystem system, int first) {
+    private static void countForever(ActorSystem system, int first) {
         var next = new int[ACTORS];
         for (int actor = first; actor < ACTORS; actor += THREADS) {
             next[actor] = tally(system, actor).ask(new Tally.State()).count() + 1;
@@ -71,7 +71,7 @@ final class Tallies {
         }
     }
 
-    private static void handOnForEver(ActorSystem system, int first) {
+    private static void transferForever(ActorSystem system, int first) {
         while (true) {
             for (int from = first; from < PURSES; from += THREADS) {
                 var given = purse(system, from).ask(new Purse.Look()).given();

@@ -25,7 +25,7 @@ class ClusterEffectsTest {
     /**
      * Injects a fault into a node, runs a few tasks and ends the fault. Node 0 is spared because the clients use it.
      */
-    private static void fault(ClusterSimulation cluster, Office office, SplittableRandom random) {
+    private static void fault(ClusterSimulation cluster, EffectsWorkload office, SplittableRandom random) {
         int node = 1 + random.nextInt(NODES - 1);
         switch (random.nextInt(7)) {
             case 0 -> {
@@ -77,7 +77,7 @@ class ClusterEffectsTest {
     /** Runs one seed, and throws an {@link AssertionError} if a guarantee is violated. */
     static void run(long seed, Consistency consistency) {
         var random = new SplittableRandom(seed);
-        var office = new Office(random, ClusterScope.replicas(3).consistency(consistency));
+        var office = new EffectsWorkload(random, ClusterScope.replicas(3).consistency(consistency));
         ClusterSimulation.run(seed, NODES, cluster -> {
             office.open(cluster.node(0));
             for (int fault = 0; fault < FAULTS; fault++) {
@@ -103,7 +103,7 @@ class ClusterEffectsTest {
     void workStartedAfterTheFaultsTakesEffectOnceEvenIfEarlierWritesWereLost() {
         Seeds.forEach(SEEDS, seed -> {
             var random = new SplittableRandom(seed);
-            var office = new Office(random, ClusterScope.replicas(3).consistency(Consistency.ONE));
+            var office = new EffectsWorkload(random, ClusterScope.replicas(3).consistency(Consistency.ONE));
             ClusterSimulation.run(seed, NODES, cluster -> {
                 office.open(cluster.node(0));
                 for (int fault = 0; fault < FAULTS; fault++) {

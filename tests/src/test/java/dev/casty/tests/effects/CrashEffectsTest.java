@@ -27,7 +27,7 @@ class CrashEffectsTest {
      * Runs one process until it crashes. Every run starts at the same time of day, so each run after the first sees a
      * clock that was set back.
      */
-    private static void live(Simulation simulation, Office office, SplittableRandom random) {
+    private static void runProcess(Simulation simulation, EffectsWorkload office, SplittableRandom random) {
         int hours = 0;
         for (int task = 0; task < TASKS; task++) {
             office.task(simulation.system(), simulation.now());
@@ -38,7 +38,7 @@ class CrashEffectsTest {
         }
     }
 
-    private static void end(long seed, MemoryJournal disk, Office office) {
+    private static void recoverAndCheck(long seed, MemoryJournal disk, EffectsWorkload office) {
         Simulation.run(seed, disk, simulation -> {
             var dead = new ArrayList<SystemEvent.DeadLetter>();
             simulation.system().events().subscribe(SystemEvent.DeadLetter.class, dead::add);
@@ -75,11 +75,11 @@ class CrashEffectsTest {
     private static boolean crashAt(long seed, int entry, boolean isLastWritten) {
         var disk = new MemoryJournal();
         var random = new SplittableRandom(seed);
-        var office = new Office(random, null);
+        var office = new EffectsWorkload(random, null);
         Simulation.run(seed, disk, simulation -> office.open(simulation.system()));
         var journal = new CrashingJournal(disk, entry, isLastWritten);
-        Simulation.run(seed + 1, journal, simulation -> live(simulation, office, random));
-        end(seed + 2, disk, office);
+        Simulation.run(seed + 1, journal, simulation -> runProcess(simulation, office, random));
+        recoverAndCheck(seed + 2, disk, office);
         return journal.hasCrashed();
     }
 
@@ -92,12 +92,12 @@ class CrashEffectsTest {
     static void run(long seed) {
         var disk = new MemoryJournal();
         var random = new SplittableRandom(seed);
-        var office = new Office(random, null);
+        var office = new EffectsWorkload(random, null);
         Simulation.run(seed, disk, simulation -> office.open(simulation.system()));
         for (int life = 0; life < 4; life++) {
             var journal = new CrashingJournal(disk, 1 + random.nextInt(60), random.nextBoolean());
-            Simulation.run(random.nextLong(), journal, simulation -> live(simulation, office, random));
+            Simulation.run(random.nextLong(), journal, simulation -> runProcess(simulation, office, random));
         }
-        end(seed, disk, office);
+        recoverAndCheck(seed, disk, office);
     }
 }

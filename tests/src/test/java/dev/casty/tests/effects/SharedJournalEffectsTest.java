@@ -42,7 +42,7 @@ class SharedJournalEffectsTest {
     /** Runs one seed, and throws an {@link AssertionError} if a guarantee is violated. */
     static void run(long seed) {
         var random = new SplittableRandom(seed);
-        var office = new Office(random, ClusterScope.cluster());
+        var office = new EffectsWorkload(random, ClusterScope.cluster());
         ClusterSimulation.runWithSharedJournal(seed, NODES, cluster -> {
             office.open(cluster.node(0));
             for (int each = 0; each < FAULTS; each++) {

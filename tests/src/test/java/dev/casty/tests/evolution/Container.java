@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
  * A collection or map type whose class and {@code final} modifier can change. A value is a list of the elements, or of
  * alternating keys and values.
  */
-final class Container implements Kind {
+final class Container implements RandomType {
     static final List<String> LISTS = List.of("List", "ArrayList", "LinkedList");
     static final List<String> SETS = List.of("Set", "LinkedHashSet");
     static final List<String> MAPS = List.of("Map", "LinkedHashMap");
@@ -19,14 +19,14 @@ final class Container implements Kind {
     /** An interface, followed by its order-preserving implementations. */
     private final List<String> types;
 
-    private final List<Kind> arguments;
+    private final List<RandomType> arguments;
     private String type;
     private boolean isFinal;
 
-    Container(List<String> types, RandomGenerator random, Kind... arguments) {
+    Container(List<String> types, RandomGenerator random, RandomType... arguments) {
         this.types = types;
         this.arguments = List.of(arguments);
-        type = Blueprint.oneOf(types, random);
+        type = RandomActorSource.oneOf(types, random);
     }
 
     private boolean isMap() {
@@ -35,7 +35,7 @@ final class Container implements Kind {
 
     @Override
     public String name() {
-        return type + arguments.stream().map(Kind::boxed).collect(Collectors.joining(", ", "<", ">"));
+        return type + arguments.stream().map(RandomType::boxed).collect(Collectors.joining(", ", "<", ">"));
     }
 
     /** Returns the modifier for an actor's field of this type. */
@@ -77,11 +77,11 @@ final class Container implements Kind {
     }
 
     @Override
-    public void change(Blueprint actor) {
+    public void change(RandomActorSource actor) {
         switch (actor.random().nextInt(3)) {
-            case 0 -> type = Blueprint.oneOf(types, actor.random());
+            case 0 -> type = RandomActorSource.oneOf(types, actor.random());
             case 1 -> isFinal = !isFinal;
-            default -> Blueprint.oneOf(arguments, actor.random()).change(actor);
+            default -> RandomActorSource.oneOf(arguments, actor.random()).change(actor);
         }
     }
 

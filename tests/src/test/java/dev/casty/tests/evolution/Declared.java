@@ -9,10 +9,10 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /** An enum, a record or a sealed interface that a random actor declares. */
-abstract class Declared implements Kind {
+abstract class Declared implements RandomType {
     final Name name;
 
-    Declared(Blueprint actor) {
+    Declared(RandomActorSource actor) {
         name = new Name(actor.newName("T"));
     }
 
@@ -41,7 +41,7 @@ abstract class Declared implements Kind {
     static final class Enumeration extends Declared {
         private final List<Name> constants = new ArrayList<>();
 
-        Enumeration(Blueprint actor) {
+        Enumeration(RandomActorSource actor) {
             super(actor);
             constants.add(new Name(actor.newName("C")));
             constants.add(new Name(actor.newName("C")));
@@ -49,7 +49,7 @@ abstract class Declared implements Kind {
 
         @Override
         public Object random(RandomGenerator random) {
-            return Blueprint.oneOf(constants, random);
+            return RandomActorSource.oneOf(constants, random);
         }
 
         @Override
@@ -58,11 +58,11 @@ abstract class Declared implements Kind {
         }
 
         @Override
-        public void change(Blueprint actor) {
+        public void change(RandomActorSource actor) {
             switch (actor.random().nextInt(3)) {
                 case 0 -> constants.add(new Name(actor.newName("C")));
                 case 1 -> Collections.shuffle(constants, actor.random());
-                default -> Blueprint.oneOf(constants, actor.random()).change(actor.newName("C"));
+                default -> RandomActorSource.oneOf(constants, actor.random()).change(actor.newName("C"));
             }
         }
 
@@ -82,7 +82,7 @@ abstract class Declared implements Kind {
     static final class Product extends Declared {
         private final Members components;
 
-        Product(Blueprint actor, boolean isKey) {
+        Product(RandomActorSource actor, boolean isKey) {
             super(actor);
             components = new Members(actor, isKey);
         }
@@ -102,7 +102,7 @@ abstract class Declared implements Kind {
         }
 
         @Override
-        public void change(Blueprint actor) {
+        public void change(RandomActorSource actor) {
             components.change(actor);
         }
 
@@ -128,7 +128,7 @@ abstract class Declared implements Kind {
         private final List<Declared> permitted = new ArrayList<>();
         private final boolean isKey;
 
-        Sum(Blueprint actor, boolean isKey) {
+        Sum(RandomActorSource actor, boolean isKey) {
             super(actor);
             this.isKey = isKey;
             permitted.add(actor.newDeclared(isKey));
@@ -137,7 +137,7 @@ abstract class Declared implements Kind {
 
         @Override
         public Object random(RandomGenerator random) {
-            var type = Blueprint.oneOf(permitted, random);
+            var type = RandomActorSource.oneOf(permitted, random);
             return new Alternative(type, type.random(random));
         }
 
@@ -147,8 +147,8 @@ abstract class Declared implements Kind {
         }
 
         @Override
-        public void change(Blueprint actor) {
-            var one = Blueprint.oneOf(permitted, actor.random());
+        public void change(RandomActorSource actor) {
+            var one = RandomActorSource.oneOf(permitted, actor.random());
             switch (actor.random().nextInt(5)) {
                 case 0 -> permitted.add(actor.newDeclared(isKey));
                 case 1 -> Collections.shuffle(permitted, actor.random());

@@ -32,30 +32,30 @@ class EvolutionSeedsTest {
     void aLaterVersionRecoversTheStateOfAnEarlierOne() {
         Seeds.once(seed -> {
             for (long first = seed; first < seed + SEEDS; first += BATCH) {
-                var lives = LongStream.range(first, Math.min(first + BATCH, seed + SEEDS))
-                        .mapToObj(Life::new)
+                var histories = LongStream.range(first, Math.min(first + BATCH, seed + SEEDS))
+                        .mapToObj(VersionHistory::new)
                         .toList();
                 for (int version = 0; version < VERSIONS; version++) {
                     var sources = new LinkedHashMap<String, String>();
-                    lives.forEach(each -> sources.put(each.name(), each.nextSource()));
+                    histories.forEach(each -> sources.put(each.name(), each.nextSource()));
                     var versions = Version.all(folder, sources);
-                    lives.forEach(each -> each.goOn(versions.get(each.name())));
+                    histories.forEach(each -> each.upgradeTo(versions.get(each.name())));
                 }
             }
         });
     }
 
     /** The successive versions of one actor, and their journal. */
-    private static final class Life {
+    private static final class VersionHistory {
         private final long seed;
-        private final Blueprint blueprint;
+        private final RandomActorSource blueprint;
         private final MemoryJournal journal = new MemoryJournal();
         private @Nullable Version before;
         private int acts;
 
-        Life(long seed) {
+        VersionHistory(long seed) {
             this.seed = seed;
-            blueprint = new Blueprint(seed);
+            blueprint = new RandomActorSource(seed);
         }
 
         String name() {
@@ -72,14 +72,14 @@ class EvolutionSeedsTest {
             return blueprint.source();
         }
 
-        void goOn(Version version) {
+        void upgradeTo(Version version) {
             try {
                 expect(version, "");
                 for (int i = 0; i < ACTS; i++) {
                     expect(version, "" + acts++);
                 }
                 if (before != null) {
-                    lookBack(before);
+                    readWith(before);
                     expect(version, "");
                 }
             } catch (RuntimeException | AssertionError e) {
@@ -95,7 +95,7 @@ class EvolutionSeedsTest {
         }
 
         /** Reads the state with an earlier version, without changing it. */
-        private void lookBack(Version earlier) {
+        private void readWith(Version earlier) {
             try {
                 earlier.run(journal, "");
             } catch (RuntimeException refused) {

@@ -12,7 +12,7 @@ final class Members {
      *
      * @param initial its value if none was assigned or stored; null if the member is nullable
      */
-    record Member(Name name, Kind kind, @Nullable Object initial) {
+    record Member(Name name, RandomType kind, @Nullable Object initial) {
         String code(@Nullable Object value) {
             var held = value == null ? initial : value;
             return held == null ? "null" : kind.code(held);
@@ -38,7 +38,7 @@ final class Members {
      *
      * @param isKey whether they form a key, in which case none may be removed
      */
-    Members(Blueprint actor, boolean isKey) {
+    Members(RandomActorSource actor, boolean isKey) {
         this.isKey = isKey;
         for (int count = actor.random().nextInt(4); count > 0; count--) {
             add(actor);
@@ -49,14 +49,14 @@ final class Members {
         return all;
     }
 
-    void change(Blueprint actor) {
+    void change(RandomActorSource actor) {
         var random = actor.random();
         int way = random.nextInt(8);
         if (way < 2 || all.isEmpty()) {
             add(actor);
             return;
         }
-        var one = Blueprint.oneOf(all, random);
+        var one = RandomActorSource.oneOf(all, random);
         switch (way) {
             case 2 -> Collections.shuffle(all, random);
             case 3 -> one.name().change(actor.newName("f"));
@@ -65,7 +65,7 @@ final class Members {
         }
     }
 
-    private void add(Blueprint actor) {
+    private void add(RandomActorSource actor) {
         var random = actor.random();
         var kind = actor.newKind(isKey);
         var initial = kind.absent();

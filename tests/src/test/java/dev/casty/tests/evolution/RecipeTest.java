@@ -8,8 +8,8 @@ import dev.casty.annotation.On;
 import dev.casty.annotation.StableName;
 import dev.casty.codec.Surroundings;
 import dev.casty.journal.MemoryJournal;
-import dev.casty.runtime.host.TypeIndex;
-import dev.casty.runtime.host.WrittenSpec;
+import dev.casty.runtime.spec.TypeIndex;
+import dev.casty.runtime.spec.StoredSpec;
 import dev.casty.tests.patience.PatientSystem;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -50,11 +50,11 @@ class RecipeTest {
     @Test
     void argumentsStoredByAnEarlierVersionAreMatchedByName() {
         var spec = RecipeTest_BeforeRef.spec(7, "tower");
-        var written = WrittenSpec.write(spec.plan(), spec.arguments(), 0, Surroundings.NONE);
+        var written = StoredSpec.write(spec.plan(), spec.arguments(), 0, Surroundings.NONE);
 
         try (var system = PatientSystem.builder().journal(new MemoryJournal()).build()) {
             var alarm = (RecipeTest_AfterRef)
-                    system.actor("alarm", WrittenSpec.read(written, TypeIndex.load(), Surroundings.NONE));
+                    system.actor("alarm", StoredSpec.read(written, TypeIndex.load(), Surroundings.NONE));
             assertThat(alarm.ask(new After.GetAll())).isEqualTo("towerOptional.empty7");
         }
     }

@@ -21,7 +21,7 @@ final class FaultNode {
     static final int PORT = 7100;
 
     /** The interval is short because {@code members()} is cheap. */
-    private static final long LOOK_NANOS = 20_000_000;
+    private static final long POLL_NANOS = 20_000_000;
 
     private FaultNode() {}
 
@@ -41,17 +41,17 @@ final class FaultNode {
         try (var system = ClusterSystem.start(config)) {
             var load = new Load(system, args[0], hosts.size());
             observe(system);
-            Stations.ref(system, Stations.post(number)).ask(new Station.Flush(), Duration.ofSeconds(30));
+            Stations.ref(system, Stations.pinned(number)).ask(new Station.Flush(), Duration.ofSeconds(30));
             NodeLog.write(NodeLog.READY, system.address());
             load.start();
-            obey(load);
+            executeCommands(load);
         }
     }
 
     private static void observe(ClusterSystem system) {
         var unused = system.onMemberEvent(event -> NodeLog.write(NodeLog.MEMBER, event.kind(), event.member()));
         var unused2 = system.events().subscribe(DeadLetter.class, FaultNode::dead);
-        Thread.ofPlatform().daemon().start(() -> lookAtMembers(system));
+        Thread.ofPlatform().daemon().start(() -> pollMembers(system));
     }
 
     private static void dead(DeadLetter letter) {
@@ -62,8 +62,8 @@ final class FaultNode {
         }
     }
 
-    private static void lookAtMembers(ClusterSystem system) {
-        for (var before = ""; ; LockSupport.parkNanos(LOOK_NANOS)) {
+    private static void pollMembers(ClusterSystem system) {
+        for (var before = ""; ; LockSupport.parkNanos(POLL_NANOS)) {
             var now = system.members().stream()
                     .map(each -> each.address().toString())
                     .sorted()
@@ -75,7 +75,7 @@ final class FaultNode {
         }
     }
 
-    private static void obey(Load load) throws IOException {
+    private static void executeCommands(Load load) throws IOException {
         var in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (var line = in.readLine(); line != null; line = in.readLine()) {
             var words = Stream.of(line.split(" ")).toList();

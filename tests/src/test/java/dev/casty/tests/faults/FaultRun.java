@@ -12,25 +12,25 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
- * Injects a series of faults into a cluster of real processes under load. After each fault, {@link Stream} checks the
- * messages, {@link History} the asks and {@link Judge} the membership events.
+ * Injects a series of faults into a cluster of real processes under load. After each fault, {@link MessageStream} checks the
+ * messages, {@link History} the asks and {@link MembershipChecker} the membership events.
  */
 final class FaultRun implements Faults.Cluster {
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     /** How long dead letters may take to appear in the logs. */
-    private static final Duration WRITING = Duration.ofSeconds(10);
+    private static final Duration DEAD_LETTER_DELAY = Duration.ofSeconds(10);
 
-    private static final long LOOK_NANOS = 5_000_000;
+    private static final long POLL_NANOS = 5_000_000;
 
     private final Lab lab;
     private final int nodes;
     private final Pace pace;
     private final Site site;
-    private final Judge judge;
+    private final MembershipChecker checker;
     private final History history = new History();
     private int round;
     private long agreedAt;
-    private long came;
+    private long received;
     private long asked;
 
     /**
@@ -44,7 +44,7 @@ final class FaultRun implements Faults.Cluster {
         this.nodes = nodes;
         this.pace = pace;
         site = new Site(lab, logs, new Program(), history);
-        judge = new Judge(nodes, pace, site::nameOf, this::address);
+        checker = new MembershipChecker(nodes, pace, site::nameOf, this::address);
     }
 
     /** The command line of a {@link FaultNode}. */
@@ -73,7 +73,7 @@ final class FaultRun implements Faults.Cluster {
         IntStream.range(1, nodes).forEach(site::start);
         awaitAgreement();
         // Create the actors before the first fault.
-        site.say("GO");
+        site.sendCommand("GO");
         hold(Duration.ofSeconds(1));
         awaitQuiet();
         history.settle();
@@ -82,7 +82,7 @@ final class FaultRun implements Faults.Cluster {
     @Override
     public Faults.Outcome perform(Step step) {
         history.begin();
-        site.say("GO");
+        site.sendCommand("GO");
         step.begin(site);
         hold(step.hold());
         step.end(site);
@@ -92,8 +92,8 @@ final class FaultRun implements Faults.Cluster {
         awaitQuiet();
         awaitAccounts();
         history.settle();
-        judge.check(step, history.tally());
-        came += history.tally().came;
+        checker.check(step, history.tally());
+        received += history.tally().received;
         asked += history.tally().asked();
         return new Faults.Outcome(step, healing, history.tally());
     }
@@ -109,19 +109,19 @@ final class FaultRun implements Faults.Cluster {
 
     private void listen() {
         site.listen();
-        LockSupport.parkNanos(LOOK_NANOS);
+        LockSupport.parkNanos(POLL_NANOS);
     }
 
     private void await(String what, BooleanSupplier condition) {
-        if (!comes(PATIENCE, condition)) {
-            throw new AssertionError("it is not so after " + PATIENCE + " that " + what);
+        if (!becomesTrue(TIMEOUT, condition)) {
+            throw new AssertionError("it is not so after " + TIMEOUT + " that " + what);
         }
     }
 
-    private boolean comes(Duration patience, BooleanSupplier condition) {
+    private boolean becomesTrue(Duration timeout, BooleanSupplier condition) {
         long begin = System.nanoTime();
         while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - begin > patience.toNanos()) {
+            if (System.nanoTime() - begin > timeout.toNanos()) {
                 return false;
             }
             listen();
@@ -146,7 +146,7 @@ final class FaultRun implements Faults.Cluster {
 
     private void awaitQuiet() {
         int now = ++round;
-        site.say("HOLD " + now);
+        site.sendCommand("HOLD " + now);
         await(
                 "all nodes have answers from all actors",
                 () -> site.running().stream().map(site::nameOf).allMatch(each -> history.isQuiet(each, now)));
@@ -154,19 +154,19 @@ final class FaultRun implements Faults.Cluster {
 
     /** Nodes log their dead letters with a short delay. */
     private void awaitAccounts() {
-        var unused = comes(WRITING, history::isAccountedFor);
+        var unused = becomesTrue(DEAD_LETTER_DELAY, history::isAccountedFor);
     }
 
     @Override
     public List<String> violations() {
         var all = new ArrayList<>(history.violations());
-        all.addAll(judge.violations());
+        all.addAll(checker.violations());
         return all;
     }
 
     @Override
     public String total() {
-        return "%,d messages came, %,d asks ended".formatted(came, asked);
+        return "%,d messages came, %,d asks ended".formatted(received, asked);
     }
 
     @Override

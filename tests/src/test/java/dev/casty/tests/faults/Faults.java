@@ -41,9 +41,9 @@ public record Faults(long seed, int nodes, Pace pace, Set<Kind> kinds, Duration 
      * Reads the system properties {@code casty.seed} and {@code casty.faults.nodes}, {@code .pace}, {@code .kinds} (a
      * comma-separated list of {@link Kind}s), {@code .seconds} and {@code .loopback}.
      *
-     * @param usual the default pace
+     * @param defaultPace the default pace
      */
-    public static Faults ofProperties(Pace usual) {
+    public static Faults ofProperties(Pace defaultPace) {
         var kinds = new LinkedHashSet<Kind>();
         Stream.of(System.getProperty("casty.faults.kinds", "").split(","))
                 .filter(each -> !each.isBlank())
@@ -52,7 +52,7 @@ public record Faults(long seed, int nodes, Pace pace, Set<Kind> kinds, Duration 
         return new Faults(
                 Seeds.first(),
                 Integer.getInteger("casty.faults.nodes", 3),
-                Pace.valueOf(System.getProperty("casty.faults.pace", usual.name())),
+                Pace.valueOf(System.getProperty("casty.faults.pace", defaultPace.name())),
                 kinds.isEmpty() ? Set.of(Kind.values()) : kinds,
                 Duration.ofSeconds(Integer.getInteger("casty.faults.seconds", Depth.isNight() ? 600 : 0)),
                 Boolean.getBoolean("casty.faults.loopback"));
@@ -65,7 +65,7 @@ public record Faults(long seed, int nodes, Pace pace, Set<Kind> kinds, Duration 
     /** Returns the selected kinds that the lab supports. */
     private List<Kind> kindsOf(Lab lab) {
         return kinds.stream()
-                .filter(each -> lab.losesPackets() || !each.isOfPackets())
+                .filter(each -> lab.losesPackets() || !each.isNetworkFault())
                 .sorted()
                 .toList();
     }
@@ -93,32 +93,32 @@ public record Faults(long seed, int nodes, Pace pace, Set<Kind> kinds, Duration 
      *
      * @param <C> the type of cluster
      */
-    public interface Maker<C extends Cluster> {
+    public interface Factory<C extends Cluster> {
         /**
          * Creates a cluster without starting any process.
          *
          * @param lab is closed when the cluster is closed
          * @param logs an existing directory
          */
-        C make(Lab lab, Path logs, int nodes, Pace pace);
+        C create(Lab lab, Path logs, int nodes, Pace pace);
     }
 
     /**
      * The result of a step.
      *
-     * @param healing the time from the end of the fault until the cluster had recovered
+     * @param recoveryTime the time from the end of the fault until the cluster had recovered
      * @param tally statistics of the step
      */
-    public record Outcome(Step step, Duration healing, Object tally) {
+    public record Outcome(Step step, Duration recoveryTime, Object tally) {
         @Override
         public String toString() {
-            return "%s; well %.1f s after it; %s".formatted(step, healing.toMillis() / 1000.0, tally);
+            return "%s; well %.1f s after it; %s".formatted(step, recoveryTime.toMillis() / 1000.0, tally);
         }
     }
 
     /** Injects random faults for the configured duration. */
-    public void run(Maker<?> maker) throws IOException {
-        play(maker, (lab, cluster) -> {
+    public void run(Factory<?> factory) throws IOException {
+        play(factory, (lab, cluster) -> {
             if (kindsOf(lab).isEmpty()) {
                 throw new IllegalArgumentException("of " + kinds + " nothing can happen " + lab);
             }
@@ -133,25 +133,25 @@ public record Faults(long seed, int nodes, Pace pace, Set<Kind> kinds, Duration 
     }
 
     /** Runs the given steps, skipping those that the lab doesn't support. */
-    public void run(Maker<?> maker, List<Step> steps) throws IOException {
-        play(maker, (lab, cluster) -> perform(lab, cluster, steps));
+    public void run(Factory<?> factory, List<Step> steps) throws IOException {
+        play(factory, (lab, cluster) -> perform(lab, cluster, steps));
     }
 
     /** Runs the given steps on a started cluster, skipping those that the lab doesn't support. */
     public static void perform(Lab lab, Cluster cluster, List<Step> steps) {
         var totals = new Totals();
         steps.stream()
-                .filter(each -> lab.losesPackets() || !each.kind().isOfPackets())
+                .filter(each -> lab.losesPackets() || !each.kind().isNetworkFault())
                 .forEach(each -> totals.add(cluster.perform(each)));
         System.out.println(totals);
     }
 
     /** Runs a scenario on a new cluster, and throws if a guarantee was violated. */
-    public <C extends Cluster> void play(Maker<C> maker, BiConsumer<Lab, ? super C> play) throws IOException {
+    public <C extends Cluster> void play(Factory<C> factory, BiConsumer<Lab, ? super C> play) throws IOException {
         var logs = Files.createTempDirectory(Files.createDirectories(Path.of("target", "faults")), "logs");
         try (var lab = lab()) {
             System.out.printf("faults: %d nodes, %s, seed %d, %s%n", nodes, pace, seed, lab);
-            try (var cluster = maker.make(lab, logs, nodes, pace)) {
+            try (var cluster = factory.create(lab, logs, nodes, pace)) {
                 cluster.start();
                 play.accept(lab, cluster);
                 System.out.println(cluster.total());
@@ -180,14 +180,14 @@ public record Faults(long seed, int nodes, Pace pace, Set<Kind> kinds, Duration 
     private static final class Totals {
         private final Map<Kind, Integer> count = new EnumMap<>(Kind.class);
         private final Map<Kind, Long> millis = new EnumMap<>(Kind.class);
-        private final Map<Kind, Long> healing = new EnumMap<>(Kind.class);
+        private final Map<Kind, Long> recoveryTime = new EnumMap<>(Kind.class);
 
         void add(Outcome outcome) {
             System.out.println(outcome);
             var kind = outcome.step().kind();
             count.merge(kind, 1, Integer::sum);
             millis.merge(kind, outcome.step().hold().toMillis(), Long::sum);
-            healing.merge(kind, outcome.healing().toMillis(), Math::max);
+            recoveryTime.merge(kind, outcome.recoveryTime().toMillis(), Math::max);
         }
 
         @Override
@@ -199,7 +199,7 @@ public record Faults(long seed, int nodes, Pace pace, Set<Kind> kinds, Duration 
                                     kind,
                                     times,
                                     TimeUnit.MILLISECONDS.toSeconds(millis.getOrDefault(kind, 0L)),
-                                    healing.getOrDefault(kind, 0L) / 1000.0)));
+                                    recoveryTime.getOrDefault(kind, 0L) / 1000.0)));
             return text.toString();
         }
     }

@@ -20,15 +20,15 @@ final class History implements Site.Listener {
     /** How far an ask may overrun its timeout when the processes share few cores. */
     private static final Duration SLACK = Duration.ofSeconds(3);
     /** A message sent this shortly before its receiver was killed may be lost without a dead letter. */
-    private static final Duration LOST_WITH = Duration.ofSeconds(2);
+    private static final Duration KILL_LOSS_WINDOW = Duration.ofSeconds(2);
 
     private final List<Incident> incidents = new ArrayList<>();
-    private final Map<String, Stream> streams = new LinkedHashMap<>();
+    private final Map<String, MessageStream> streams = new LinkedHashMap<>();
     private final Map<String, List<String>> members = new HashMap<>();
     private final Map<String, Integer> quiet = new HashMap<>();
     private final Set<String> ready = new TreeSet<>();
     private final List<String> violations = new ArrayList<>();
-    private Tally tally = new Tally();
+    private StepStats tally = new StepStats();
 
     @Override
     public void happened(Incident incident) {
@@ -40,13 +40,13 @@ final class History implements Site.Listener {
         var words = line.split(" ");
         switch (words[0]) {
             case NodeLog.READY -> ready.add(process);
-            case NodeLog.SAID -> said(words);
+            case NodeLog.SAID -> sent(words);
             case NodeLog.ASKED -> stream(words).asked(number(words), time(words));
             case NodeLog.ENDED -> ended(process, words);
-            case NodeLog.GOT -> got(words);
-            case NodeLog.BORN -> tally.births.merge(words[2], 1, Integer::sum);
+            case NodeLog.GOT -> received(words);
+            case NodeLog.BORN -> tally.activations.merge(words[2], 1, Integer::sum);
             case NodeLog.DEAD -> dead(words);
-            case NodeLog.MEMBER -> tally.heard.add(new Tally.Heard(process, words[2], words[3]));
+            case NodeLog.MEMBER -> tally.observations.add(new StepStats.ObservedEvent(process, words[2], words[3]));
             case NodeLog.MEMBERS -> members.put(process, List.of(words).subList(2, words.length));
             case NodeLog.QUIET -> quiet.put(process, Integer.parseInt(words[2]));
             case NodeLog.BROKEN -> violated(process + ": " + line);
@@ -69,29 +69,29 @@ final class History implements Site.Listener {
     }
 
     /** Returns the stream of the sender and station that a line names. */
-    private Stream stream(String[] words) {
+    private MessageStream stream(String[] words) {
         return stream(words[2], words[3]);
     }
 
-    private Stream stream(String sender, String station) {
+    private MessageStream stream(String sender, String station) {
         return streams.computeIfAbsent(
                 sender + " to " + station,
-                name -> new Stream(sender.substring(0, sender.indexOf('-')), name, this::violated));
+                name -> new MessageStream(sender.substring(0, sender.indexOf('-')), name, this::violated));
     }
 
-    private void said(String[] words) {
-        tally.told++;
-        stream(words).said(number(words), time(words));
+    private void sent(String[] words) {
+        tally.sent++;
+        stream(words).sent(number(words), time(words));
     }
 
-    private void got(String[] words) {
-        tally.came++;
-        stream(words[4], words[2]).got(Integer.parseInt(words[5]), words[3]);
+    private void received(String[] words) {
+        tally.received++;
+        stream(words[4], words[2]).received(Integer.parseInt(words[5]), words[3]);
     }
 
     private void dead(String[] words) {
         if (words.length < 5) {
-            tally.unnamed++;
+            tally.anonymousDeadLetters++;
         } else {
             tally.deadLetters++;
             stream(words).dead(number(words));
@@ -133,20 +133,20 @@ final class History implements Site.Listener {
         return members.getOrDefault(process, List.of());
     }
 
-    Tally tally() {
+    StepStats tally() {
         return tally;
     }
 
     /** Starts a new step. */
     void begin() {
-        tally = new Tally();
+        tally = new StepStats();
     }
 
     // ---- at the end of a step, when nothing is in flight
 
     /** Whether every message was either received or reported as lost. */
     boolean isAccountedFor() {
-        return lost().size() <= tally.unnamed;
+        return lost().size() <= tally.anonymousDeadLetters;
     }
 
     private List<Long> lost() {
@@ -164,7 +164,7 @@ final class History implements Site.Listener {
 
     private boolean isLostWithAProcess(long time) {
         return incidents.stream()
-                .anyMatch(each -> each.killed() && time > each.from() - LOST_WITH.toNanos() && time <= each.to());
+                .anyMatch(each -> each.killed() && time > each.from() - KILL_LOSS_WINDOW.toNanos() && time <= each.to());
     }
 
     /** Compares the reported outcomes with the actual deliveries. */

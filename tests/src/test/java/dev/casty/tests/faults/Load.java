@@ -15,14 +15,14 @@ final class Load {
     /** Every n-th message of the thread is an ask. */
     private static final int ASKS = 4;
     /** How long to retry flushing a station before giving up. */
-    private static final long PATIENCE_NANOS = 40_000_000_000L;
+    private static final long FLUSH_TIMEOUT_NANOS = 40_000_000_000L;
 
     private final ClusterSystem system;
     private final List<String> stations;
     private final Sender thread;
     private final Sender actor;
     private volatile boolean held = true;
-    private volatile boolean telling;
+    private volatile boolean sending;
     private volatile boolean calling;
 
     /** Creates a load that is initially paused. */
@@ -40,11 +40,11 @@ final class Load {
 
     private void run() {
         for (int turn = 0; ; turn++) {
-            telling = true;
+            sending = true;
             if (!held) {
                 round(turn);
             }
-            telling = false;
+            sending = false;
             LockSupport.parkNanos(INTERVAL_NANOS);
         }
     }
@@ -76,7 +76,7 @@ final class Load {
     /** Pauses the load and waits until no message is in flight. */
     void hold(String round) {
         held = true;
-        while (telling || calling || !thread.isQuiet() || !actor.isQuiet()) {
+        while (sending || calling || !thread.isQuiet() || !actor.isQuiet()) {
             LockSupport.parkNanos(CHECK_NANOS);
         }
         stations.forEach(this::flush);
@@ -90,7 +90,7 @@ final class Load {
                 Stations.ref(system, station).ask(new Station.Flush(), Duration.ofSeconds(5));
                 return;
             } catch (AskException e) {
-                if (System.nanoTime() - begin > PATIENCE_NANOS) {
+                if (System.nanoTime() - begin > FLUSH_TIMEOUT_NANOS) {
                     NodeLog.write(NodeLog.BROKEN, station + " does not answer though all is well: " + e);
                     return;
                 }

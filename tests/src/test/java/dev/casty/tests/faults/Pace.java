@@ -31,14 +31,14 @@ public enum Pace {
     /**
      * Returns the time after which all peers have declared an unresponsive node dead.
      *
-     * @param wrongs how often the node was falsely declared dead before; each time doubles its timeout
+     * @param falsePositives how often the node was falsely declared dead before; each time doubles its timeout
      */
-    Duration certainty(int nodes, int wrongs) {
+    Duration maxDetectionTime(int nodes, int falsePositives) {
         // A node is probed once in this many periods, or half as often by peers that doubt their own health. The
         // slowest peer then accuses it.
         var found = period().multipliedBy(4L * nodes);
         int longest = nodes > 4 ? 3 : 1;
-        return found.plus(suspicion().multipliedBy((long) longest << Math.min(3, wrongs)))
+        return found.plus(suspicion().multipliedBy((long) longest << Math.min(3, falsePositives)))
                 .plusSeconds(3);
     }
 }

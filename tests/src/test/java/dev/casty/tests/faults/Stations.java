@@ -21,16 +21,16 @@ final class Stations {
     }
 
     /** Returns the name of the station that is pinned to a node. */
-    static String post(int node) {
+    static String pinned(int node) {
         return "post-" + node;
     }
 
-    static boolean isPost(String station) {
+    static boolean isPinned(String station) {
         return station.startsWith("post-");
     }
 
     static StationRef ref(ClusterSystem system, String name) {
-        var scope = isPost(name) ? ClusterScope.cluster().onThisNode() : ClusterScope.cluster();
+        var scope = isPinned(name) ? ClusterScope.cluster().onThisNode() : ClusterScope.cluster();
         return system.actor(name, StationRef.spec(name).scope(scope));
     }
 
@@ -38,7 +38,7 @@ final class Stations {
     static List<String> all(int nodes) {
         var names = new ArrayList<>(moving(nodes));
         for (int node = 0; node < nodes; node++) {
-            names.add(post(node));
+            names.add(pinned(node));
         }
         return names;
     }

@@ -14,7 +14,7 @@ import java.nio.charset.StandardCharsets;
 final class Intruder implements AutoCloseable {
     private static final byte[] MAGIC = "CASTY\0\r\n".getBytes(StandardCharsets.US_ASCII);
     private static final int VERSION = 1;
-    private static final int PATIENCE_MILLIS = 20_000;
+    private static final int TIMEOUT_MILLIS = 20_000;
 
     private final InetSocketAddress node;
     private final Socket socket = new Socket();
@@ -28,8 +28,8 @@ final class Intruder implements AutoCloseable {
         this.node = node;
         try {
             socket.bind(new InetSocketAddress(from, 0));
-            socket.setSoTimeout(PATIENCE_MILLIS);
-            socket.connect(node, PATIENCE_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
+            socket.connect(node, TIMEOUT_MILLIS);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -65,7 +65,7 @@ final class Intruder implements AutoCloseable {
     }
 
     /** Completes the handshake as a node would, and returns the uid of the target node. */
-    long enter(long uid) {
+    long handshake(long uid) {
         send(hello(uid));
         try {
             var in = new DataInputStream(socket.getInputStream());

@@ -14,8 +14,8 @@ import java.util.function.BooleanSupplier;
 
 /** Starts a {@link Victim} process and queries its memory use. */
 final class WatchedNode implements Site.Listener, AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final Duration LOOK = Duration.ofMillis(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
     private final Lab lab = Lab.loopback();
     private final Site site;
@@ -62,7 +62,7 @@ final class WatchedNode implements Site.Listener, AutoCloseable {
     }
 
     private void awaiting(BooleanSupplier condition) {
-        await().atMost(PATIENCE).pollInterval(LOOK).pollInSameThread().until(() -> {
+        await().atMost(TIMEOUT).pollInterval(POLL_INTERVAL).pollInSameThread().until(() -> {
             site.listen();
             return condition.getAsBoolean();
         });
@@ -74,7 +74,7 @@ final class WatchedNode implements Site.Listener, AutoCloseable {
 
     /** Returns the current memory use, excluding garbage. Each call needs a different label. */
     long usedBytes(String when) {
-        site.say(when);
+        site.sendCommand(when);
         awaiting(() -> used.containsKey(when));
         return used.getOrDefault(when, 0L);
     }

@@ -103,7 +103,7 @@ class TraceTest {
 
     private static <S> String traceOf(Class<S> simulation, Consumer<S> test) throws Throwable {
         var seed = Seed.of(1);
-        var run = new TestRun(seed, new Decisions(seed.kept()), true, Defaults.class.getAnnotation(CastyTest.class));
+        var run = new TestRun(seed, new Decisions(seed.mask()), true, Defaults.class.getAnnotation(CastyTest.class));
         run.runAndClose("traced", () -> test.accept(simulation.cast(run.parameter(simulation))));
         return run.trace().replaceAll(" +", " ");
     }

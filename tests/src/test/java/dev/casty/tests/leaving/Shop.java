@@ -16,8 +16,8 @@ import java.util.stream.IntStream;
 /** Simulates customers who order from replicated tills through the remaining nodes while other nodes leave. */
 final class Shop {
     private static final int TILLS = 20;
-    private static final Duration PATIENT = Duration.ofSeconds(30);
-    private static final Duration LONGEST_LEAVE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration MAX_LEAVE_TIME = Duration.ofMinutes(2);
 
     private final ClusterSimulation cluster;
     private final SplittableRandom random;
@@ -39,26 +39,26 @@ final class Shop {
      * Runs a scenario.
      *
      * @param staying the number of founders, which never leave
-     * @param coming the number of nodes that join later
-     * @param story the scenario to run once they have joined
+     * @param joining the number of nodes that join later
+     * @param scenario the scenario to run once they have joined
      */
-    static void run(long seed, int staying, int coming, Consumer<Shop> story) {
-        ClusterSimulation.run(seed, staying, cluster -> play(cluster, staying, coming, story));
+    static void run(long seed, int staying, int joining, Consumer<Shop> scenario) {
+        ClusterSimulation.run(seed, staying, cluster -> play(cluster, staying, joining, scenario));
     }
 
     /** Like {@link #run}, with a shared journal. */
-    static void runWithSharedJournal(long seed, int staying, int coming, Consumer<Shop> story) {
-        ClusterSimulation.runWithSharedJournal(seed, staying, cluster -> play(cluster, staying, coming, story));
+    static void runWithSharedJournal(long seed, int staying, int joining, Consumer<Shop> scenario) {
+        ClusterSimulation.runWithSharedJournal(seed, staying, cluster -> play(cluster, staying, joining, scenario));
     }
 
-    private static void play(ClusterSimulation cluster, int staying, int coming, Consumer<Shop> story) {
+    private static void play(ClusterSimulation cluster, int staying, int joining, Consumer<Shop> scenario) {
         var shop = new Shop(cluster, staying);
         shop.orderFromAll();
-        IntStream.range(0, coming).forEach(each -> cluster.join());
+        IntStream.range(0, joining).forEach(each -> cluster.join());
         shop.trade(Duration.ofSeconds(60));
-        story.accept(shop);
+        scenario.accept(shop);
         shop.trade(Duration.ofSeconds(5));
-        cluster.advance(PATIENT);
+        cluster.advance(TIMEOUT);
         shop.check();
     }
 
@@ -85,7 +85,7 @@ final class Shop {
         var left = CompletableFuture.allOf(
                 IntStream.of(nodes).mapToObj(cluster::leaveAsync).toArray(CompletableFuture[]::new));
         while (!left.isDone()) {
-            assertThat(cluster.now().minus(begin)).isLessThan(LONGEST_LEAVE);
+            assertThat(cluster.now().minus(begin)).isLessThan(MAX_LEAVE_TIME);
             trade(Duration.ofMillis(100));
         }
         return cluster.now().minus(begin);
@@ -111,13 +111,13 @@ final class Shop {
 
     private void order(int till) {
         long number = numbers++;
-        note(till, ref(random.nextInt(staying), till).askAsync(new Till.Order(number), PATIENT));
+        note(till, ref(random.nextInt(staying), till).askAsync(new Till.Order(number), TIMEOUT));
     }
 
     /** Places an order at each till, with a payment that takes the given time. */
     void payAll(Duration time) {
         for (int till = 0; till < TILLS; till++) {
-            note(till, ref(random.nextInt(staying), till).askAsync(new Till.Pay(numbers++, time), PATIENT));
+            note(till, ref(random.nextInt(staying), till).askAsync(new Till.Pay(numbers++, time), TIMEOUT));
         }
     }
 
@@ -147,7 +147,7 @@ final class Shop {
             for (int node = 0; node < staying; node++) {
                 List<Long> taken;
                 try {
-                    taken = ref(node, till).ask(new Till.Taken(), PATIENT);
+                    taken = ref(node, till).ask(new Till.Taken(), TIMEOUT);
                 } catch (AskException e) {
                     throw new AssertionError("node " + node + " gets no answer from till " + till, e);
                 }

@@ -1,5 +1,6 @@
 package dev.casty.tests.mailboxes;
 
+import dev.casty.ActorSpec;
 import static dev.casty.tests.puppet.Quietly.quietly;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,7 +11,7 @@ import dev.casty.Mailbox;
 import dev.casty.Mailbox.WhenFull;
 import dev.casty.MailboxFullException;
 import dev.casty.SystemEvent;
-import dev.casty.runtime.dispatch.Burst;
+import dev.casty.runtime.dispatch.WakeUpBatch;
 import dev.casty.testkit.Simulation;
 import dev.casty.tests.patience.PatientSystem;
 import dev.casty.tests.puppet.Puppet;
@@ -103,7 +104,7 @@ class BoundedMailboxTest {
     void aBoundedMailboxIsDrainedDuringABatchOfDeliveries() {
         try (var system = PatientSystem.create()) {
             var puppet = system.actor("puppet", bounded(script, 1, WhenFull.FAIL));
-            new Burst().run(() -> {
+            new WakeUpBatch().run(() -> {
                 puppet.send(new Puppet.Note("1"));
                 Awaitility.await()
                         .atMost(Duration.ofMinutes(1))
@@ -353,7 +354,7 @@ class BoundedMailboxTest {
         return puppet;
     }
 
-    private static dev.casty.ActorSpec<PuppetRef> bounded(Script script, int capacity, WhenFull whenFull) {
+    private static ActorSpec<PuppetRef> bounded(Script script, int capacity, WhenFull whenFull) {
         return PuppetRef.spec(script).mailbox(Mailbox.bounded(capacity, whenFull));
     }
 }

@@ -68,13 +68,13 @@ class PublicMethodsTest {
             Mailbox.WhenFull.class); // constants
 
     /** Methods that accept null. */
-    private static final Set<String> NULL_IS_GOOD = Set.of(
+    private static final Set<String> NULL_ALLOWED = Set.of(
             "ActorContext.reply(Object)", // null is a reply
             "ReplyTo.send(Object)", // null is a reply
             "Mailbox.WhenFull.valueOf(String)");
 
     /** Methods of a context that any thread may call. */
-    private static final Set<String> ANYWHERE = Set.of("self", "system", "clock");
+    private static final Set<String> THREAD_SAFE = Set.of("self", "system", "clock");
 
     /** These generated classes represent all others. */
     private static final List<Class<?>> GENERATED = List.of(PuppetRef.class, PuppetContext.class);
@@ -114,7 +114,7 @@ class PublicMethodsTest {
             var context = (PuppetContext) puppet.ask(new Puppet.Compute(ctx -> ctx));
             for (var method : methodsOf(PuppetContext.class)) {
                 var thrown = catchThrowable(() -> invoke(context, method, samples.argumentsOf(method)));
-                if (ANYWHERE.contains(method.getName())) {
+                if (THREAD_SAFE.contains(method.getName())) {
                     assertThat(thrown).as(method.toString()).isNull();
                 } else {
                     assertThat(thrown)
@@ -137,7 +137,7 @@ class PublicMethodsTest {
             var context = (PuppetContext) puppet.ask(new Puppet.Compute(ctx -> ctx));
             other.ask(new Puppet.Act(ctx -> {
                 for (var method : methodsOf(PuppetContext.class)) {
-                    if (!ANYWHERE.contains(method.getName())) {
+                    if (!THREAD_SAFE.contains(method.getName())) {
                         assertThat(catchThrowable(() -> invoke(context, method, samples.argumentsOf(method))))
                                 .as(method.toString())
                                 .isInstanceOf(IllegalStateException.class);
@@ -230,7 +230,7 @@ class PublicMethodsTest {
             Class<?> type, Object receiver, Method method, Samples samples, List<String> findings) {
         var arguments = samples.argumentsOf(method);
         for (int i = 0; i < arguments.length; i++) {
-            if (method.getParameterTypes()[i].isPrimitive() || NULL_IS_GOOD.contains(signature(type, method))) {
+            if (method.getParameterTypes()[i].isPrimitive() || NULL_ALLOWED.contains(signature(type, method))) {
                 continue;
             }
             var changed = arguments.clone();

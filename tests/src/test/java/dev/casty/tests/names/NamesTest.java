@@ -1,5 +1,6 @@
 package dev.casty.tests.names;
 
+import dev.casty.tests.puppet.Guardian;
 import static dev.casty.tests.puppet.Quietly.quietly;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -188,7 +189,7 @@ class NamesTest {
             var script = new Script();
             sim.system()
                     .actor("puppet", GuardianRef.spec(script))
-                    .ask(new dev.casty.tests.puppet.Guardian.Act(ctx -> script.note("here")));
+                    .ask(new Guardian.Act(ctx -> script.note("here")));
             assertThat(script.log()).contains("here");
         });
     }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that the ref of a clustered actor identifies it by name, regardless of where the ref was obtained. */
 class ClusterRefsTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private static final List<ClusterScope> SCOPES = List.of(
             ClusterScope.cluster(),
@@ -28,9 +28,9 @@ class ClusterRefsTest {
                 var spec = MirrorRef.spec().scope(scope);
                 for (var node : nodes(cluster)) {
                     var known = node.actor(scope.toString(), spec);
-                    var own = known.ask(new Mirror.Look(), PATIENCE);
+                    var own = known.ask(new Mirror.Look(), TIMEOUT);
                     assertThat(own).as("%s", scope).isEqualTo(known).hasSameHashCodeAs(known);
-                    assertThat(own.ask(new Mirror.Look(), PATIENCE)).isEqualTo(known);
+                    assertThat(own.ask(new Mirror.Look(), TIMEOUT)).isEqualTo(known);
                 }
             }
         });
@@ -41,13 +41,13 @@ class ClusterRefsTest {
         ClusterSimulation.run(1, 2, cluster -> {
             var spec = MirrorRef.spec().scope(ClusterScope.cluster());
             for (var node : nodes(cluster)) {
-                var own = node.actor("subscriber", spec).ask(new Mirror.Look(), PATIENCE);
-                assertThat(node.actor("board", spec).ask(new Mirror.Show(own), PATIENCE))
+                var own = node.actor("subscriber", spec).ask(new Mirror.Look(), TIMEOUT);
+                assertThat(node.actor("board", spec).ask(new Mirror.Show(own), TIMEOUT))
                         .isOne();
             }
             for (var node : nodes(cluster)) {
                 var known = node.actor("subscriber", spec);
-                assertThat(node.actor("board", spec).ask(new Mirror.Hide(known), PATIENCE))
+                assertThat(node.actor("board", spec).ask(new Mirror.Hide(known), TIMEOUT))
                         .isZero();
             }
         });

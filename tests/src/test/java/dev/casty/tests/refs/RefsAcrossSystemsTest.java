@@ -16,11 +16,11 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that a stored ref still reaches its actor when another system opens the journal at another address. */
 class RefsAcrossSystemsTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final MemoryJournal journal = new MemoryJournal();
 
-    private ActorSystem alone() {
+    private ActorSystem standalone() {
         return PatientSystem.builder().journal(journal).build();
     }
 
@@ -29,47 +29,47 @@ class RefsAcrossSystemsTest {
         return ClusterSystem.start(PatientCluster.config().journal(journal).build());
     }
 
-    private void worksIn(List<Supplier<? extends ActorSystem>> systems) {
+    private void assertRefsWorkIn(List<Supplier<? extends ActorSystem>> systems) {
         try (var system = systems.getFirst().get()) {
             var ear = system.actor("ear", EarRef.spec());
             var contacts = system.actor("contacts", ContactsRef.spec());
-            contacts.ask(new Contacts.Keep("ear", ear), PATIENCE);
-            contacts.ask(new Contacts.Keep("inner", ear.ask(new Ear.Inner(), PATIENCE)), PATIENCE);
-            contacts.ask(new Contacts.Keep("nameless", system.actor(EarRef.spec())), PATIENCE);
-            contacts.ask(new Contacts.KeepAll(ear, ear.or(ear), ear.as(Ear.Heard.class), EarsRef.of(ear)), PATIENCE);
-            contacts.ask(new Contacts.Like(ear, 1), PATIENCE);
+            contacts.ask(new Contacts.Keep("ear", ear), TIMEOUT);
+            contacts.ask(new Contacts.Keep("inner", ear.ask(new Ear.Inner(), TIMEOUT)), TIMEOUT);
+            contacts.ask(new Contacts.Keep("nameless", system.actor(EarRef.spec())), TIMEOUT);
+            contacts.ask(new Contacts.KeepAll(ear, ear.or(ear), ear.as(Ear.Heard.class), EarsRef.of(ear)), TIMEOUT);
+            contacts.ask(new Contacts.Like(ear, 1), TIMEOUT);
         }
         for (var each : systems.subList(1, systems.size())) {
             try (var system = each.get()) {
                 var ear = system.actor("ear", EarRef.spec());
-                var inner = ear.ask(new Ear.Inner(), PATIENCE);
+                var inner = ear.ask(new Ear.Inner(), TIMEOUT);
                 var contacts = system.actor("contacts", ContactsRef.spec());
-                contacts.ask(new Contacts.Tell("hello"), PATIENCE);
-                await().atMost(PATIENCE)
-                        .untilAsserted(() -> assertThat(ear.ask(new Ear.All(), PATIENCE))
+                contacts.ask(new Contacts.Tell("hello"), TIMEOUT);
+                await().atMost(TIMEOUT)
+                        .untilAsserted(() -> assertThat(ear.ask(new Ear.All(), TIMEOUT))
                                 .isEqualTo(Collections.nCopies(5, "hello")));
-                await().atMost(PATIENCE)
+                await().atMost(TIMEOUT)
                         .untilAsserted(() ->
-                                assertThat(inner.ask(new Ear.All(), PATIENCE)).containsExactly("hello"));
-                contacts.ask(new Contacts.Dislike(ear), PATIENCE);
-                assertThat(contacts.ask(new Contacts.Liked(), PATIENCE)).isEqualTo("[] {}");
-                contacts.ask(new Contacts.Like(ear, 1), PATIENCE);
+                                assertThat(inner.ask(new Ear.All(), TIMEOUT)).containsExactly("hello"));
+                contacts.ask(new Contacts.Dislike(ear), TIMEOUT);
+                assertThat(contacts.ask(new Contacts.Liked(), TIMEOUT)).isEqualTo("[] {}");
+                contacts.ask(new Contacts.Like(ear, 1), TIMEOUT);
             }
         }
     }
 
     @Test
     void refsStoredByAStandaloneSystemWorkInACluster() {
-        worksIn(List.of(this::alone, this::node, this::node));
+        assertRefsWorkIn(List.of(this::standalone, this::node, this::node));
     }
 
     @Test
     void refsSurviveARestartAtAnotherAddress() {
-        worksIn(List.of(this::node, this::node, this::node));
+        assertRefsWorkIn(List.of(this::node, this::node, this::node));
     }
 
     @Test
     void refsStoredByANodeWorkInAStandaloneSystem() {
-        worksIn(List.of(this::node, this::alone));
+        assertRefsWorkIn(List.of(this::node, this::standalone));
     }
 }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that after a system restart, a stored ref resolves to the actor that currently has its path. */
 class RefsInStateTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final MemoryJournal journal = new MemoryJournal();
 
@@ -49,9 +49,9 @@ class RefsInStateTest {
             var ear = system.actor("ear", EarRef.spec());
             var inner = ear.ask(new Ear.Inner());
             system.actor("contacts", ContactsRef.spec()).ask(new Contacts.Tell("hello"));
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(ear.ask(new Ear.All())).isEqualTo(Collections.nCopies(5, "hello")));
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(inner.ask(new Ear.All())).containsExactly("hello"));
         }
     }
@@ -76,7 +76,7 @@ class RefsInStateTest {
             var letters = new ConcurrentLinkedQueue<SystemEvent.DeadLetter>();
             system.events().subscribe(SystemEvent.DeadLetter.class, letters::add);
             system.actor("contacts", ContactsRef.spec()).ask(new Contacts.Tell("hello"));
-            await().atMost(PATIENCE).until(() -> !letters.isEmpty());
+            await().atMost(TIMEOUT).until(() -> !letters.isEmpty());
             assertThat(letters.element().path()).isEqualTo("/ear");
             assertThat(letters.element().reason()).contains("no actor has that path", "spawned again");
         }
@@ -357,7 +357,7 @@ class RefsInStateTest {
             contacts.send(new Contacts.Fail());
             contacts.ask(new Contacts.Tell("after all"));
 
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(ear.ask(new Ear.All())).containsExactly("after all"));
         }
         try (var system = system()) {
@@ -382,7 +382,7 @@ class RefsInStateTest {
             var letters = new ConcurrentLinkedQueue<SystemEvent.DeadLetter>();
             system.events().subscribe(SystemEvent.DeadLetter.class, letters::add);
             system.actor("contacts", ContactsRef.spec()).ask(new Contacts.TellAsker("too late"));
-            await().atMost(PATIENCE).until(() -> !letters.isEmpty());
+            await().atMost(TIMEOUT).until(() -> !letters.isEmpty());
             assertThat(letters.element().message()).isEqualTo("too late");
         }
     }

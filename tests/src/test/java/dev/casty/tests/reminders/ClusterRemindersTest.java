@@ -24,7 +24,7 @@ class ClusterRemindersTest {
     private static final Duration LEASE = ClusterConfig.lan().build().lease();
 
     @BeforeEach
-    void nothingHasComeYet() {
+    void clearFiredReminders() {
         Diary.CAME.clear();
     }
 

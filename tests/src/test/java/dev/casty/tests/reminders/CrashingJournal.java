@@ -33,7 +33,7 @@ public final class CrashingJournal implements Journal {
         return new Opened(disk.open());
     }
 
-    private static final class Untold implements Receipt {
+    private static final class IgnoredReceipt implements Receipt {
         @Override
         public void safe() {
             // The process has crashed, so there is no caller to notify.
@@ -60,7 +60,7 @@ public final class CrashingJournal implements Journal {
                 return;
             }
             if (entriesLeft == 0 && isLastWritten) {
-                opened.append(key, sequence, kind, payload, new Untold());
+                opened.append(key, sequence, kind, payload, new IgnoredReceipt());
             }
             receipt.failed(new JournalException("the process has died"));
         }

@@ -29,12 +29,12 @@ class PunctualRemindersTest {
     private static final int DIARIES = 30;
     private static final Duration DUE = Duration.ofSeconds(30);
     /** The gap between the due times of consecutive diaries. */
-    private static final Duration APART = Duration.ofMillis(20);
+    private static final Duration SPACING = Duration.ofMillis(20);
 
     private static final Duration SLACK = Duration.ofMillis(300);
 
     @BeforeEach
-    void nothingHasComeYet() {
+    void clearFiredReminders() {
         Diary.CAME.clear();
     }
 
@@ -74,7 +74,7 @@ class PunctualRemindersTest {
         reminded.forEach(each -> each.ask(new Read()));
         var first = simulation.now().plus(DUE);
         for (int number = 0; number < DIARIES; number++) {
-            var delay = first.plus(APART.multipliedBy(number)).minus(simulation.now());
+            var delay = first.plus(SPACING.multipliedBy(number)).minus(simulation.now());
             reminded.get(number).ask(new Later("tea", delay, "tea " + number));
         }
         simulation.advance(first.minus(simulation.now()));
@@ -83,7 +83,7 @@ class PunctualRemindersTest {
         asked.stream().map(PunctualRemindersTest::askUntilAnswered).toList().forEach(simulation::await);
         var failover = simulation.now().minus(first);
         var deadline =
-                Collections.max(List.of(failover, APART.multipliedBy(DIARIES))).plus(SLACK);
+                Collections.max(List.of(failover, SPACING.multipliedBy(DIARIES))).plus(SLACK);
         simulation.advance(deadline.minus(failover));
 
         assertThat(Diary.CAME.stream().distinct())

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
  * set it failed.
  */
 class ReminderSeedsTest {
-    private static final int LIVES = 5;
+    private static final int RUNS = 5;
     private static final int STEPS = 12;
 
     /** How often a reminder may take effect. */
@@ -35,23 +35,23 @@ class ReminderSeedsTest {
     }
 
     /** Sends random commands to an actor across several crashes, and tracks the expected outcomes. */
-    private static final class Lives {
+    private static final class Scenario {
         private final Map<String, Expected> expected = new TreeMap<>();
         private final SplittableRandom random;
         private final MemoryJournal disk = new MemoryJournal();
 
-        Lives(long seed) {
+        Scenario(long seed) {
             random = new SplittableRandom(seed);
         }
 
-        private void live(Simulation simulation, CrashingJournal journal, int life) {
+        private void runProcess(Simulation simulation, CrashingJournal journal, int life) {
             var ada = simulation.system().actor("ada", DiaryRef.spec("Ada").passivateAfter(Duration.ofSeconds(20)));
             for (int step = 0; step < STEPS && !journal.hasCrashed(); step++) {
                 Diary.failures = random.nextInt(2);
                 var name = life + "-" + step;
                 switch (random.nextInt(5)) {
                     case 0 -> simulation.advance(Duration.ofSeconds(random.nextInt(60)));
-                    case 1 -> cancel(ada, random.nextInt(LIVES) + "-" + random.nextInt(STEPS));
+                    case 1 -> cancel(ada, random.nextInt(RUNS) + "-" + random.nextInt(STEPS));
                     case 2 -> set(ada, name, "fail " + name);
                     case 3 -> set(ada, name, "hard " + name);
                     default -> set(ada, name, name);
@@ -100,11 +100,11 @@ class ReminderSeedsTest {
     @Test
     void eachReminderTakesEffectOnceDespiteCrashes() {
         Seeds.forEach(Depth.of(50, 500, 20_000), seed -> {
-            var test = new Lives(seed);
-            for (int life = 0; life < LIVES; life++) {
+            var test = new Scenario(seed);
+            for (int life = 0; life < RUNS; life++) {
                 int number = life;
                 var journal = new CrashingJournal(test.disk, 1 + test.random.nextInt(30), test.random.nextBoolean());
-                Simulation.run(seed, journal, simulation -> test.live(simulation, journal, number));
+                Simulation.run(seed, journal, simulation -> test.runProcess(simulation, journal, number));
             }
             Diary.failures = 0;
             Simulation.run(seed, test.disk, simulation -> {

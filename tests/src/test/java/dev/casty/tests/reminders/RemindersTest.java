@@ -22,7 +22,7 @@ class RemindersTest {
     private final MemoryJournal journal = new MemoryJournal();
 
     @BeforeEach
-    void noNoteFails() {
+    void resetFailures() {
         Diary.failures = 0;
     }
 

@@ -42,7 +42,7 @@ class ChildrenTest {
     }
 
     /** Starts enough actors, each with one number, that some will move to any node that joins. */
-    private static void beginMany(ClusterSimulation cluster) {
+    private static void startMany(ClusterSimulation cluster) {
         NAMES.forEach(each -> cluster.node(0).actor(each, MANY).ask(new Abacus.Add("tally", 1)));
         cluster.advance(LONG);
     }
@@ -122,7 +122,7 @@ class ChildrenTest {
     @Test
     void childrenKeepTheirStateOnANewlyJoinedNode() {
         ClusterSimulation.run(1, 2, cluster -> {
-            beginMany(cluster);
+            startMany(cluster);
             var joined = cluster.node(cluster.join());
             for (var each : NAMES) {
                 assertThat(joined.actor(each, MANY).ask(new Abacus.Add("tally", 2)))
@@ -137,7 +137,7 @@ class ChildrenTest {
     }
 
     private static void askWhileTheyMove(ClusterSimulation cluster) {
-        beginMany(cluster);
+        startMany(cluster);
         var joined = cluster.node(cluster.join());
         var replies = new ArrayList<CompletableFuture<List<Long>>>();
         for (int i = 0; i < 50; i++) {

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.casty.ActorStoppedException;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.Consistency;
-import dev.casty.cluster.node.StartedNode;
+import dev.casty.cluster.node.DefaultClusterSystem;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import dev.casty.testkit.ClusterSimulation;
@@ -69,7 +69,7 @@ class DeletedActorsTest {
 
     private static int known(ClusterSimulation cluster) {
         return IntStream.range(0, cluster.size())
-                .map(each -> ((StartedNode) cluster.node(each)).node().knownActors())
+                .map(each -> ((DefaultClusterSystem) cluster.node(each)).node().knownActors())
                 .sum();
     }
 }

@@ -25,7 +25,7 @@ class DisksSeedsTest {
     private static final int FOUNDERS = 3;
     private static final int ACTORS = 4;
     private static final int LOSSES = 4;
-    private static final Duration PATIENT = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final Duration BUSY = Duration.ofSeconds(20);
 
     @Test
@@ -66,27 +66,27 @@ class DisksSeedsTest {
                 work(BUSY);
                 recover();
                 if (random.nextInt(4) == 0) {
-                    roll();
+                    rollingRestart();
                     continue;
                 }
                 int one = random.nextInt(cluster.size());
-                end(one);
+                stop(one);
                 work(Duration.ofSeconds(random.nextInt(40)));
                 int other = random.nextInt(cluster.size());
                 if (up[other] && random.nextBoolean()) {
                     // This node keeps its disk, so every acknowledged write is still on two disks.
-                    end(other);
+                    stop(other);
                     work(Duration.ofSeconds(random.nextInt(10)));
-                    begin(other);
+                    restart(other);
                 }
                 changeDisk(one);
-                begin(one);
+                restart(one);
             }
             work(BUSY);
             recover();
             for (int node = 0; node < cluster.size(); node++) {
                 for (int actor = 0; actor < ACTORS; actor++) {
-                    readAtLast(node, actor);
+                    readWithRetries(node, actor);
                 }
             }
         }
@@ -97,26 +97,26 @@ class DisksSeedsTest {
          */
         private void recover() {
             for (int actor = 0; actor < ACTORS; actor++) {
-                readAtLast(random.nextInt(cluster.size()), actor);
+                readWithRetries(random.nextInt(cluster.size()), actor);
             }
             Recovery.await(cluster, FOUNDERS);
         }
 
         /** Performs a rolling restart, moving on as soon as each node is ready. */
-        private void roll() {
+        private void rollingRestart() {
             for (int node = 0; node < cluster.size(); node++) {
-                end(node);
-                begin(node);
+                stop(node);
+                restart(node);
                 int rolled = node;
                 assertThat(cluster.await(
-                                PATIENT, () -> cluster.node(rolled).health().ready()))
+                                TIMEOUT, () -> cluster.node(rolled).health().ready()))
                         .as("node %d is ready", node)
                         .isTrue();
                 work(Duration.ofSeconds(random.nextInt(5)));
             }
         }
 
-        private void end(int node) {
+        private void stop(int node) {
             up[node] = false;
             if (random.nextInt(3) == 0) {
                 cluster.leave(node);
@@ -125,7 +125,7 @@ class DisksSeedsTest {
             }
         }
 
-        private void begin(int node) {
+        private void restart(int node) {
             cluster.restart(node);
             up[node] = true;
         }
@@ -187,7 +187,7 @@ class DisksSeedsTest {
             if (up[node]) {
                 var tally = tally(node, actor);
                 var add = new Tally.AddAndTell(numbers++);
-                history.askAsync("tally-" + actor, add, () -> tally.askAsync(add, PATIENT));
+                history.askAsync("tally-" + actor, add, () -> tally.askAsync(add, TIMEOUT));
             }
         }
 
@@ -195,11 +195,11 @@ class DisksSeedsTest {
             return cluster.node(node).actor("tally-" + actor, TallyRef.spec().scope(ClusterScope.replicas(3)));
         }
 
-        private void readAtLast(int node, int actor) {
+        private void readWithRetries(int node, int actor) {
             var tally = tally(node, actor);
             for (int attempt = 0; ; attempt++) {
                 try {
-                    history.ask("tally-" + actor, new Tally.All(), () -> tally.ask(new Tally.All(), PATIENT));
+                    history.ask("tally-" + actor, new Tally.All(), () -> tally.ask(new Tally.All(), TIMEOUT));
                     return;
                 } catch (AskException e) {
                     if (attempt == 3) {

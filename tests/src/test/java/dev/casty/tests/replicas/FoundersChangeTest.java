@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.AskException;
 import dev.casty.cluster.ClusterScope;
-import dev.casty.cluster.node.Node;
-import dev.casty.cluster.node.StartedNode;
+import dev.casty.cluster.node.ClusterNode;
+import dev.casty.cluster.node.DefaultClusterSystem;
 import dev.casty.depth.Seeds;
 import dev.casty.testkit.ClusterSimulation;
 import java.time.Duration;
@@ -18,12 +18,12 @@ class FoundersChangeTest {
     /** Longer than {@code replaceAfter} in a simulation. */
     private static final Duration REPLACED = Duration.ofSeconds(90);
 
-    private static final Duration PATIENT = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     /** Adds a number through the given node and returns all numbers. */
     private static List<Long> add(ClusterSimulation cluster, int node, long number) {
         TallyRef tally = cluster.node(node).actor("tally", TallyRef.spec().scope(ClusterScope.replicas(3)));
-        assertThat(cluster.await(PATIENT, () -> {
+        assertThat(cluster.await(TIMEOUT, () -> {
                     try {
                         tally.ask(new Tally.All());
                         return true;
@@ -91,7 +91,7 @@ class FoundersChangeTest {
                 cluster.leave(1);
                 cluster.loseJournal(1);
                 cluster.restart(1);
-                assertThat(cluster.await(PATIENT, () -> cluster.node(1).health().ready()))
+                assertThat(cluster.await(TIMEOUT, () -> cluster.node(1).health().ready()))
                         .isTrue();
                 cluster.kill(2);
                 assertThat(add(cluster, 1, 1)).containsExactly(0L, 1L);
@@ -129,7 +129,7 @@ class FoundersChangeTest {
         ClusterSimulation.run(3, 3, cluster -> {
             cluster.join();
             assertThat(add(cluster, 0, 0)).containsExactly(0L);
-            assertThat(cluster.await(PATIENT, () -> node(cluster, 0).agreedStores() == 4))
+            assertThat(cluster.await(TIMEOUT, () -> node(cluster, 0).rosterSize() == 4))
                     .as("the fourth node takes part")
                     .isTrue();
             cluster.leave(0);
@@ -163,14 +163,14 @@ class FoundersChangeTest {
             cluster.join();
             assertThat(add(cluster, 0, 0)).containsExactly(0L);
             cluster.kill(0);
-            assertThat(cluster.await(PATIENT, () -> cluster.node(3).members().size() == 3))
+            assertThat(cluster.await(TIMEOUT, () -> cluster.node(3).members().size() == 3))
                     .as("it is known that the first founder is gone")
                     .isTrue();
             var before = cluster.now();
             assertThat(cluster.node(3).replaceFounders()).isTrue();
             assertThat(cluster.now().minus(before)).isLessThan(REPLACED.dividedBy(6));
             cluster.kill(1);
-            assertThat(cluster.await(PATIENT, () -> cluster.node(3).members().size() == 2))
+            assertThat(cluster.await(TIMEOUT, () -> cluster.node(3).members().size() == 2))
                     .isTrue();
             assertThat(cluster.node(3).replaceFounders())
                     .as("there is no other node")
@@ -184,7 +184,7 @@ class FoundersChangeTest {
             cluster.join();
             cluster.join();
             assertThat(add(cluster, 0, 0)).containsExactly(0L);
-            assertThat(cluster.await(PATIENT, () -> node(cluster, 4).agreedStores() == 5))
+            assertThat(cluster.await(TIMEOUT, () -> node(cluster, 4).rosterSize() == 5))
                     .as("all nodes take part")
                     .isTrue();
             assertThat(cluster.node(4).replaceFounders(5)).isTrue();
@@ -194,7 +194,7 @@ class FoundersChangeTest {
             assertThat(add(cluster, 3, 1)).as("three of five can decide").containsExactly(0L, 1L);
             cluster.restart(0);
             cluster.restart(1);
-            cluster.advance(PATIENT);
+            cluster.advance(TIMEOUT);
             assertThat(cluster.node(4).replaceFounders(1)).isTrue();
             cluster.advance(REPLACED);
             assertThat(node(cluster, 4).liveFounders()).isOne();
@@ -214,11 +214,11 @@ class FoundersChangeTest {
             assertThat(cluster.node(2).health().live())
                     .as("with the newest one all is well")
                     .isTrue();
-            cluster.advance(PATIENT);
+            cluster.advance(TIMEOUT);
             cluster.kill(2);
             cluster.restoreJournal(2);
             cluster.restart(2);
-            assertThat(cluster.await(PATIENT, () -> !cluster.node(2).health().live()))
+            assertThat(cluster.await(TIMEOUT, () -> !cluster.node(2).health().live()))
                     .as("it notices")
                     .isTrue();
             assertThat(cluster.node(2).health().reasons().getFirst().text())
@@ -245,7 +245,7 @@ class FoundersChangeTest {
             cluster.kill(2);
             cluster.restoreJournal(2);
             cluster.restart(2);
-            assertThat(cluster.await(PATIENT, () -> !cluster.node(2).health().live()))
+            assertThat(cluster.await(TIMEOUT, () -> !cluster.node(2).health().live()))
                     .as("it notices")
                     .isTrue();
             cluster.advance(Duration.ofSeconds(10));
@@ -260,11 +260,11 @@ class FoundersChangeTest {
         return IntStream.range(0, 12)
                 .mapToObj(each -> cluster.node(node)
                         .actor("tally-" + each, TallyRef.spec().scope(ClusterScope.replicas(3))))
-                .map(each -> each.ask(new Tally.AddAndTell(number), PATIENT))
+                .map(each -> each.ask(new Tally.AddAndTell(number), TIMEOUT))
                 .toList();
     }
 
-    private static Node node(ClusterSimulation cluster, int number) {
-        return ((StartedNode) cluster.node(number)).node();
+    private static ClusterNode node(ClusterSimulation cluster, int number) {
+        return ((DefaultClusterSystem) cluster.node(number)).node();
     }
 }

@@ -11,7 +11,7 @@ import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.Consistency;
 import dev.casty.cluster.QuorumUnavailableException;
-import dev.casty.cluster.node.StartedNode;
+import dev.casty.cluster.node.DefaultClusterSystem;
 import dev.casty.depth.FreePorts;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.ClusterSimulation;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** Founders start to assign owners once all of them have met. */
 class FoundersTest {
-    private static final Duration PATIENT = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final List<ClusterSystem> systems = new ArrayList<>();
     private String[] founders =
@@ -62,7 +62,7 @@ class FoundersTest {
         ClusterSimulation.runFromNothing(1, 3, cluster -> {
             var first = tally(cluster.await(cluster.start(0)));
             cluster.await(cluster.start(1));
-            assertThatThrownBy(() -> first.ask(new Tally.Add(1), PATIENT))
+            assertThatThrownBy(() -> first.ask(new Tally.Add(1), TIMEOUT))
                     .as("one founder is not there yet")
                     .isInstanceOf(QuorumUnavailableException.class)
                     .hasMessageContaining("the founders [node-");
@@ -88,7 +88,7 @@ class FoundersTest {
             startFounder(number);
         }
         Awaitility.await()
-                .atMost(PATIENT)
+                .atMost(TIMEOUT)
                 .ignoreExceptions()
                 .untilAsserted(() -> assertThat(tally(systems.getLast()).ask(new Tally.Add(7)))
                         .isEqualTo(1));
@@ -101,11 +101,11 @@ class FoundersTest {
             startSeeds(journals);
             int expected = round;
             Awaitility.await()
-                    .atMost(PATIENT)
+                    .atMost(TIMEOUT)
                     .ignoreExceptions()
                     .untilAsserted(() -> assertThat(tally(systems.getLast()).ask(new Tally.All()))
                             .hasSize(expected - 1));
-            assertThat(tally(systems.getFirst()).ask(new Tally.Add(round), PATIENT))
+            assertThat(tally(systems.getFirst()).ask(new Tally.Add(round), TIMEOUT))
                     .isEqualTo(round);
             systems.parallelStream().forEach(ClusterSystem::close);
             systems.clear();
@@ -116,7 +116,7 @@ class FoundersTest {
     void aSeedWithANewDiskBecomesAFounderAgainWithoutAnyAsk() {
         startSeeds(Stream.of(founders).map(any -> new MemoryJournal()).toList());
         Awaitility.await()
-                .atMost(PATIENT)
+                .atMost(TIMEOUT)
                 .ignoreExceptions()
                 .until(() -> tally(systems.getFirst()).ask(new Tally.Add(1)) == 1);
         systems.remove(2).close();
@@ -126,8 +126,8 @@ class FoundersTest {
                 .journal(new MemoryJournal())
                 .build()));
         Awaitility.await()
-                .atMost(PATIENT)
-                .until(() -> ((StartedNode) systems.getFirst()).node().liveFounders() == founders.length);
+                .atMost(TIMEOUT)
+                .until(() -> ((DefaultClusterSystem) systems.getFirst()).node().liveFounders() == founders.length);
     }
 
     private void startSeeds(List<MemoryJournal> journals) {
@@ -169,11 +169,11 @@ class FoundersTest {
     void aDevelopmentNodeUsesAsManyReplicasAsAreAvailable() {
         var first = ClusterSystem.start(PatientCluster.config().build());
         systems.add(first);
-        assertThat(tally(first).ask(new Tally.Add(7), PATIENT)).isEqualTo(1);
+        assertThat(tally(first).ask(new Tally.Add(7), TIMEOUT)).isEqualTo(1);
         var second = ClusterSystem.start(
                 PatientCluster.config().seeds(first.address()).build());
         systems.add(second);
-        assertThat(tally(second).ask(new Tally.Add(8), PATIENT))
+        assertThat(tally(second).ask(new Tally.Add(8), TIMEOUT))
                 .as("the same actor, from another node")
                 .isEqualTo(2);
         assertThatThrownBy(() -> first.actor("beacon", TallyRef.spec().scope(ClusterScope.singleton())))
@@ -186,7 +186,7 @@ class FoundersTest {
         founders = new String[0];
         var nodes = List.of(start(0, new MemoryJournal()), start(0, new MemoryJournal()));
         Awaitility.await()
-                .atMost(PATIENT)
+                .atMost(TIMEOUT)
                 .until(() -> nodes.stream().allMatch(each -> each.members().size() == nodes.size()));
         var scope = ClusterScope.replicas(2).consistency(Consistency.ONE);
         for (int i = 0; i < 10; i++) {

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class IdleActorTest {
     private static final Duration IDLE = Duration.ofMinutes(1);
     private static final Duration MOMENT = Duration.ofSeconds(1);
-    private static final Duration PATIENT = Duration.ofDays(1);
+    private static final Duration TIMEOUT = Duration.ofDays(1);
     private static final int NOTES = Math.max(500, Depth.scaled(10_000));
     private static final int SENDERS = 6;
 
@@ -107,7 +107,7 @@ class IdleActorTest {
     void anActorWithPendingWorkIsNotPassivated(Reason reason) {
         simulate(simulation -> {
             var ref = simulation.system().actor("sleeper", spec());
-            var answer = ref.askAsync(new Sleeper.Stay(reason), PATIENT);
+            var answer = ref.askAsync(new Sleeper.Stay(reason), TIMEOUT);
             simulation.advance(IDLE.multipliedBy(5));
             assertThat(ref.ask(new Sleeper.Look())).isEqualTo(new Life(1, 0, 0, 0));
             ref.ask(new Sleeper.Come());

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
-import dev.casty.cluster.node.Backstage;
+import dev.casty.cluster.node.NodeInternals;
 import dev.casty.testkit.ClusterSimulation;
 import java.time.Duration;
 import java.util.stream.IntStream;
@@ -33,7 +33,7 @@ class ImpostorTest {
             cluster.delay(DELAY, DELAY);
             var answer = tally(cluster.node(0), name).askAsync(new Tally.Add(7));
             for (int i = 0; i < 100; i++) {
-                Backstage.refuseForOthers(impostor, cluster.node(0), QUESTIONS);
+                NodeInternals.forgeRejections(impostor, cluster.node(0), QUESTIONS);
                 cluster.advance(Duration.ofMillis(1));
             }
             assertThat(answer).isCompleted();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.Consistency;
-import dev.casty.cluster.node.StartedNode;
+import dev.casty.cluster.node.DefaultClusterSystem;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.depth.FreePorts;
@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The state in the journals of a stopped cluster can be read and edited offline. */
 class JournaledStatesTest {
-    private static final Duration PATIENT = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final StateForm form =
             ServiceLoader.load(StateForm.class).findFirst().orElseThrow();
@@ -44,7 +44,7 @@ class JournaledStatesTest {
     void theActorResumesFromTheEditedState(Consistency consistency) {
         runNodes(
                 consistency,
-                counter -> assertThat(counter.ask(new Counter.Add(1), PATIENT)).isEqualTo(1));
+                counter -> assertThat(counter.ask(new Counter.Add(1), TIMEOUT)).isEqualTo(1));
 
         int changed = 0;
         for (var each : journals) {
@@ -63,7 +63,7 @@ class JournaledStatesTest {
         runNodes(
                 consistency,
                 counter -> Awaitility.await()
-                        .atMost(PATIENT)
+                        .atMost(TIMEOUT)
                         .ignoreExceptions()
                         .untilAsserted(
                                 () -> assertThat(counter.ask(new Counter.Sum())).isEqualTo(41)));
@@ -127,7 +127,7 @@ class JournaledStatesTest {
                 systems.add(ClusterSystem.start(config.build()));
             }
             Awaitility.await()
-                    .atMost(PATIENT)
+                    .atMost(TIMEOUT)
                     .until(() ->
                             systems.stream().allMatch(each -> each.members().size() == founders.length));
             use.accept(systems.getFirst()
@@ -138,7 +138,7 @@ class JournaledStatesTest {
                                             .consistency(consistency))));
         } finally {
             // No node remains to take over the actors.
-            systems.forEach(each -> ((StartedNode) each).closeWithOthers());
+            systems.forEach(each -> ((DefaultClusterSystem) each).closeWithOthers());
         }
     }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** A replicated actor whose constructor had different parameters in the application version that created it. */
 class NewArgumentsTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Duration MOMENT = Duration.ofSeconds(1);
     private static final ClusterScope SCOPE = ClusterScope.replicas(2);
     private static final int SEEDS = 20;
@@ -32,7 +32,7 @@ class NewArgumentsTest {
             var name = "jar-" + number;
             var jar = cluster.node(0).actor(name, FORMER);
             try {
-                jar.ask(new Jar.Put(5), PATIENCE);
+                jar.ask(new Jar.Put(5), TIMEOUT);
             } catch (AskException elsewhere) {
                 continue;
             }
@@ -48,7 +48,7 @@ class NewArgumentsTest {
             var name = formerJar(cluster);
             var jar = cluster.node(1).actor(name, JarRef.spec().scope(SCOPE));
             for (int coins = 6; coins < 9; coins++) {
-                assertThat(jar.ask(new Jar.Put(1), PATIENCE)).isEqualTo(coins);
+                assertThat(jar.ask(new Jar.Put(1), TIMEOUT)).isEqualTo(coins);
                 cluster.node(1).stop(jar);
                 cluster.advance(MOMENT);
             }
@@ -61,9 +61,9 @@ class NewArgumentsTest {
             ClusterSimulation.run(seed, 3, cluster -> {
                 var name = formerJar(cluster);
                 var known = cluster.node(2).actor(name, FORMER);
-                var unaware = known.askAsync(new Jar.Put(1), PATIENCE); // is rejected, or arrives later
+                var unaware = known.askAsync(new Jar.Put(1), TIMEOUT); // is rejected, or arrives later
                 var jar = cluster.node(1).actor(name, JarRef.spec().scope(SCOPE));
-                assertThat(jar.ask(new Jar.Put(1), PATIENCE)).isGreaterThan(5);
+                assertThat(jar.ask(new Jar.Put(1), TIMEOUT)).isGreaterThan(5);
                 assertThat(unaware).isNotCancelled();
             });
         });

@@ -20,18 +20,18 @@ class OrderSeedsTest {
 
     @Test
     void nothingIsLostOrReorderedWhileNodesJoinAndLeave() {
-        var came = new LongAdder();
+        var received = new LongAdder();
         Seeds.forEach(SEEDS, seed -> {
-            for (var each : Senders.run(seed, Senders::comeOrGo)) {
+            for (var each : Senders.run(seed, Senders::joinOrLeave)) {
                 for (int at = 0; at < each.size(); at++) {
                     assertThat(each.get(at))
                             .as("seed %d: number %d of %s", seed, at, each)
                             .isEqualTo(at);
                 }
-                came.add(each.size());
+                received.add(each.size());
             }
         });
-        System.out.println(SEEDS + " seeds: " + came.sum() + " messages came in order");
+        System.out.println(SEEDS + " seeds: " + received.sum() + " messages came in order");
     }
 
     @Test
@@ -108,7 +108,7 @@ class OrderSeedsTest {
         }
 
         /** Makes an idle node join, leave or rejoin. */
-        void comeOrGo() {
+        void joinOrLeave() {
             if (cluster.size() == NODES) {
                 cluster.join();
             } else if (away) {
@@ -127,7 +127,7 @@ class OrderSeedsTest {
                 case 1 -> cluster.cut(node, random.nextInt(cluster.size()));
                 case 2 -> {
                     cluster.heal();
-                    comeOrGo();
+                    joinOrLeave();
                 }
                 default -> cluster.heal();
             }

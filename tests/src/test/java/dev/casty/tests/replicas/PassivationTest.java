@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.Consistency;
-import dev.casty.cluster.node.Backstage;
+import dev.casty.cluster.node.NodeInternals;
 import dev.casty.depth.Depth;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.tests.patience.PatientCluster;
@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PassivationTest {
     private static final Duration IDLE = Duration.ofSeconds(20);
     private static final Duration MOMENT = Duration.ofSeconds(1);
-    private static final Duration PATIENT = Duration.ofDays(1);
+    private static final Duration TIMEOUT = Duration.ofDays(1);
     private static final int NOTES = Math.max(200, Depth.scaled(2_000));
 
     static Stream<ClusterScope> scopes() {
@@ -66,7 +66,7 @@ class PassivationTest {
     void anActorWithPendingWorkIsNotPassivated(Reason reason) {
         ClusterSimulation.run(1, 3, cluster -> {
             var ref = sleeper(cluster, 0, ClusterScope.replicas(3).passivateAfter(IDLE));
-            var answer = ref.askAsync(new Sleeper.Stay(reason), PATIENT);
+            var answer = ref.askAsync(new Sleeper.Stay(reason), TIMEOUT);
             cluster.advance(IDLE.multipliedBy(5));
             assertThat(ref.ask(new Sleeper.Look())).isEqualTo(new Life(1, 0, 0, 0));
             ref.ask(new Sleeper.Come());
@@ -80,7 +80,7 @@ class PassivationTest {
     void completedWorkNoLongerPreventsPassivation(Reason reason) {
         ClusterSimulation.run(1, 3, cluster -> {
             var ref = sleeper(cluster, 0, ClusterScope.replicas(3).passivateAfter(IDLE));
-            var unused = ref.askAsync(new Sleeper.Stay(reason), PATIENT);
+            var unused = ref.askAsync(new Sleeper.Stay(reason), TIMEOUT);
             ref.ask(new Sleeper.Come());
             cluster.advance(IDLE.plus(MOMENT));
             assertThat(ref.ask(new Sleeper.Look())).isEqualTo(new Life(2, 1, 0, 0));
@@ -136,7 +136,7 @@ class PassivationTest {
             ref.ask(new Sleeper.Look());
             for (int node = 1; node < 4; node++) {
                 cluster.leave(node);
-                int starts = ref.ask(new Sleeper.Look(), PATIENT).starts();
+                int starts = ref.ask(new Sleeper.Look(), TIMEOUT).starts();
                 cluster.advance(IDLE.plus(MOMENT));
                 assertThat(ref.ask(new Sleeper.Look()).starts()).isEqualTo(starts + 1);
                 cluster.restart(node);
@@ -184,9 +184,9 @@ class PassivationTest {
             Awaitility.await().atMost(Duration.ofMinutes(1)).ignoreExceptions().until(() -> {
                 counter.ask(new Counter.Add(1));
                 return cluster.nodes().stream()
-                        .anyMatch(each -> Backstage.loseAllWhenItLeavesMemory(each, counter.path()));
+                        .anyMatch(each -> NodeInternals.expireLeaseDuringPassivation(each, counter.path()));
             });
-            assertThat(cluster.nodes()).noneMatch(each -> Backstage.sleeps(each, counter.path()));
+            assertThat(cluster.nodes()).noneMatch(each -> NodeInternals.isPassivated(each, counter.path()));
         }
     }
 

@@ -9,11 +9,11 @@ import java.time.Duration;
  * one.
  */
 public final class Recovery {
-    private static final Duration LOOK = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     /** The metrics of a node may be a few seconds old. */
-    private static final int LOOKS = 5;
+    private static final int STABLE_POLLS = 5;
 
-    private static final int MOST_LOOKS = 300;
+    private static final int MAX_POLLS = 300;
 
     private Recovery() {}
 
@@ -25,13 +25,13 @@ public final class Recovery {
      */
     public static void await(ClusterSimulation cluster, int founders) {
         int good = 0;
-        for (int look = 0; good < LOOKS; look++) {
-            if (look == MOST_LOOKS) {
+        for (int poll = 0; good < STABLE_POLLS; poll++) {
+            if (poll == MAX_POLLS) {
                 throw new AssertionError("the cluster does not recover: " + describe(cluster));
             }
-            cluster.advance(LOOK);
+            cluster.advance(POLL_INTERVAL);
             restartOutdated(cluster);
-            good = isWhole(cluster, founders) ? good + 1 : 0;
+            good = hasRecovered(cluster, founders) ? good + 1 : 0;
         }
     }
 
@@ -45,7 +45,7 @@ public final class Recovery {
         }
     }
 
-    private static boolean isWhole(ClusterSimulation cluster, int founders) {
+    private static boolean hasRecovered(ClusterSimulation cluster, int founders) {
         for (int node = 0; node < cluster.size(); node++) {
             var system = cluster.node(node);
             if (!system.health().ready()

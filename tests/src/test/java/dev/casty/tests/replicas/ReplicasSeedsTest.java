@@ -21,7 +21,7 @@ class ReplicasSeedsTest {
         var answered = new LongAdder();
         var steps = new LongAdder();
         Seeds.forEach(SEEDS, seed -> {
-            var operations = DisturbedCluster.run(seed);
+            var operations = FaultyCluster.run(seed);
             var report = Linearizability.check(operations, new TallyModel());
             assertThat(report.isExplained()).as("seed %d: %s", seed, report).isTrue();
             answered.add(operations.stream()
@@ -35,6 +35,6 @@ class ReplicasSeedsTest {
 
     @Test
     void theSameSeedGivesTheSameRun() {
-        Seeds.once(seed -> assertThat(DisturbedCluster.run(seed)).isEqualTo(DisturbedCluster.run(seed)));
+        Seeds.once(seed -> assertThat(FaultyCluster.run(seed)).isEqualTo(FaultyCluster.run(seed)));
     }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Replicated actors in a simulated cluster. */
 class ReplicatedActorsTest {
-    private static final Duration PATIENT = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final ClusterScope THREE = ClusterScope.replicas(3);
 
     private static TallyRef tally(ClusterSimulation cluster, int node, String name) {
@@ -112,7 +112,7 @@ class ReplicatedActorsTest {
             var ref = cluster.node(0).actor("tally", TallyRef.spec().scope(scope));
             ref.ask(new Tally.Add(1));
             cluster.kill(1);
-            assertThatThrownBy(() -> ref.ask(new Tally.Add(2), PATIENT)).isInstanceOf(QuorumUnavailableException.class);
+            assertThatThrownBy(() -> ref.ask(new Tally.Add(2), TIMEOUT)).isInstanceOf(QuorumUnavailableException.class);
         });
     }
 
@@ -125,7 +125,7 @@ class ReplicatedActorsTest {
             var large = "x".repeat(2_500_000);
             var spec = TomeRef.spec(large).scope(THREE);
             for (int i = 0; i < 4; i++) {
-                cluster.node(i % 3).actor("tome", spec).ask(new Tome.Write(i + large), PATIENT);
+                cluster.node(i % 3).actor("tome", spec).ask(new Tome.Write(i + large), TIMEOUT);
             }
             assertThat(cluster.node(0).actor("tome", spec).ask(new Tome.Length()))
                     .isEqualTo(2 * large.length() + 1);
@@ -136,7 +136,7 @@ class ReplicatedActorsTest {
     void anAskFailsIfTooFewNodesExistForAQuorum() {
         ClusterSimulation.run(1, 1, cluster -> {
             var ref = tally(cluster, 0, "tally");
-            assertThatThrownBy(() -> ref.ask(new Tally.Add(1), PATIENT)).isInstanceOf(QuorumUnavailableException.class);
+            assertThatThrownBy(() -> ref.ask(new Tally.Add(1), TIMEOUT)).isInstanceOf(QuorumUnavailableException.class);
         });
     }
 
@@ -191,12 +191,12 @@ class ReplicatedActorsTest {
             while (!left.isDone()) {
                 asked++;
                 for (var each : refs) {
-                    each.ask(new Tally.Add(asked), PATIENT);
+                    each.ask(new Tally.Add(asked), TIMEOUT);
                 }
             }
             cluster.await(left);
             var expected = LongStream.rangeClosed(1, asked).boxed().toList();
-            refs.forEach(each -> assertThat(each.ask(new Tally.All(), PATIENT)).isEqualTo(expected));
+            refs.forEach(each -> assertThat(each.ask(new Tally.All(), TIMEOUT)).isEqualTo(expected));
             assertThat(asked).isGreaterThan(1);
         });
     }

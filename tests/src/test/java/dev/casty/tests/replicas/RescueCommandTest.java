@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.NodeAddress;
-import dev.casty.cluster.node.StartedNode;
+import dev.casty.cluster.node.DefaultClusterSystem;
 import dev.casty.depth.FreePorts;
 import dev.casty.depth.Slow;
 import dev.casty.journal.FileJournal;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Slow
 class RescueCommandTest {
-    private static final Duration PATIENT = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     @TempDir
     private Path disks;
@@ -38,7 +38,7 @@ class RescueCommandTest {
 
     @AfterEach
     void close() {
-        nodes.parallelStream().forEach(each -> ((StartedNode) each).closeWithOthers());
+        nodes.parallelStream().forEach(each -> ((DefaultClusterSystem) each).closeWithOthers());
         nodes.clear();
     }
 
@@ -59,7 +59,7 @@ class RescueCommandTest {
 
     private TallyRef tally() {
         TallyRef tally = nodes.getLast().actor("tally", TallyRef.spec().scope(ClusterScope.replicas(3)));
-        Awaitility.await().atMost(PATIENT).ignoreExceptions().until(() -> tally.ask(new Tally.All()) != null);
+        Awaitility.await().atMost(TIMEOUT).ignoreExceptions().until(() -> tally.ask(new Tally.All()) != null);
         return tally;
     }
 
@@ -83,11 +83,11 @@ class RescueCommandTest {
         for (int i = 0; i < 3; i++) {
             start(founders, i, "disk-" + i);
         }
-        assertThat(tally().ask(new Tally.AddAndTell(7), PATIENT)).containsExactly(7L);
+        assertThat(tally().ask(new Tally.AddAndTell(7), TIMEOUT)).containsExactly(7L);
         Awaitility.await()
-                .atMost(PATIENT)
+                .atMost(TIMEOUT)
                 .until(() -> nodes.stream()
-                        .allMatch(each -> ((StartedNode) each).node().agreedStores() == 3));
+                        .allMatch(each -> ((DefaultClusterSystem) each).node().rosterSize() == 3));
         close();
 
         var named = founders.stream().map(NodeAddress::toString).collect(Collectors.joining(","));
@@ -98,6 +98,6 @@ class RescueCommandTest {
         start(founders, 2, "disk-2");
         start(founders, 0, "new-0");
         start(founders, 1, "new-1");
-        assertThat(tally().ask(new Tally.AddAndTell(8), PATIENT)).containsExactly(7L, 8L);
+        assertThat(tally().ask(new Tally.AddAndTell(8), TIMEOUT)).containsExactly(7L, 8L);
     }
 }

@@ -7,7 +7,7 @@ import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.Consistency;
 import dev.casty.cluster.NodeAddress;
-import dev.casty.cluster.node.StartedNode;
+import dev.casty.cluster.node.DefaultClusterSystem;
 import dev.casty.depth.FreePorts;
 import dev.casty.depth.Slow;
 import dev.casty.journal.MemoryJournal;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
  * disks.
  */
 class RescueTest {
-    private static final Duration PATIENT = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final StateForm form =
             ServiceLoader.load(StateForm.class).findFirst().orElseThrow();
@@ -40,7 +40,7 @@ class RescueTest {
 
     @AfterEach
     void close() {
-        nodes.parallelStream().forEach(each -> ((StartedNode) each).closeWithOthers());
+        nodes.parallelStream().forEach(each -> ((DefaultClusterSystem) each).closeWithOthers());
         nodes.clear();
     }
 
@@ -55,7 +55,7 @@ class RescueTest {
                     .build()));
         }
         TallyRef tally = nodes.getLast().actor("tally", TallyRef.spec().scope(ClusterScope.replicas(3)));
-        Awaitility.await().atMost(PATIENT).ignoreExceptions().until(() -> tally.ask(new Tally.All()) != null);
+        Awaitility.await().atMost(TIMEOUT).ignoreExceptions().until(() -> tally.ask(new Tally.All()) != null);
         return tally;
     }
 
@@ -72,7 +72,7 @@ class RescueTest {
     void aNewClusterResumesFromTheSurvivingJournal() {
         var journals = List.of(new MemoryJournal(), new MemoryJournal(), new MemoryJournal());
         var tally = start(journals.toArray(MemoryJournal[]::new));
-        assertThat(tally.ask(new Tally.AddAndTell(7), PATIENT)).containsExactly(7L);
+        assertThat(tally.ask(new Tally.AddAndTell(7), TIMEOUT)).containsExactly(7L);
         close();
 
         assertThatThrownBy(() -> rescue(journals.get(0), journals.get(1)))
@@ -84,7 +84,7 @@ class RescueTest {
                 .contains("1 of them may lack their last changes, because too few replicas are here:");
 
         var after = start(journals.get(2), new MemoryJournal(), new MemoryJournal());
-        assertThat(after.ask(new Tally.AddAndTell(8), PATIENT)).containsExactly(7L, 8L);
+        assertThat(after.ask(new Tally.AddAndTell(8), TIMEOUT)).containsExactly(7L, 8L);
     }
 
     @Test
@@ -93,11 +93,11 @@ class RescueTest {
         var journals = Stream.generate(MemoryJournal::new).limit(5).toArray(MemoryJournal[]::new);
         start(journals);
         Awaitility.await()
-                .atMost(PATIENT)
+                .atMost(TIMEOUT)
                 .until(() -> nodes.stream()
-                        .allMatch(each -> ((StartedNode) each).node().agreedStores() == 5));
-        tallies().forEach(each -> each.ask(new Tally.AddAndTell(7), PATIENT));
-        nodes.forEach(each -> ((StartedNode) each).kill());
+                        .allMatch(each -> ((DefaultClusterSystem) each).node().rosterSize() == 5));
+        tallies().forEach(each -> each.ask(new Tally.AddAndTell(7), TIMEOUT));
+        nodes.forEach(each -> ((DefaultClusterSystem) each).kill());
         nodes.clear();
 
         assertThatThrownBy(() -> rescue(journals)).as("nothing is lost").hasMessageContaining("start their nodes");
@@ -107,7 +107,7 @@ class RescueTest {
         start(journals[0], journals[1], journals[2]);
         assertThat(tallies())
                 .allSatisfy(
-                        each -> assertThat(each.ask(new Tally.All(), PATIENT)).containsExactly(7L));
+                        each -> assertThat(each.ask(new Tally.All(), TIMEOUT)).containsExactly(7L));
     }
 
     /**

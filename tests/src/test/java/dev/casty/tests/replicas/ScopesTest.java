@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** A name identifies one durable actor, so spawning it with another scope must not start it with empty state. */
 class ScopesTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private static final List<ClusterScope> SCOPES = List.of(
             ClusterScope.replicas(2),
@@ -38,18 +38,18 @@ class ScopesTest {
             for (int i = 0; i < SCOPES.size(); i++) {
                 var name = "jar-" + i;
                 var own = jar(cluster.node(0), name, SCOPES.get(i));
-                assertThat(own.ask(new Jar.Put(5), PATIENCE)).isEqualTo(5);
+                assertThat(own.ask(new Jar.Put(5), TIMEOUT)).isEqualTo(5);
                 for (int other = 0; other < SCOPES.size(); other++) {
                     if (other != i) {
                         var wrong = jar(cluster.node(other % 3), name, SCOPES.get(other));
-                        assertThatThrownBy(() -> wrong.ask(new Jar.Put(1), PATIENCE))
+                        assertThatThrownBy(() -> wrong.ask(new Jar.Put(1), TIMEOUT))
                                 .as("%s after %s", SCOPES.get(other), SCOPES.get(i))
                                 .isInstanceOf(UnknownTypeException.class)
                                 .hasMessageContaining("'" + name + "' has its state in another scope, as ")
                                 .hasMessageContaining("ctx.deleteState()");
                     }
                 }
-                assertThat(own.ask(new Jar.Put(1), PATIENCE)).isEqualTo(6);
+                assertThat(own.ask(new Jar.Put(1), TIMEOUT)).isEqualTo(6);
             }
         });
     }
@@ -58,8 +58,8 @@ class ScopesTest {
     void theScopeCanBeChangedAsTheErrorMessageDescribes() {
         ClusterSimulation.run(1, 3, cluster -> {
             var old = jar(cluster.node(0), "jar", ClusterScope.replicas(2));
-            old.ask(new Jar.Put(5), PATIENCE);
-            int coins = old.ask(new Jar.Break(), PATIENCE);
+            old.ask(new Jar.Put(5), TIMEOUT);
+            int coins = old.ask(new Jar.Break(), TIMEOUT);
             eventually(
                     cluster,
                     UnknownTypeException.class,
@@ -83,7 +83,7 @@ class ScopesTest {
                         .build())) {
             for (var each : List.of(joined, former)) {
                 assertThatThrownBy(
-                                () -> jar(each, "jar", ClusterScope.cluster()).ask(new Jar.Put(1), PATIENCE))
+                                () -> jar(each, "jar", ClusterScope.cluster()).ask(new Jar.Put(1), TIMEOUT))
                         .isInstanceOf(UnknownTypeException.class)
                         .hasMessageContaining("as /jar on " + former.nodeId());
             }
@@ -95,12 +95,12 @@ class ScopesTest {
     void nonDurableActorsAndOtherClassesDoNotConflict() {
         ClusterSimulation.run(1, 2, cluster -> {
             var system = cluster.node(0);
-            jar(system, "jar", ClusterScope.replicas(2)).ask(new Jar.Put(5), PATIENCE);
+            jar(system, "jar", ClusterScope.replicas(2)).ask(new Jar.Put(5), TIMEOUT);
             var forgetful = JarRef.spec().durable(false).scope(ClusterScope.cluster());
-            assertThat(system.actor("jar", forgetful).ask(new Jar.Put(1), PATIENCE))
+            assertThat(system.actor("jar", forgetful).ask(new Jar.Put(1), TIMEOUT))
                     .isOne();
             var tally = TallyRef.spec().scope(ClusterScope.replicas(2).consistency(Consistency.ONE));
-            assertThat(system.actor("jar", tally).ask(new Tally.All(), PATIENCE))
+            assertThat(system.actor("jar", tally).ask(new Tally.All(), TIMEOUT))
                     .isEmpty();
         });
     }

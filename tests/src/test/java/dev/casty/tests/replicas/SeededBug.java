@@ -40,12 +40,12 @@ public final class SeededBug {
     }
 
     /** Replaces a piece of source text, which must occur exactly once. */
-    public SeededBug change(String file, String that, String to) {
+    public SeededBug change(String file, String original, String replacement) {
         var source = sources.computeIfAbsent(file, this::read);
-        assertThat(source.split(Pattern.quote(that), -1))
-                .as("%s says '%s' once; if it was rewritten, seed the bug anew", file, that)
+        assertThat(source.split(Pattern.quote(original), -1))
+                .as("%s says '%s' once; if it was rewritten, seed the bug anew", file, original)
                 .hasSize(2);
-        sources.put(file, source.replace(that, to));
+        sources.put(file, source.replace(original, replacement));
         return this;
     }
 
@@ -62,15 +62,15 @@ public final class SeededBug {
      * empty string.
      */
     @SuppressWarnings("unchecked")
-    public LongFunction<String> judged(Class<? extends LongFunction<String>> judge, Path classes)
+    public LongFunction<String> loadChecker(Class<? extends LongFunction<String>> checkerClass, Path classes)
             throws IOException, ReflectiveOperationException {
-        var judged = (LongFunction<String>) newInstance(judge, classes);
+        var checker = (LongFunction<String>) newInstance(checkerClass, classes);
         return seed -> {
             var thread = Thread.currentThread();
             var before = thread.getContextClassLoader();
-            thread.setContextClassLoader(judged.getClass().getClassLoader()); // so that its actor types are found
+            thread.setContextClassLoader(checker.getClass().getClassLoader()); // so that its actor types are found
             try {
-                return judged.apply(seed);
+                return checker.apply(seed);
             } finally {
                 thread.setContextClassLoader(before);
             }

@@ -33,7 +33,7 @@ class SeededBugsTest {
     private static final class All implements LongFunction<String> {
         @Override
         public String apply(long seed) {
-            return judge(DisturbedCluster.run(seed));
+            return violations(FaultyCluster.run(seed));
         }
     }
 
@@ -41,7 +41,7 @@ class SeededBugsTest {
     private static final class Changes implements LongFunction<String> {
         @Override
         public String apply(long seed) {
-            return judge(DisturbedCluster.run(seed).stream()
+            return violations(FaultyCluster.run(seed).stream()
                     .filter(each -> !(each.input() instanceof Tally.All))
                     .toList());
         }
@@ -51,7 +51,7 @@ class SeededBugsTest {
     private static final class Shared implements LongFunction<String> {
         @Override
         public String apply(long seed) {
-            return judge(DisturbedCluster.runWithSharedJournal(seed));
+            return violations(FaultyCluster.runWithSharedJournal(seed));
         }
     }
 
@@ -59,14 +59,14 @@ class SeededBugsTest {
     private static final class SharedChanges implements LongFunction<String> {
         @Override
         public String apply(long seed) {
-            return judge(DisturbedCluster.runWithSharedJournal(seed).stream()
+            return violations(FaultyCluster.runWithSharedJournal(seed).stream()
                     .filter(each -> !(each.input() instanceof Tally.All))
                     .toList());
         }
     }
 
     /** Checks that no singleton sends a heartbeat after its successor has started. */
-    private static final class Signs implements LongFunction<String> {
+    private static final class Heartbeats implements LongFunction<String> {
         @Override
         public String apply(long seed) {
             var tokens = SingletonSeedsTest.run(seed);
@@ -74,7 +74,7 @@ class SeededBugsTest {
         }
     }
 
-    private static String judge(List<Operation<Record, List<Long>>> operations) {
+    private static String violations(List<Operation<Record, List<Long>>> operations) {
         var report = Linearizability.check(operations, new TallyModel());
         return report.violations().isEmpty() ? "" : report.toString();
     }
@@ -103,7 +103,7 @@ class SeededBugsTest {
     @Test
     @EnabledIfSystemProperty(named = "casty.depth", matches = "night")
     void aLeaseThatIsNotCheckedIsFound() throws Exception {
-        find(withoutLeases(), Signs.class);
+        find(withoutLeases(), Heartbeats.class);
     }
 
     /** Leases exclude a second owner as long as clocks advance; epochs do so even if they don't. */
@@ -120,8 +120,8 @@ class SeededBugsTest {
 
     @Test
     void epochsAlonePreventLostChanges() throws Exception {
-        var judged = withoutLeases().judged(Changes.class, folder);
-        Seeds.forEach(SEEDS, seed -> assertThat(judged.apply(seed)).isEmpty());
+        var checker = withoutLeases().loadChecker(Changes.class, folder);
+        Seeds.forEach(SEEDS, seed -> assertThat(checker.apply(seed)).isEmpty());
     }
 
     @Test
@@ -145,8 +145,8 @@ class SeededBugsTest {
 
     @Test
     void sharedJournalFencingAlonePreventsLostChanges() throws Exception {
-        var judged = withoutLeases().judged(SharedChanges.class, folder);
-        Seeds.forEach(SEEDS / 2, seed -> assertThat(judged.apply(seed)).isEmpty());
+        var checker = withoutLeases().loadChecker(SharedChanges.class, folder);
+        Seeds.forEach(SEEDS / 2, seed -> assertThat(checker.apply(seed)).isEmpty());
     }
 
     /** Models a machine whose clock has stopped. */
@@ -158,14 +158,14 @@ class SeededBugsTest {
                         "return held;");
     }
 
-    private void find(SeededBug bug, Class<? extends LongFunction<String>> judge) throws Exception {
-        var judged = bug.judged(judge, folder);
+    private void find(SeededBug bug, Class<? extends LongFunction<String>> checkerClass) throws Exception {
+        var checker = bug.loadChecker(checkerClass, folder);
         var failures = new ArrayList<AssertionError>();
         // Every build uses the same seeds, so that a rarely found bug cannot fail the build at random.
         for (long seed = 0; seed < MAX_SEEDS; seed++) {
             String found;
             try {
-                found = judged.apply(seed);
+                found = checker.apply(seed);
             } catch (AssertionError e) {
                 failures.add(e); // For example a lack of replies: also wrong, but not a finding of the checker.
                 continue;

@@ -18,16 +18,16 @@ class SharedJournalSeedsTest {
 
     @Test
     void historiesAreLinearizable() {
-        explain(DisturbedCluster::runWithSharedJournal);
+        assertLinearizable(FaultyCluster::runWithSharedJournal);
     }
 
     /** The nodes have journals and replicas, but no founders. */
     @Test
     void historiesAreLinearizableWithADatabaseAsTheAuthority() {
-        explain(DisturbedCluster::runWithAuthority);
+        assertLinearizable(FaultyCluster::runWithAuthority);
     }
 
-    private static void explain(LongFunction<List<Operation<Record, List<Long>>>> run) {
+    private static void assertLinearizable(LongFunction<List<Operation<Record, List<Long>>>> run) {
         var answered = new LongAdder();
         Seeds.forEach(SEEDS, seed -> {
             var operations = run.apply(seed);
@@ -44,8 +44,8 @@ class SharedJournalSeedsTest {
     @Test
     void theSameSeedGivesTheSameRun() {
         Seeds.once(seed -> {
-            assertThat(DisturbedCluster.runWithSharedJournal(seed))
-                    .isEqualTo(DisturbedCluster.runWithSharedJournal(seed));
+            assertThat(FaultyCluster.runWithSharedJournal(seed))
+                    .isEqualTo(FaultyCluster.runWithSharedJournal(seed));
         });
     }
 }

@@ -76,7 +76,7 @@ class SingletonSeedsTest {
 
     private static void play(ClusterSimulation cluster) {
         var random = new SplittableRandom(cluster.seed());
-        var disturbances = new Disturbances(cluster, random);
+        var disturbances = new ClusterFaults(cluster, random);
         for (int node = 0; node < NODES; node++) {
             cluster.node(node)
                     .actor("beacon", BeaconRef.spec(nameOf(cluster.seed())).scope(ClusterScope.singleton()));

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 
 /** Cluster singletons, of which exactly one instance runs. */
 class SingletonTest {
-    private static final Duration PATIENT = Duration.ofMinutes(1);
-    private static final ClusterScope ALWAYS = ClusterScope.singleton();
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final ClusterScope SINGLETON = ClusterScope.singleton();
 
     @BeforeEach
     void forget() {
@@ -34,11 +34,11 @@ class SingletonTest {
     }
 
     private static BeaconRef beacon(ClusterSystem node) {
-        return node.actor("beacon", BeaconRef.spec("beacon").scope(ALWAYS));
+        return node.actor("beacon", BeaconRef.spec("beacon").scope(SINGLETON));
     }
 
     /** Waits for the next heartbeat and returns the node that sent it. */
-    private static int awaitSign(ClusterSimulation cluster) {
+    private static int awaitHeartbeat(ClusterSimulation cluster) {
         int before = Beacon.SIGNS.size();
         eventually(cluster, () -> assertThat(Beacon.SIGNS).hasSizeGreaterThan(before));
         var node = Beacon.SIGNS.get(before).node();
@@ -58,7 +58,7 @@ class SingletonTest {
             for (int node = 0; node < 3; node++) {
                 beacon(cluster, node);
             }
-            int home = awaitSign(cluster);
+            int home = awaitHeartbeat(cluster);
             for (int node = 0; node < 3; node++) {
                 assertThat(beacon(cluster, node).ask(new Beacon.Where()))
                         .isEqualTo(cluster.node(home).nodeId());
@@ -72,9 +72,9 @@ class SingletonTest {
     void itFailsOverAutomaticallyWhenItsNodeIsKilled() {
         simulate(cluster -> {
             beacon(cluster, 0);
-            int first = awaitSign(cluster);
+            int first = awaitHeartbeat(cluster);
             cluster.kill(first);
-            eventually(cluster, () -> assertThat(awaitSign(cluster)).isNotEqualTo(first));
+            eventually(cluster, () -> assertThat(awaitHeartbeat(cluster)).isNotEqualTo(first));
             assertOneAfterTheOther();
         });
     }
@@ -83,9 +83,9 @@ class SingletonTest {
     void itMovesAutomaticallyWhenItsNodeLeaves() {
         simulate(cluster -> {
             beacon(cluster, 0);
-            int first = awaitSign(cluster);
+            int first = awaitHeartbeat(cluster);
             cluster.leave(first);
-            assertThat(awaitSign(cluster)).isNotEqualTo(first);
+            assertThat(awaitHeartbeat(cluster)).isNotEqualTo(first);
             assertOneAfterTheOther();
         });
     }
@@ -94,11 +94,11 @@ class SingletonTest {
     void itStopsInAMinorityAndStartsInTheMajority() {
         simulate(cluster -> {
             beacon(cluster, 0);
-            int first = awaitSign(cluster);
+            int first = awaitHeartbeat(cluster);
             var cutOff = beacon(cluster, first);
             cluster.isolate(first);
-            eventually(cluster, () -> assertThat(awaitSign(cluster)).isNotEqualTo(first));
-            assertThatThrownBy(() -> cutOff.ask(new Beacon.Where(), PATIENT))
+            eventually(cluster, () -> assertThat(awaitHeartbeat(cluster)).isNotEqualTo(first));
+            assertThatThrownBy(() -> cutOff.ask(new Beacon.Where(), TIMEOUT))
                     .isInstanceOf(QuorumUnavailableException.class);
             cluster.heal();
             eventuallyAnswered(
@@ -112,7 +112,7 @@ class SingletonTest {
     @Test
     void aDurableSingletonKeepsItsState() {
         simulate(cluster -> {
-            var spec = SleeperRef.spec().scope(ALWAYS);
+            var spec = SleeperRef.spec().scope(SINGLETON);
             var refs = nodes(cluster).stream()
                     .map(each -> each.actor("sleeper", spec))
                     .toList();
@@ -129,7 +129,7 @@ class SingletonTest {
     void aStoppedSingletonRestarts() {
         simulate(cluster -> {
             var ref = beacon(cluster, 0);
-            awaitSign(cluster);
+            awaitHeartbeat(cluster);
             ref.ask(new Beacon.Stop());
             eventuallyAnswered(
                     cluster, () -> assertThat(ref.ask(new Beacon.Count())).isGreaterThan(0));
@@ -146,7 +146,7 @@ class SingletonTest {
                     () -> assertThatThrownBy(() -> ref.ask(new Beacon.Where()))
                             .isInstanceOf(ActorStoppedException.class));
             beacon(cluster, 1);
-            awaitSign(cluster);
+            awaitHeartbeat(cluster);
         });
     }
 
@@ -156,7 +156,7 @@ class SingletonTest {
             var ref = beacon(cluster.node(0));
             for (int node = 3; node < 6; node++) {
                 cluster.join();
-                cluster.advance(PATIENT);
+                cluster.advance(TIMEOUT);
             }
             assertThat(ref.ask(new Beacon.Count())).isEqualTo(Beacon.SIGNS.size());
         });
@@ -167,10 +167,10 @@ class SingletonTest {
         simulate(cluster -> {
             cluster.isolate(0);
             beacon(cluster.node(0));
-            cluster.advance(PATIENT.multipliedBy(3));
+            cluster.advance(TIMEOUT.multipliedBy(3));
             assertThat(Beacon.SIGNS).isEmpty();
             cluster.heal();
-            cluster.advance(PATIENT);
+            cluster.advance(TIMEOUT);
             assertThat(Beacon.SIGNS).isNotEmpty();
         });
     }
@@ -186,12 +186,12 @@ class SingletonTest {
             var ref = beacon(cluster.node(first));
             ref.ask(new Beacon.Where());
             cluster.pause(first, true);
-            cluster.advance(PATIENT);
-            var answer = ref.askAsync(new Beacon.Where(), PATIENT);
+            cluster.advance(TIMEOUT);
+            var answer = ref.askAsync(new Beacon.Where(), TIMEOUT);
             cluster.advance(Duration.ofSeconds(1));
             assertThat(answer).isNotDone();
             cluster.pause(first, false);
-            cluster.advance(PATIENT);
+            cluster.advance(TIMEOUT);
             assertThat(answer).isCompletedWithValueMatching(now -> !now.equals(where));
         });
     }
@@ -203,9 +203,9 @@ class SingletonTest {
     @Test
     void settingsThatAllowZeroOrTwoInstancesAreRejected() {
         for (Runnable each : List.<Runnable>of(
-                () -> ALWAYS.consistency(Consistency.ONE),
-                () -> ALWAYS.passivateAfter(Duration.ofMinutes(1)),
-                ALWAYS::onThisNode)) {
+                () -> SINGLETON.consistency(Consistency.ONE),
+                () -> SINGLETON.passivateAfter(Duration.ofMinutes(1)),
+                SINGLETON::onThisNode)) {
             assertThatThrownBy(each::run).isInstanceOf(IllegalStateException.class);
         }
     }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** With consistency {@code ONE}, both sides of a partition stay available and merge their versions afterwards. */
 class VersionsTest {
-    private static final Duration PATIENT = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Duration SHORT = Duration.ofSeconds(2);
     private static final ClusterScope ONE = ClusterScope.replicas(3).consistency(Consistency.ONE);
 
@@ -51,8 +51,8 @@ class VersionsTest {
             for (int i = 0; i < 10; i++) {
                 var left = counter(cluster.node(0), "counter-" + i);
                 var right = counter(cluster.node(2), "counter-" + i);
-                assertThat(left.ask(new Counter.Add(100), PATIENT)).isEqualTo(110);
-                assertThat(right.ask(new Counter.Add(1000), PATIENT)).isEqualTo(1010);
+                assertThat(left.ask(new Counter.Add(100), TIMEOUT)).isEqualTo(110);
+                assertThat(right.ask(new Counter.Add(1000), TIMEOUT)).isEqualTo(1010);
             }
             cluster.heal();
             for (int node = 0; node < 3; node++) {
@@ -126,12 +126,12 @@ class VersionsTest {
             int owner = cluster.node(0).nodeId().equals(host) ? 0 : 1;
             cluster.advance(SHORT);
             cluster.isolate(1);
-            cluster.advance(PATIENT);
+            cluster.advance(TIMEOUT);
             refs.get(owner).ask(new Tally.Delete());
             cluster.advance(SHORT);
             refs.get(1 - owner).ask(new Tally.Add(2));
             cluster.heal();
-            cluster.advance(PATIENT);
+            cluster.advance(TIMEOUT);
             for (var each : refs) {
                 assertThat(each.ask(new Tally.All())).containsExactly(1L, 2L);
             }
@@ -148,16 +148,16 @@ class VersionsTest {
             var spec = TallyRef.spec().scope(ClusterScope.replicas(2).consistency(Consistency.ONE));
             var host = cluster.node(0).actor("tally", spec).ask(new Tally.Where());
             int owner = cluster.node(0).nodeId().equals(host) ? 0 : 1;
-            cluster.advance(PATIENT);
+            cluster.advance(TIMEOUT);
             cluster.kill(1 - owner);
             for (int i = 0; i < 3; i++) {
                 cluster.node(owner).actor("tally", spec).ask(new Tally.AddOften(Long.MAX_VALUE, times));
             }
             cluster.advance(away);
             cluster.restart(1 - owner);
-            cluster.advance(PATIENT);
+            cluster.advance(TIMEOUT);
             cluster.kill(owner);
-            cluster.advance(PATIENT);
+            cluster.advance(TIMEOUT);
             size.set(cluster.node(1 - owner).actor("tally", spec).ask(new Tally.Add(1)));
         });
         return size.get();
@@ -170,6 +170,6 @@ class VersionsTest {
 
     @Test
     void aStateLargerThanAMessageIsReplicated() {
-        assertThat(missedByAReplica(200_000, PATIENT)).isEqualTo(600_001);
+        assertThat(missedByAReplica(200_000, TIMEOUT)).isEqualTo(600_001);
     }
 }

@@ -21,7 +21,7 @@ class BlockingTest {
      * The target is 100 ms on an idle machine, and the measured latency is printed. The timeout can be generous,
      * because an ask that is starved by blocked handlers stays starved until the test ends.
      */
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private ActorSystem system;
     private final CountDownLatch end = new CountDownLatch(1);
@@ -115,7 +115,7 @@ class BlockingTest {
         var nanos = new long[count];
         for (int i = 0; i < count; i++) {
             long begin = System.nanoTime();
-            other.ask(new Waiter.Ping(), PATIENCE);
+            other.ask(new Waiter.Ping(), TIMEOUT);
             nanos[i] = System.nanoTime() - begin;
         }
         return nanos;

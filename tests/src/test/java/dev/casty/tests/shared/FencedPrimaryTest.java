@@ -3,9 +3,9 @@ package dev.casty.tests.shared;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.Cancellable;
-import dev.casty.cluster.replication.FencedPrimary;
-import dev.casty.cluster.replication.ReplicaName;
-import dev.casty.cluster.replication.SharedStates;
+import dev.casty.cluster.quorum.FencedPrimary;
+import dev.casty.cluster.quorum.ReplicatedName;
+import dev.casty.cluster.quorum.SharedStateStore;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** The journal rejects the writes of a former owner, even if that owner hasn't noticed the change. */
 class FencedPrimaryTest {
-    private static final ReplicaName CART = ReplicaName.ofShared("cart");
+    private static final ReplicatedName CART = ReplicatedName.ofShared("cart");
 
     private final SharedMemoryJournal journal = new SharedMemoryJournal();
     private final List<String> outcomes = new ArrayList<>();
@@ -47,14 +47,14 @@ class FencedPrimaryTest {
         }
     }
 
-    private final class Told implements FencedPrimary.Effects {
+    private final class RecordingEffects implements FencedPrimary.Effects {
         @Override
         public void fenced(FencedPrimary owner) {
             owner.open();
         }
 
         @Override
-        public void outdated(FencedPrimary owner, long newestEpoch) {
+        public void superseded(FencedPrimary owner, long newestEpoch) {
             outcomes.add("the journal has seen epoch " + newestEpoch);
         }
 
@@ -65,9 +65,9 @@ class FencedPrimaryTest {
     }
 
     private FencedPrimary begin(long epoch) {
-        var states = new SharedStates(journal.openShared(), new DirectLoop(), any -> WakeTime.NEVER, any -> {});
-        var owner = new FencedPrimary(CART.shard(), epoch, epoch, states, new DirectLoop(), new Told());
-        owner.begin();
+        var states = new SharedStateStore(journal.openShared(), new DirectLoop(), any -> WakeTime.NEVER, any -> {});
+        var owner = new FencedPrimary(CART.shard(), epoch, epoch, states, new DirectLoop(), new RecordingEffects());
+        owner.start();
         return owner;
     }
 

@@ -175,9 +175,9 @@ class CombinationsTest {
     }
 
     private static void checkSibling(Script sibling, Case each, boolean affected) {
-        int most = affected ? each.failures() + 1 : 1;
-        int least = affected && !each.place().early() ? 2 : 1;
-        assertThat(sibling.instances()).isBetween(least, most);
+        int max = affected ? each.failures() + 1 : 1;
+        int min = affected && !each.place().early() ? 2 : 1;
+        assertThat(sibling.instances()).isBetween(min, max);
         if (sibling.instances() > 1) {
             assertThat(sibling.log()).contains("preRestart#1 " + each.firstCause() + " null");
         }

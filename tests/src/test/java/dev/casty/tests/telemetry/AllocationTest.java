@@ -19,21 +19,21 @@ import org.junit.jupiter.api.Test;
 class AllocationTest {
     private static final int MESSAGES = 10_000;
     /** A mailbox node: the object header, the message and the next pointer. */
-    private static final long TELL = 24;
+    private static final long SEND = 24;
     /** The ask, which doubles as its mailbox node, plus the future and a slot for the timeout. */
     private static final long ASK = 56 + 24 + 5;
 
     @Test
     void aSendAllocatesOnlyItsMailboxNode() {
-        assertThat(bytesOfEach(PuppetRef::send)).isLessThanOrEqualTo(TELL);
+        assertThat(bytesPerMessage(PuppetRef::send)).isLessThanOrEqualTo(SEND);
     }
 
     @Test
     void anAskAllocatesOnlyItselfAndAFuture() {
-        assertThat(bytesOfEach(PuppetRef::askAsync)).isLessThanOrEqualTo(ASK);
+        assertThat(bytesPerMessage(PuppetRef::askAsync)).isLessThanOrEqualTo(ASK);
     }
 
-    private static long bytesOfEach(BiConsumer<PuppetRef, Puppet.Act> sending) {
+    private static long bytesPerMessage(BiConsumer<PuppetRef, Puppet.Act> sending) {
         var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         var sent = new CompletableFuture<Void>();
         try (var system = ActorSystem.create()) {

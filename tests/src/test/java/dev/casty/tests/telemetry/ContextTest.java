@@ -18,34 +18,34 @@ class ContextTest {
     private static final Duration SOON = Duration.ofMillis(10);
 
     /** Runs an action in an actor while "start" is bound to the sender's thread, and checks the recorded notes. */
-    private static void each(BiConsumer<Trail, PuppetContext> action, Script script, String... noted) {
+    private static void assertNotes(BiConsumer<ContextListener, PuppetContext> action, Script script, String... noted) {
         Simulations.forEachSeed(sim -> {
             script.forget();
-            var trail = new Trail();
+            var trail = new ContextListener();
             sim.system().listen(trail);
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
-            trail.begin("start");
+            trail.bind("start");
             puppet.send(new Puppet.Act(ctx -> action.accept(trail, ctx)));
             sim.advance(Duration.ofSeconds(1));
-            trail.begin("");
+            trail.bind("");
             assertThat(script.log()).contains(noted);
         });
     }
 
-    private static Puppet.Act noting(Trail trail, Script script) {
-        return new Puppet.Act(ctx -> script.note(trail.here()));
+    private static Puppet.Act noting(ContextListener trail, Script script) {
+        return new Puppet.Act(ctx -> script.note(trail.bound()));
     }
 
     @Test
     void theContextFollowsSendsAndAsksBetweenActors() {
         var script = new Script();
-        each(
+        assertNotes(
                 (trail, ctx) -> {
                     var other = ctx.actor("other", PuppetRef.spec(new Script()));
                     other.send(noting(trail, script));
-                    var reply = other.ask(new Puppet.Compute(any -> trail.here()));
+                    var reply = other.ask(new Puppet.Compute(any -> trail.bound()));
                     script.note("asked " + reply);
-                    script.note("still " + trail.here());
+                    script.note("still " + trail.bound());
                 },
                 script,
                 "start>Puppet.Act>Puppet.Act",
@@ -56,12 +56,12 @@ class ContextTest {
     @Test
     void theContextFollowsPipeToSelf() {
         var script = new Script();
-        each(
+        assertNotes(
                 (trail, ctx) -> {
                     var other = ctx.actor("other", PuppetRef.spec(new Script()));
                     ctx.pipeToSelf(
-                            other.askAsync(new Puppet.Compute(any -> trail.here())),
-                            (self, reply) -> script.note(reply + " then " + trail.here()),
+                            other.askAsync(new Puppet.Compute(any -> trail.bound())),
+                            (self, reply) -> script.note(reply + " then " + trail.bound()),
                             (self, failure) -> script.note(failure.toString()));
                 },
                 script,
@@ -71,7 +71,7 @@ class ContextTest {
     @Test
     void theContextFollowsTimers() {
         var script = new Script();
-        each((trail, ctx) -> ctx.schedule(SOON, noting(trail, script)), script, "start>Puppet.Act>Puppet.Act");
+        assertNotes((trail, ctx) -> ctx.schedule(SOON, noting(trail, script)), script, "start>Puppet.Act>Puppet.Act");
     }
 
     @Test
@@ -81,22 +81,22 @@ class ContextTest {
         Simulations.forEachSeed(sim -> {
             open.set(false);
             script.forget();
-            var trail = new Trail();
+            var trail = new ContextListener();
             sim.system().listen(trail);
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
-            trail.begin("start");
+            trail.bind("start");
             puppet.send(stashing(open, trail, script));
-            trail.begin("later");
+            trail.bind("later");
             open(sim, puppet, open);
-            trail.begin("");
+            trail.bind("");
             assertThat(script.log()).contains("start>Puppet.Act");
         });
     }
 
-    private static Puppet.Act stashing(AtomicBoolean open, Trail trail, Script script) {
+    private static Puppet.Act stashing(AtomicBoolean open, ContextListener trail, Script script) {
         return new Puppet.Act(ctx -> {
             if (open.get()) {
-                script.note(trail.here());
+                script.note(trail.bound());
             } else {
                 ctx.stash();
             }

@@ -14,15 +14,15 @@ import java.util.stream.Stream;
 
 /** Runs an operating system command to completion. */
 final class Command {
-    private static final long PATIENCE_SECONDS = 30;
+    private static final long TIMEOUT_SECONDS = 30;
     /** The directories of administrative commands, which are not on every PATH. */
-    private static final String OF_ROOT = "/usr/sbin:/sbin";
+    private static final String SBIN_PATH = "/usr/sbin:/sbin";
 
     private Command() {}
 
     /** Returns the path of an executable. */
     static Optional<String> find(String program) {
-        var path = Optional.ofNullable(System.getenv("PATH")).orElse("") + File.pathSeparator + OF_ROOT;
+        var path = Optional.ofNullable(System.getenv("PATH")).orElse("") + File.pathSeparator + SBIN_PATH;
         return Stream.of(path.split(File.pathSeparator))
                 .map(each -> Path.of(each, program))
                 .filter(Files::isExecutable)
@@ -49,7 +49,7 @@ final class Command {
                 in.write(input);
             }
             var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
+            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
                 process.destroyForcibly();
                 throw new IllegalStateException(String.join(" ", command) + ": " + said.strip());
             }

@@ -9,7 +9,7 @@ import java.util.Set;
  * @param lossPercent the percentage of incoming packets that are dropped, 0 to 100
  * @param cuts the directed links that drop all packets
  */
-public record Conditions(int lossPercent, Set<Way> cuts) {
+public record Conditions(int lossPercent, Set<DirectedLink> cuts) {
     /** A network without faults. */
     public static final Conditions GOOD = new Conditions(0, Set.of());
 
@@ -23,14 +23,14 @@ public record Conditions(int lossPercent, Set<Way> cuts) {
     }
 
     /** Returns a copy with these additional cuts. */
-    Conditions cut(Set<Way> more) {
+    Conditions cut(Set<DirectedLink> more) {
         var all = new LinkedHashSet<>(cuts);
         all.addAll(more);
         return new Conditions(lossPercent, all);
     }
 
     /** Returns a copy without these cuts. */
-    Conditions mend(Set<Way> fewer) {
+    Conditions heal(Set<DirectedLink> fewer) {
         var rest = new LinkedHashSet<>(cuts);
         rest.removeAll(fewer);
         return new Conditions(lossPercent, rest);

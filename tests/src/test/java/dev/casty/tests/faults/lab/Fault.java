@@ -30,27 +30,27 @@ public sealed interface Fault {
     /**
      * Partitions the network.
      *
-     * @param ways the directed links that drop all packets
+     * @param links the directed links that drop all packets
      */
-    record Cut(Set<Way> ways) implements Fault {
+    record Cut(Set<DirectedLink> links) implements Fault {
         @Override
         public void begin(Site site) {
-            site.change(site.conditions().cut(ways));
+            site.change(site.conditions().cut(links));
         }
 
         @Override
         public void end(Site site) {
-            site.change(site.conditions().mend(ways));
+            site.change(site.conditions().heal(links));
         }
 
         /** Whether some link is cut in one direction only. */
         public boolean isOneWay() {
-            return !ways.stream().allMatch(each -> ways.contains(new Way(each.to(), each.from())));
+            return !links.stream().allMatch(each -> links.contains(new DirectedLink(each.to(), each.from())));
         }
 
         /** Whether two hosts can communicate, for which TCP needs both directions. */
         public boolean joins(int one, int other) {
-            return !ways.contains(new Way(one, other)) && !ways.contains(new Way(other, one));
+            return !links.contains(new DirectedLink(one, other)) && !links.contains(new DirectedLink(other, one));
         }
     }
 

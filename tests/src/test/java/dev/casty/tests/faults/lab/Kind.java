@@ -26,27 +26,27 @@ public enum Kind {
 
     static final int LOSS_PERCENT = 5;
 
-    private final boolean ofPackets;
+    private final boolean networkFault;
 
-    Kind(boolean ofPackets) {
-        this.ofPackets = ofPackets;
+    Kind(boolean networkFault) {
+        this.networkFault = networkFault;
     }
 
     /** Whether this kind needs a lab that can drop packets. */
-    public boolean isOfPackets() {
-        return ofPackets;
+    public boolean isNetworkFault() {
+        return networkFault;
     }
 
     /** Returns a random fault of this kind for at least three hosts. */
-    Fault by(SplittableRandom random, int hosts) {
+    Fault randomFault(SplittableRandom random, int hosts) {
         int one = random.nextInt(hosts);
         int other = (one + 1 + random.nextInt(hosts - 1)) % hosts;
         return switch (this) {
             case LOSS -> new Fault.Loss(LOSS_PERCENT);
-            case ONE_WAY -> new Fault.Cut(Set.of(new Way(one, other)));
+            case ONE_WAY -> new Fault.Cut(Set.of(new DirectedLink(one, other)));
             case PARTIAL -> new Fault.Cut(partial(one, other, hosts));
-            case DEAF -> new Fault.Cut(ways(one, hosts, false, true));
-            case MUTE -> new Fault.Cut(ways(one, hosts, true, false));
+            case DEAF -> new Fault.Cut(links(one, hosts, false, true));
+            case MUTE -> new Fault.Cut(links(one, hosts, true, false));
             case SPLIT -> new Fault.Cut(split(random, one, other, hosts));
             case PAUSE -> new Fault.Pause(one);
             case KILL -> new Fault.Kill(one);
@@ -54,47 +54,47 @@ public enum Kind {
     }
 
     /** Returns the links between one host and half of the others, starting at {@code first}. */
-    private static Set<Way> partial(int one, int first, int hosts) {
-        var ways = new LinkedHashSet<Way>();
+    private static Set<DirectedLink> partial(int one, int first, int hosts) {
+        var links = new LinkedHashSet<DirectedLink>();
         for (int i = 0, next = first; i < (hosts - 1) / 2; next = (next + 1) % hosts) {
             if (next != one) {
-                ways.add(new Way(one, next));
-                ways.add(new Way(next, one));
+                links.add(new DirectedLink(one, next));
+                links.add(new DirectedLink(next, one));
                 i++;
             }
         }
-        return ways;
+        return links;
     }
 
-    private static Set<Way> ways(int one, int hosts, boolean from, boolean to) {
-        var ways = new LinkedHashSet<Way>();
+    private static Set<DirectedLink> links(int one, int hosts, boolean from, boolean to) {
+        var links = new LinkedHashSet<DirectedLink>();
         IntStream.range(0, hosts).filter(each -> each != one).forEach(each -> {
             if (from) {
-                ways.add(new Way(one, each));
+                links.add(new DirectedLink(one, each));
             }
             if (to) {
-                ways.add(new Way(each, one));
+                links.add(new DirectedLink(each, one));
             }
         });
-        return ways;
+        return links;
     }
 
     /** Puts the two given hosts on opposite sides, and assigns the rest randomly. */
-    private static Set<Way> split(SplittableRandom random, int one, int other, int hosts) {
+    private static Set<DirectedLink> split(SplittableRandom random, int one, int other, int hosts) {
         var here = new LinkedHashSet<Integer>();
         for (int each = 0; each < hosts; each++) {
             if (each == one || each != other && random.nextBoolean()) {
                 here.add(each);
             }
         }
-        var ways = new LinkedHashSet<Way>();
+        var links = new LinkedHashSet<DirectedLink>();
         for (int from = 0; from < hosts; from++) {
             for (int to = 0; to < hosts; to++) {
                 if (here.contains(from) != here.contains(to)) {
-                    ways.add(new Way(from, to));
+                    links.add(new DirectedLink(from, to));
                 }
             }
         }
-        return ways;
+        return links;
     }
 }

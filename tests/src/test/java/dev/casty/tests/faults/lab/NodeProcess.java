@@ -15,14 +15,14 @@ import java.util.concurrent.TimeUnit;
  * end of its input, so that no process is left behind.
  */
 public final class NodeProcess implements AutoCloseable {
-    private static final long PATIENCE_SECONDS = 40;
-    private static final int AT_ONCE = 1 << 20;
+    private static final long TIMEOUT_SECONDS = 40;
+    private static final int MAX_READ_BYTES = 1 << 20;
 
     private final int number;
     private final Process process;
     private final PrintWriter input;
     private final RandomAccessFile log;
-    private final StringBuilder begun = new StringBuilder();
+    private final StringBuilder partialLine = new StringBuilder();
 
     private NodeProcess(int number, Process process, Path log) throws IOException {
         this.number = number;
@@ -61,7 +61,7 @@ public final class NodeProcess implements AutoCloseable {
     }
 
     /** Writes a line to the process's standard input. */
-    public void say(String line) {
+    public void sendCommand(String line) {
         input.println(line);
     }
 
@@ -69,18 +69,18 @@ public final class NodeProcess implements AutoCloseable {
     List<String> newLines() {
         var lines = new ArrayList<String>();
         try {
-            var bytes = new byte[(int) Math.min(AT_ONCE, log.length() - log.getFilePointer())];
+            var bytes = new byte[(int) Math.min(MAX_READ_BYTES, log.length() - log.getFilePointer())];
             log.readFully(bytes);
-            begun.append(new String(bytes, StandardCharsets.US_ASCII));
+            partialLine.append(new String(bytes, StandardCharsets.US_ASCII));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         int from = 0;
-        for (int end = begun.indexOf("\n"); end >= 0; end = begun.indexOf("\n", from)) {
-            lines.add(begun.substring(from, end));
+        for (int end = partialLine.indexOf("\n"); end >= 0; end = partialLine.indexOf("\n", from)) {
+            lines.add(partialLine.substring(from, end));
             from = end + 1;
         }
-        begun.delete(0, from);
+        partialLine.delete(0, from);
         return lines;
     }
 
@@ -111,7 +111,7 @@ public final class NodeProcess implements AutoCloseable {
 
     private boolean await() {
         try {
-            return process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            return process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;

@@ -40,7 +40,7 @@ public final class Schedule {
             Collections.shuffle(next, new Random(random.nextLong()));
         }
         var kind = next.removeLast();
-        return new Step(kind, kind.by(random, hosts), hold(kind), isLossy(kind));
+        return new Step(kind, kind.randomFault(random, hosts), hold(kind), isLossy(kind));
     }
 
     private boolean isLossy(Kind kind) {

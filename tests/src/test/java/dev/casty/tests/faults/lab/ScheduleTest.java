@@ -42,10 +42,10 @@ class ScheduleTest {
                         case ONE_WAY -> 1;
                         case PARTIAL -> 2 * ((hosts - 1) / 2);
                         case DEAF, MUTE -> hosts - 1;
-                        default -> cut.ways().size();
+                        default -> cut.links().size();
                     };
-                    assertThat(cut.ways()).as(step.toString()).hasSize(expected).isNotEmpty();
-                    assertThat(cut.ways()).as(step.toString()).allMatch(each -> each.from() != each.to());
+                    assertThat(cut.links()).as(step.toString()).hasSize(expected).isNotEmpty();
+                    assertThat(cut.links()).as(step.toString()).allMatch(each -> each.from() != each.to());
                 }
             }
         }
@@ -53,13 +53,13 @@ class ScheduleTest {
 
     @Test
     void conditionsCanBeCombinedAndRemoved() {
-        var one = Set.of(new Way(0, 1));
-        var other = Set.of(new Way(1, 2));
+        var one = Set.of(new DirectedLink(0, 1));
+        var other = Set.of(new DirectedLink(1, 2));
 
         var both = Conditions.GOOD.cut(one).withLoss(5).cut(other);
 
         assertThat(both.cuts()).hasSize(2);
-        assertThat(both.mend(one)).isEqualTo(new Conditions(5, other));
-        assertThat(both.mend(one).mend(other).withLoss(0)).isEqualTo(Conditions.GOOD);
+        assertThat(both.heal(one)).isEqualTo(new Conditions(5, other));
+        assertThat(both.heal(one).heal(other).withLoss(0)).isEqualTo(Conditions.GOOD);
     }
 }

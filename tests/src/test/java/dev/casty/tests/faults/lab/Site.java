@@ -20,7 +20,7 @@ public final class Site implements AutoCloseable {
     private final Map<Integer, Long> pausedAt = new HashMap<>();
     private final Thread hook = new Thread(this::end);
     private Conditions conditions = Conditions.GOOD;
-    private boolean over;
+    private boolean closed;
 
     /** The program that the processes run. */
     public interface Program {
@@ -88,7 +88,7 @@ public final class Site implements AutoCloseable {
 
     /** Starts a host's first process, or a replacement for one that was killed. */
     public synchronized void start(int number) {
-        if (over) {
+        if (closed) {
             throw new IllegalStateException("this program is about to end");
         }
         runs.merge(number, 1, Integer::sum);
@@ -108,8 +108,8 @@ public final class Site implements AutoCloseable {
     }
 
     /** Writes a line to the standard input of all processes. */
-    public void say(String line) {
-        running.values().forEach(each -> each.say(line));
+    public void sendCommand(String line) {
+        running.values().forEach(each -> each.sendCommand(line));
     }
 
     /** Passes new output to the listener. Throws if a process has exited unexpectedly. */
@@ -180,7 +180,7 @@ public final class Site implements AutoCloseable {
 
     /** Kills all processes and closes the lab, when the JVM shuts down. */
     private synchronized void end() {
-        over = true;
+        closed = true;
         running.values().forEach(NodeProcess::kill);
         lab.close();
     }

@@ -35,7 +35,7 @@ final class Client {
     static final String READ = "read";
 
     /** How long an ask is retried. */
-    static final Duration PATIENCE = Duration.ofSeconds(40);
+    static final Duration RETRY_TIMEOUT = Duration.ofSeconds(40);
 
     private static final long PAUSE_NANOS = 200_000_000;
     /** The interval at which a new book is started, which keeps each history short enough to check quickly. */
@@ -56,21 +56,21 @@ final class Client {
 
     private final ClusterSystem system;
     private final String name;
-    private final boolean patient;
-    private final BooleanSupplier over;
+    private final boolean retries;
+    private final BooleanSupplier shuttingDown;
     private int operations;
 
     /**
      * Creates a client for use by one thread.
      *
-     * @param patient whether to retry, instead of moving on to books that may have a quorum
-     * @param over whether the system is shutting down, in which case asks may fail in any way
+     * @param retries whether to retry, instead of moving on to books that may have a quorum
+     * @param shuttingDown whether the system is shutting down, in which case asks may fail in any way
      */
-    Client(ClusterSystem system, String name, boolean patient, BooleanSupplier over) {
+    Client(ClusterSystem system, String name, boolean retries, BooleanSupplier shuttingDown) {
         this.system = system;
         this.name = name;
-        this.patient = patient;
-        this.over = over;
+        this.retries = retries;
+        this.shuttingDown = shuttingDown;
     }
 
     /** Sends a random ask to a book that is in use. */
@@ -79,8 +79,8 @@ final class Client {
         var book = BOOK + (newestBook() - random.nextInt(BOOKS));
         switch (random.nextInt(3)) {
             case 0 -> ask(book, new Guestbook.Sign(guest()));
-            case 1 -> insist(book, new Guestbook.SignOnce(guest()));
-            default -> insist(book, new Guestbook.Read());
+            case 1 -> askWithRetries(book, new Guestbook.SignOnce(guest()));
+            default -> askWithRetries(book, new Guestbook.Read());
         }
         LockSupport.parkNanos(random.nextLong(PAUSE_NANOS));
     }
@@ -106,13 +106,13 @@ final class Client {
     }
 
     /** Asks, retrying until the retry timeout if this client retries. Returns whether it got a reply. */
-    boolean insist(String book, Record message) {
+    boolean askWithRetries(String book, Record message) {
         long begin = System.nanoTime();
         while (!ask(book, message)) {
-            if (!patient || over.getAsBoolean()) {
+            if (!retries || shuttingDown.getAsBoolean()) {
                 return false;
             }
-            if (System.nanoTime() - begin > PATIENCE.toNanos()) {
+            if (System.nanoTime() - begin > RETRY_TIMEOUT.toNanos()) {
                 NodeLog.write(GAVE_UP, book);
                 return false;
             }
@@ -131,7 +131,7 @@ final class Client {
             return true;
         } catch (RuntimeException e) {
             NodeLog.write(FAILED, operation, e.getClass().getSimpleName(), Outcome.of(e) instanceof Outcome.Refused);
-            if (!EXPECTED.contains(e.getClass()) && !over.getAsBoolean()) {
+            if (!EXPECTED.contains(e.getClass()) && !shuttingDown.getAsBoolean()) {
                 NodeLog.write(NodeLog.BROKEN, book + " can't be asked: " + e);
             }
             return false;
@@ -152,7 +152,7 @@ final class Client {
         return switch (message) {
             case Guestbook.Sign sign -> book.ask(sign);
             case Guestbook.SignOnce sign -> book.ask(sign);
-            case Guestbook.SignSlowly sign -> book.ask(sign, PATIENCE);
+            case Guestbook.SignSlowly sign -> book.ask(sign, RETRY_TIMEOUT);
             case Guestbook.Read read -> book.ask(read);
             default -> throw new IllegalArgumentException("not for a guestbook: " + message);
         };

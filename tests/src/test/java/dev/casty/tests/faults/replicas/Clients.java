@@ -26,7 +26,7 @@ final class Clients {
 
     private final List<Thread> threads = new ArrayList<>();
 
-    private volatile boolean over;
+    private volatile boolean shuttingDown;
 
     /**
      * Creates the clients of a process.
@@ -37,9 +37,9 @@ final class Clients {
         this.work = work;
         worker = new Client(system, process + ".worker", false, () -> false);
         clients = IntStream.range(0, COUNT)
-                .mapToObj(each -> new Client(system, process + "." + each, each % 2 == 0, () -> over))
+                .mapToObj(each -> new Client(system, process + "." + each, each % 2 == 0, () -> shuttingDown))
                 .toList();
-        reader = new Client(system, process + ".reader", true, () -> over);
+        reader = new Client(system, process + ".reader", true, () -> shuttingDown);
     }
 
     void start() {
@@ -54,7 +54,7 @@ final class Clients {
     }
 
     private void run(Runnable ask) {
-        while (!over) {
+        while (!shuttingDown) {
             asking.readLock().lock();
             try {
                 ask.run();
@@ -71,7 +71,7 @@ final class Clients {
     void hold(String round, List<String> books) {
         asking.writeLock().lock();
         for (var each : books) {
-            if (!reader.insist(each, new Guestbook.Read())) {
+            if (!reader.askWithRetries(each, new Guestbook.Read())) {
                 NodeLog.write(NodeLog.BROKEN, each + " can't be read though all is well");
             }
         }
@@ -87,7 +87,7 @@ final class Clients {
      * method awaits.
      */
     void end() throws InterruptedException {
-        over = true;
+        shuttingDown = true;
         if (work.isPositive()) {
             threads.getLast().join();
         }

@@ -6,7 +6,7 @@ import dev.casty.tests.faults.Pace;
 import dev.casty.tests.faults.lab.Fault;
 import dev.casty.tests.faults.lab.Kind;
 import dev.casty.tests.faults.lab.Step;
-import dev.casty.tests.faults.lab.Way;
+import dev.casty.tests.faults.lab.DirectedLink;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -35,10 +35,10 @@ class ReplicaFaultsTest {
     private static List<Step> some(SplittableRandom random, int nodes) {
         int one = random.nextInt(nodes);
         int other = (one + 1) % nodes;
-        var ways = new LinkedHashSet<Way>();
+        var ways = new LinkedHashSet<DirectedLink>();
         IntStream.range(0, nodes).filter(each -> each != one).forEach(each -> {
-            ways.add(new Way(one, each));
-            ways.add(new Way(each, one));
+            ways.add(new DirectedLink(one, each));
+            ways.add(new DirectedLink(each, one));
         });
         return List.of(
                 new Step(Kind.SPLIT, new Fault.Cut(ways), Duration.ofSeconds(4), true),
@@ -50,11 +50,11 @@ class ReplicaFaultsTest {
     @Slow
     void retriedAsksSucceedAcrossRollingRestartsAndFullCrashes() throws IOException {
         var work = faults.length().isZero() ? Duration.ZERO : Duration.ofSeconds(5);
-        Faults.Maker<ReplicaRun> maker = (lab, logs, nodes, pace) -> new ReplicaRun(lab, logs, nodes, pace, work);
+        Faults.Factory<ReplicaRun> maker = (lab, logs, nodes, pace) -> new ReplicaRun(lab, logs, nodes, pace, work);
         faults.play(maker, (lab, run) -> {
             long begin = System.nanoTime();
             do {
-                System.out.println("restarted in turn: " + run.restartInTurn(Duration.ZERO));
+                System.out.println("restarted in turn: " + run.rollingRestart(Duration.ZERO));
                 System.out.println("all killed: " + run.killAll());
             } while (System.nanoTime() - begin < faults.length().toNanos());
         });

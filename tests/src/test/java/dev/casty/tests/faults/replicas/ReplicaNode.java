@@ -45,13 +45,13 @@ final class ReplicaNode {
             var clients = new Clients(system, args[0], Duration.parse(args[4]));
             NodeLog.write(NodeLog.READY, system.address());
             clients.start();
-            obey(clients);
+            executeCommands(clients);
             clients.end();
         }
         NodeLog.write(LEFT);
     }
 
-    private static void obey(Clients clients) throws IOException {
+    private static void executeCommands(Clients clients) throws IOException {
         var in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (var line = in.readLine(); line != null; line = in.readLine()) {
             var words = List.of(line.split(" "));

@@ -23,8 +23,8 @@ import java.util.stream.IntStream;
  * processes read all books, and the history must be linearizable.
  */
 final class ReplicaRun implements Faults.Cluster {
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
-    private static final long LOOK_NANOS = 5_000_000;
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
+    private static final long POLL_NANOS = 5_000_000;
     /** The number of books from each round that all later rounds read again. */
     private static final int KEPT = 2;
 
@@ -34,7 +34,7 @@ final class ReplicaRun implements Faults.Cluster {
     private final Pace pace;
     private final Duration work;
     private final Site site;
-    private final Answers answers = new Answers();
+    private final ClientHistory answers = new ClientHistory();
     private final TreeSet<String> kept = new TreeSet<>();
     private final List<String> violations = new ArrayList<>();
     private String classPath = System.getProperty("java.class.path");
@@ -89,14 +89,14 @@ final class ReplicaRun implements Faults.Cluster {
         IntStream.range(0, nodes).forEach(site::start);
         awaitService(begin);
         // Don't attribute the wait for the founders to meet to the first fault.
-        System.out.println("started: " + judge());
+        System.out.println("started: " + checkRound());
     }
 
     /** Halfway through every other network fault, also kills a process, which must rejoin while the fault lasts. */
     @Override
     public Faults.Outcome perform(Step step) {
         step.begin(site);
-        if (step.kind().isOfPackets() && round % 2 == 0) {
+        if (step.kind().isNetworkFault() && round % 2 == 0) {
             hold(step.hold().dividedBy(2));
             restart(round % nodes);
             hold(step.hold().dividedBy(2));
@@ -107,7 +107,7 @@ final class ReplicaRun implements Faults.Cluster {
         long ended = System.nanoTime();
         awaitService(ended);
         var healing = Duration.ofNanos(System.nanoTime() - ended);
-        return new Faults.Outcome(step, healing, judge());
+        return new Faults.Outcome(step, healing, checkRound());
     }
 
     private void restart(int node) {
@@ -121,7 +121,7 @@ final class ReplicaRun implements Faults.Cluster {
      *
      * @param between how long the clients run before each stop
      */
-    Tally restartInTurn(Duration between) {
+    RoundResult rollingRestart(Duration between) {
         for (int node = 0; node < nodes; node++) {
             hold(between);
             var name = site.nameOf(node);
@@ -133,28 +133,28 @@ final class ReplicaRun implements Faults.Cluster {
             awaitAll("are ready", answers::isReady);
         }
         awaitService(System.nanoTime());
-        var tally = judge();
+        var tally = checkRound();
         if (tally.service().outcomes().containsKey(Client.GAVE_UP)) {
             violations.add("clients have asked again in vain while nodes were restarted: " + tally);
         }
-        if (tally.service().outcomes().containsKey(Answers.WORK_LOST)) {
+        if (tally.service().outcomes().containsKey(ClientHistory.WORK_LOST)) {
             violations.add("a handler did not end before its node did: " + tally);
         }
         return tally;
     }
 
     /** Kills all processes under load and starts replacements with the same journals. */
-    Tally killAll() {
+    RoundResult killAll() {
         hold(Duration.ofSeconds(2));
         var kills = IntStream.range(0, nodes).mapToObj(Fault.Kill::new).toList();
         kills.forEach(each -> each.begin(site));
         kills.forEach(each -> each.end(site));
         awaitService(System.nanoTime());
-        return judge();
+        return checkRound();
     }
 
     /** The result of a round. */
-    record Tally(Answers.Service service, Report report) {
+    record RoundResult(ClientHistory.Availability service, Report report) {
         @Override
         public String toString() {
             return service + "; " + report;
@@ -162,19 +162,19 @@ final class ReplicaRun implements Faults.Cluster {
     }
 
     /** Pauses the clients, has all processes read all books, and checks the history. */
-    private Tally judge() {
+    private RoundResult checkRound() {
         int now = ++round;
         var books = answers.books();
-        site.say("HOLD " + now + " " + String.join(" ", books));
+        site.sendCommand("HOLD " + now + " " + String.join(" ", books));
         awaitAll("have read all books", each -> answers.isQuiet(each, now));
         var report = Linearizability.check(answers.operations(books), new GuestbookModel());
         if (!report.isExplained()) {
             violations.add("round " + now + ": " + report);
         }
         forgetAllBut(report.isExplained() ? KEPT : 0, books);
-        var tally = new Tally(answers.takeService(), report);
+        var tally = new RoundResult(answers.takeAvailability(), report);
         answered += tally.service().answered();
-        site.say("GO");
+        site.sendCommand("GO");
         return tally;
     }
 
@@ -198,14 +198,14 @@ final class ReplicaRun implements Faults.Cluster {
 
     private void listen() {
         site.listen();
-        LockSupport.parkNanos(LOOK_NANOS);
+        LockSupport.parkNanos(POLL_NANOS);
     }
 
     private void await(String what, BooleanSupplier condition) {
         long begin = System.nanoTime();
         while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - begin > PATIENCE.toNanos()) {
-                throw new AssertionError("it is not so after " + PATIENCE + " that " + what);
+            if (System.nanoTime() - begin > TIMEOUT.toNanos()) {
+                throw new AssertionError("it is not so after " + TIMEOUT + " that " + what);
             }
             listen();
         }

@@ -24,13 +24,13 @@ class RolloutTest {
     void historiesAreLinearizableDuringARollingUpgrade(@TempDir Path classes)
             throws IOException, InterruptedException {
         var released = ReleasedProgram.compile(Path.of(System.getProperty("casty.released")), classes);
-        Faults.Maker<ReplicaRun> maker =
+        Faults.Factory<ReplicaRun> maker =
                 (lab, logs, nodes, pace) -> new ReplicaRun(lab, logs, nodes, pace).version(released);
         long begin = System.nanoTime();
         do {
             faults.play(maker, (lab, run) -> {
                 run.version(System.getProperty("java.class.path"));
-                System.out.println("rolled out: " + run.restartInTurn(mixed));
+                System.out.println("rolled out: " + run.rollingRestart(mixed));
                 System.out.println("all killed: " + run.killAll());
             });
         } while (System.nanoTime() - begin < faults.length().toNanos());

@@ -3,7 +3,7 @@ package dev.casty.tests.guarantees.execution;
 import dev.casty.ActorSystem;
 import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterSystem;
-import dev.casty.cluster.node.StartedNode;
+import dev.casty.cluster.node.DefaultClusterSystem;
 import dev.casty.depth.FreePorts;
 import dev.casty.depth.PgBouncer;
 import dev.casty.tests.guarantees.program.Action;
@@ -127,7 +127,7 @@ public final class PostgresEnvironment implements ClusterEnvironment, AutoClosea
         var system = running.remove(node);
         world.detach(system);
         machines.get(node).pooler().close();
-        ((StartedNode) system).kill();
+        ((DefaultClusterSystem) system).kill();
     }
 
     @Override
@@ -197,7 +197,7 @@ public final class PostgresEnvironment implements ClusterEnvironment, AutoClosea
     public void close() {
         try (database) {
             database.recover();
-            running.values().forEach(each -> ((StartedNode) each).kill());
+            running.values().forEach(each -> ((DefaultClusterSystem) each).kill());
         } finally {
             machines.forEach(each -> each.pooler().close());
         }

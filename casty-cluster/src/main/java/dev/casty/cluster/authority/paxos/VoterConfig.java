@@ -1,0 +1,98 @@
+package dev.casty.cluster.authority.paxos;
+
+import dev.casty.cluster.ClusterConfig;
+import dev.casty.cluster.wire.MalformedException;
+import dev.casty.cluster.wire.Primitives;
+import io.netty.buffer.ByteBuf;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The set of Paxos voters (the founders), identified by their storage IDs. Consecutive configurations differ by one
+ * voter, so their majorities always intersect.
+ *
+ * @param number 0 for the bootstrap configuration, incremented by each change
+ * @param initialVoters the voters of the bootstrap configuration, carried along for nodes that have not completed the bootstrap
+ * @param targetSize the target number of voters; a vacancy is filled with a node that has a journal
+ * @param voters the current voters
+ */
+public record VoterConfig(long number, List<Long> initialVoters, int targetSize, List<Long> voters) {
+    /** The configuration before the bootstrap. */
+    public static final VoterConfig NONE = new VoterConfig(-1, List.of(), 0, List.of());
+
+    public VoterConfig {
+        initialVoters = List.copyOf(initialVoters);
+        voters = List.copyOf(voters);
+    }
+
+    /** Returns the bootstrap configuration with the given voters. */
+    public static VoterConfig of(List<Long> founders) {
+        return new VoterConfig(0, founders, founders.size(), founders);
+    }
+
+    /** Returns a hash that identifies this configuration's bootstrap, or 0 before the bootstrap. */
+    public long bootstrapId() {
+        long hash = 0;
+        for (long each : initialVoters) {
+            hash = hash * 31 + each;
+        }
+        return hash;
+    }
+
+    boolean isNewerThan(VoterConfig other) {
+        return number > other.number;
+    }
+
+    public int majority() {
+        return voters.size() / 2 + 1;
+    }
+
+    /** Returns the next configuration with the voter added, or this configuration if it is already a voter. */
+    public VoterConfig with(long store) {
+        if (voters.contains(store)) {
+            return this;
+        }
+        var more = new ArrayList<>(voters);
+        more.add(store);
+        return new VoterConfig(number + 1, initialVoters, targetSize, more);
+    }
+
+    /** Returns the next configuration with the voter removed, or this configuration if it is not a voter. */
+    public VoterConfig without(long store) {
+        var fewer = voters.stream().filter(each -> each != store).toList();
+        return fewer.equals(voters) ? this : new VoterConfig(number + 1, initialVoters, targetSize, fewer);
+    }
+
+    public VoterConfig withTargetSize(int newSize) {
+        return new VoterConfig(number, initialVoters, newSize, voters);
+    }
+
+    /** Returns whether this is a valid direct successor of the given configuration. */
+    boolean isSuccessorOf(VoterConfig previous) {
+        return number == previous.number + 1
+                && !voters.isEmpty()
+                && voters.size() <= ClusterConfig.MAX_FOUNDERS
+                && Math.abs(voters.size() - previous.voters.size()) == 1
+                && (voters.containsAll(previous.voters) || previous.voters.containsAll(voters));
+    }
+
+    public void write(ByteBuf out) {
+        Primitives.writeVarint(out, number);
+        BootstrapMessage.writeStores(out, initialVoters);
+        out.writeByte(targetSize);
+        BootstrapMessage.writeStores(out, voters);
+    }
+
+    /** Reads a configuration from untrusted input. */
+    public static VoterConfig read(ByteBuf in) {
+        long number = Primitives.readVarint(in);
+        var initialVoters = BootstrapMessage.readStores(in);
+        int targetSize = Primitives.readByte(in);
+        var voters = BootstrapMessage.readStores(in);
+        if (voters.isEmpty() || targetSize > ClusterConfig.MAX_FOUNDERS) {
+            throw new MalformedException("expected 1 to " + ClusterConfig.MAX_FOUNDERS + " voters, but found "
+                    + voters.size() + " with a target size of " + targetSize);
+        }
+        return new VoterConfig(number, initialVoters, targetSize, voters);
+    }
+}

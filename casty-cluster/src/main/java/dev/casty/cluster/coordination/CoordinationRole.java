@@ -1,0 +1,78 @@
+package dev.casty.cluster.coordination;
+
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds a node's startup readiness and founder replacement, which exist only once the node takes part in shard
+ * ownership, and supplies defaults until then. Confined to the event loop unless stated otherwise.
+ */
+public final class CoordinationRole {
+    private volatile @Nullable FounderReplacer replacer;
+    private volatile @Nullable StartupReadiness readiness;
+
+    public CoordinationRole() {}
+
+    public void startReadinessCheck(StartupReadiness check) {
+        readiness = check;
+        check.start();
+    }
+
+    public void startReplacer(FounderReplacer created) {
+        replacer = created;
+        created.start();
+    }
+
+    /** Returns whether this node has just started and is about to take part in shard ownership. Thread-safe. */
+    public boolean isStarting() {
+        var check = readiness;
+        return check != null && check.isPending();
+    }
+
+    /** Returns how many founders this node considers alive. Thread-safe. */
+    public int liveFounders() {
+        var current = replacer;
+        return current == null ? 0 : current.liveCount();
+    }
+
+    /** Replaces the founders that are down, and reports whether all founders are then alive. */
+    public void replaceFounders(Consumer<Boolean> done) {
+        var current = replacer;
+        if (current == null) {
+            done.accept(false);
+        } else {
+            current.replaceAbsent(done);
+        }
+    }
+
+    /** Like {@link #replaceFounders(Consumer)}, and also changes the number of founders. */
+    public void replaceFounders(int number, Consumer<Boolean> done) {
+        var current = replacer;
+        if (current == null) {
+            done.accept(false);
+        } else {
+            current.replaceAbsent(number, done);
+        }
+    }
+
+    /** Hands this node's founder seat, if it has one, to a node that stays, if there is one. */
+    public void handOverSeat(Runnable onDone) {
+        var current = replacer;
+        if (current == null) {
+            onDone.run();
+        } else {
+            current.handOverSeat(onDone);
+        }
+    }
+
+    public void stop() {
+        var current = replacer;
+        if (current != null) {
+            current.stop();
+        }
+        var check = readiness;
+        if (check != null) {
+            check.stop();
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package dev.casty.cluster.coordination;
+
+import dev.casty.cluster.ownership.OwnershipService;
+import dev.casty.cluster.transport.Loop;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Tracks whether a newly started node is still waiting to take part in shard ownership: to get its lease, and the
+ * founder seat if one is vacant for it. The node is not ready meanwhile, so a rolling replacement of disks never takes
+ * down the next founder before this one can vote.
+ *
+ * <p>Without a majority the node does not wait, because Kubernetes may start the other founders only after this node is
+ * ready. Confined to the event loop.
+ */
+public final class StartupReadiness {
+    private static final long POLL_NANOS = 100_000_000;
+
+    private final long storageId;
+    private final OwnershipService owners;
+    private final BooleanSupplier awaitsSeat;
+    private final BooleanSupplier hasMajority;
+    private final Loop loop;
+    private volatile boolean pending;
+    private boolean ready;
+    private boolean stopped;
+
+    /**
+     * Creates a check that has not started.
+     *
+     * @param awaitsSeat whether this node is about to become a founder
+     * @param hasMajority whether enough founders are up to make decisions
+     */
+    public StartupReadiness(long storageId, OwnershipService owners, BooleanSupplier awaitsSeat, BooleanSupplier hasMajority, Loop loop) {
+        this.storageId = storageId;
+        this.owners = owners;
+        this.awaitsSeat = awaitsSeat;
+        this.hasMajority = hasMajority;
+        this.loop = loop;
+    }
+
+    /** Polls until the node takes part. */
+    void start() {
+        update();
+        if (!ready && !stopped) {
+            loop.schedule(POLL_NANOS, this::start);
+        }
+    }
+
+    public void update() {
+        ready = ready || owners.hasHeldLease() && owners.isOnRoster(storageId) && !awaitsSeat.getAsBoolean();
+        pending = !ready && !stopped && hasMajority.getAsBoolean();
+    }
+
+    void stop() {
+        stopped = true;
+        pending = false;
+    }
+
+    /** Returns whether the node is about to take part, but does not yet. Thread-safe. */
+    boolean isPending() {
+        return pending;
+    }
+}

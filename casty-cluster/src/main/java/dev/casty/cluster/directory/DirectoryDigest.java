@@ -1,0 +1,46 @@
+package dev.casty.cluster.directory;
+
+import dev.casty.cluster.wire.MalformedException;
+import dev.casty.cluster.wire.Primitives;
+import io.netty.buffer.ByteBuf;
+
+/**
+ * A summary of one node's directory, exchanged during anti-entropy to find the buckets that differ.
+ *
+ * @param latest the highest registration version that the sender has seen
+ * @param sums a checksum for each bucket of names
+ * @param all whether the checksums cover all actors, or only those bound to a node
+ * @param endsHandoff whether this digest completes a handoff of entries to the receiver
+ * @param pulls whether the sender requests entries itself, so that the receiver needn't push them
+ * @param isLegacy whether the sender runs the previous version, which sends no flags and has no home nodes
+ */
+@SuppressWarnings("ArrayRecordComponent") // never compared
+record DirectoryDigest(long latest, long[] sums, boolean all, boolean endsHandoff, boolean pulls, boolean isLegacy) {
+    private static final int ALL = 1;
+    private static final int ENDS_HANDOFF = 2;
+    private static final int PULLS = 4;
+
+    void write(ByteBuf out) {
+        Primitives.writeVarint(out, latest);
+        for (long each : sums) {
+            out.writeLong(each);
+        }
+        out.writeByte((all ? ALL : 0) | (endsHandoff ? ENDS_HANDOFF : 0) | (pulls ? PULLS : 0));
+    }
+
+    static DirectoryDigest read(ByteBuf in) {
+        long latest = Primitives.readVarint(in);
+        var sums = new long[Directory.BUCKETS];
+        if (in.readableBytes() < sums.length * Long.BYTES) {
+            throw new MalformedException("expected " + sums.length + " checksums");
+        }
+        for (int bucket = 0; bucket < sums.length; bucket++) {
+            sums[bucket] = in.readLong();
+        }
+        if (!in.isReadable()) {
+            return new DirectoryDigest(latest, sums, true, false, false, true);
+        }
+        int flags = Primitives.readByte(in);
+        return new DirectoryDigest(latest, sums, (flags & ALL) != 0, (flags & ENDS_HANDOFF) != 0, (flags & PULLS) != 0, false);
+    }
+}

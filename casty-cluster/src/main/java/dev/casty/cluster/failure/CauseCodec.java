@@ -1,0 +1,160 @@
+package dev.casty.cluster.failure;
+
+import dev.casty.cluster.RemoteFailure;
+import dev.casty.cluster.wire.FailureCodec;
+import dev.casty.codec.CodecException;
+import dev.casty.codec.Packer;
+import dev.casty.codec.Surroundings;
+import dev.casty.codec.Unpacker;
+import dev.casty.runtime.spec.TypeIndex;
+import dev.casty.spi.ExceptionType;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serializes exceptions with their cause chains, replacing those that can't be serialized with a {@link RemoteFailure}.
+ *
+ * <p>An exception counts as serializable if it survives a round trip unchanged. Local callers get the replacement too,
+ * so that behavior doesn't depend on location. Thread-safe.
+ */
+final class CauseCodec {
+    /** The maximum length of a cause chain. An exception in the last position is always replaced. */
+    private static final int MAX_CHAIN = 8;
+
+    /** A larger exception is replaced. */
+    private static final int MAX_BYTES = 65_536;
+
+    private static final int PARTS = 3;
+
+    private final ExceptionTypes types;
+    private final Surroundings addresses;
+    private final FailureAttributes attributes;
+
+    CauseCodec(TypeIndex actors, Surroundings addresses, FailureAttributes attributes) {
+        this.attributes = attributes;
+        types = new ExceptionTypes(actors);
+        this.addresses = addresses;
+    }
+
+    /** Returns the exception as callers see it on every node. */
+    Throwable toPortable(Throwable thrown) {
+        return normalize(thrown, MAX_CHAIN);
+    }
+
+    private Throwable normalize(Throwable thrown, int depthLeft) {
+        var type = types.of(thrown.getClass());
+        if (type == null || depthLeft == 1) {
+            return toRemoteFailure(thrown);
+        }
+        var cause = thrown.getCause();
+        var portable = cause == null ? null : normalize(cause, depthLeft - 1);
+        var copy = copy(type, thrown, portable);
+        if (copy == null) {
+            return toRemoteFailure(thrown);
+        }
+        if (portable == cause) {
+            return thrown;
+        }
+        copy.setStackTrace(thrown.getStackTrace());
+        return copy;
+    }
+
+    private RemoteFailure toRemoteFailure(Throwable thrown) {
+        if (thrown instanceof RemoteFailure already) {
+            return already;
+        }
+        var failure =
+                new RemoteFailure(thrown.getClass().getName(), FailureCodec.textOf(thrown), attributes.of(thrown));
+        failure.setStackTrace(thrown.getStackTrace());
+        return failure;
+    }
+
+    /** Returns the result of a serialization round trip, or null if it differs from the original. */
+    private @Nullable Throwable copy(ExceptionType<?> type, Throwable thrown, @Nullable Throwable cause) {
+        try {
+            var bytes = Unpooled.buffer();
+            writeOwn(new Packer(bytes, addresses), type, thrown);
+            if (bytes.readableBytes() > MAX_BYTES) {
+                return null;
+            }
+            var copy = readOwn(new Unpacker(bytes, addresses), type, cause);
+            var again = Unpooled.buffer();
+            writeOwn(new Packer(again, addresses), type, copy);
+            return bytes.equals(again) && Objects.equals(thrown.getMessage(), copy.getMessage()) ? copy : null;
+        } catch (VirtualMachineError e) {
+            throw e;
+        } catch (RuntimeException | Error e) { // An accessor or the constructor threw, or a field is not serializable.
+            return null;
+        }
+    }
+
+    @SuppressWarnings("unchecked") // the type was looked up by the exception's class
+    private static <E extends Throwable> void writeOwn(Packer out, ExceptionType<E> type, Throwable exception) {
+        type.codec().write(out, (E) exception);
+    }
+
+    private static Throwable readOwn(Unpacker in, ExceptionType<?> type, @Nullable Throwable cause) {
+        var exception = type.codec().read(in, cause);
+        if (exception.getCause() != cause) {
+            exception.initCause(cause);
+        }
+        return exception;
+    }
+
+    /** Writes a {@linkplain #toPortable portable} exception. */
+    void write(ByteBuf out, Throwable portable) {
+        write(new Packer(out, addresses), portable);
+    }
+
+    private void write(Packer out, Throwable portable) {
+        ExceptionType<?> type = FailureAttributes.arePresentIn(portable)
+                ? FailureAttributes.TYPE
+                : Objects.requireNonNull(types.of(portable.getClass()), "type");
+        out.packArrayHeader(PARTS);
+        out.enter();
+        out.packString(type.stableName());
+        var cause = portable.getCause();
+        if (cause == null) {
+            out.packNil();
+        } else {
+            write(out, cause);
+        }
+        writeOwn(out, type, portable);
+        out.leave();
+    }
+
+    /**
+     * Reads an exception.
+     *
+     * @throws CodecException if this application doesn't know its class, or has an incompatible version of it
+     */
+    Throwable read(ByteBuf in) {
+        try {
+            return read(new Unpacker(in, addresses));
+        } catch (CodecException e) {
+            throw e;
+        } catch (RuntimeException e) { // Thrown by the exception's constructor.
+            throw new CodecException("an exception can't be deserialized: " + e, e);
+        }
+    }
+
+    private Throwable read(Unpacker in) {
+        if (in.unpackArrayHeader() != PARTS) {
+            throw in.failure("expected an exception with its name and cause");
+        }
+        in.enter();
+        var name = in.unpackString();
+        var type = types.named(name);
+        if (type == null) {
+            throw in.failure("unknown exception type \"" + name + "\"");
+        }
+        var cause = in.tryNil() ? null : read(in);
+        var exception = readOwn(in, type, cause);
+        // The trace would show the decoding thread. The actor's node has logged the original one.
+        exception.setStackTrace(new StackTraceElement[0]);
+        in.leave();
+        return exception;
+    }
+}

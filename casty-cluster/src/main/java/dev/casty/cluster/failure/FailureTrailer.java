@@ -1,0 +1,48 @@
+package dev.casty.cluster.failure;
+
+import dev.casty.ActorFailedException;
+import dev.casty.AskException;
+import dev.casty.runtime.host.AskFailure;
+import dev.casty.runtime.host.AsyncFailure;
+import dev.casty.runtime.host.PermanentFailure;
+import io.netty.buffer.ByteBuf;
+import java.util.function.Function;
+
+/**
+ * The trailer of a delivery's failure, which marks it as {@linkplain AsyncFailure late} or {@linkplain PermanentFailure
+ * permanent}. Older versions ignore the trailer and don't write one, so their failures are classified by message.
+ */
+public final class FailureTrailer {
+    /** The markers are long enough that a failure without a trailer never ends with one. */
+    private static final long IMMEDIATE = 0x4341_5354_597e_fa01L;
+
+    private static final long LATE = 0x4341_5354_597e_fa02L;
+    private static final long PERMANENT = 0x4341_5354_597e_fa03L;
+
+    private FailureTrailer() {}
+
+    public static void write(ByteBuf out, AskFailure failure) {
+        out.writeLong(
+                failure instanceof PermanentFailure ? PERMANENT : failure instanceof AsyncFailure ? LATE : IMMEDIATE);
+    }
+
+    /** Reads a failure with the given function, and applies its trailer. */
+    public static AskFailure read(ByteBuf payload, Function<ByteBuf, AskFailure> reader) {
+        int size = payload.readableBytes() - Long.BYTES;
+        long trailer = size < 0 ? 0 : payload.getLong(payload.readerIndex() + size);
+        boolean isKnown = trailer == IMMEDIATE || trailer == LATE || trailer == PERMANENT;
+        var failure = reader.apply(isKnown ? payload.readSlice(size) : payload);
+        if (trailer == PERMANENT) {
+            return new PermanentFailure(failure);
+        }
+        boolean isLate = isKnown ? trailer == LATE : describesLateFailure(failure.toException());
+        return isLate ? new AsyncFailure(failure) : failure;
+    }
+
+    /** Examines only the text before the first colon, because the rest is the application's own message. */
+    private static boolean describesLateFailure(AskException failure) {
+        var prefix = String.valueOf(failure.getMessage()).split(": ", 2)[0];
+        return failure instanceof ActorFailedException
+                && (prefix.contains(" failed to answer ") || prefix.endsWith(" with a failure"));
+    }
+}

@@ -1,0 +1,294 @@
+package dev.casty.cluster.hosting;
+
+import dev.casty.AskException;
+import dev.casty.cluster.NodeAddress;
+import dev.casty.cluster.OwnerUnavailableException;
+import dev.casty.cluster.link.ItemKind;
+import dev.casty.cluster.link.PeerLink;
+import dev.casty.cluster.messaging.HostedActors;
+import dev.casty.cluster.ownership.OwnershipSettings;
+import dev.casty.cluster.ownership.ShardActors;
+import dev.casty.cluster.quorum.ReplicatedName;
+import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.routing.ClusteredActorFactory;
+import dev.casty.cluster.routing.EncodedSpec;
+import dev.casty.cluster.routing.HandoverOrdering;
+import dev.casty.cluster.routing.NamedTarget;
+import dev.casty.cluster.routing.NamedTargets;
+import dev.casty.cluster.routing.TargetContext;
+import dev.casty.cluster.wire.Primitives;
+import dev.casty.codec.CodecException;
+import dev.casty.journal.OpenJournal;
+import dev.casty.runtime.host.HostedActor;
+import dev.casty.spi.ActorType;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The registry of the replicated actors that run, or recently ran, on this node. A passivated actor is reactivated by
+ * its next message. An actor whose shard has moved is remembered, so that its unprocessed and late messages can be
+ * forwarded. Confined to the event loop unless stated otherwise.
+ */
+public final class ReplicatedActors implements ShardActors, HostedActors {
+    /** How many actors are remembered for forwarding late messages. */
+    private static final int MAX_REMEMBERED = 10_000;
+
+    private final NodeAddress self;
+    private final ClusteredActorFactory factory;
+    private final NamedTargets targets;
+    private final HandoverOrdering handovers;
+    private final Function<ReplicatedName, ReplicationStrategy> strategies;
+    private final StateJournal journal;
+    private final Map<String, Resident> residents = new ConcurrentHashMap<>();
+    /** The specs of running and starting actors. An actor may write before it is registered as a resident. */
+    private final Map<String, EncodedSpec> specs = new ConcurrentHashMap<>();
+
+    private final ShardEvictions evictions;
+    /** The passivated actors of each owned shard. Other nodes still send their messages here. */
+    private final Map<Shard, Map<String, ActorType<?, ?>>> passivated = new HashMap<>();
+
+    /** Holds only the type, because a reference to the target would keep the actor's cell in memory. */
+    private final Map<String, ActorType<?, ?>> remembered = new LinkedHashMap<>() {
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<String, ActorType<?, ?>> eldest) {
+            return size() > MAX_REMEMBERED;
+        }
+    };
+
+    public ReplicatedActors(
+            TargetContext context,
+            ClusteredActorFactory factory,
+            NamedTargets targets,
+            HandoverOrdering handovers,
+            Function<ReplicatedName, ReplicationStrategy> strategies,
+            OwnershipSettings settings,
+            StateJournal journal) {
+        self = context.self().address();
+        this.factory = factory;
+        this.targets = targets;
+        this.handovers = handovers;
+        this.strategies = strategies;
+        evictions = new ShardEvictions(context.loop(), settings.drainTimeoutNanos(), settings.writeTimeoutNanos(), this::residentsOf);
+        this.journal = journal;
+    }
+
+    /** An actor that runs on this node. */
+    record Resident(HostedActor cell, EncodedSpec encoded, NamedTarget target, Shard shard) {}
+
+    /** Returns the journal that these actors write to. Thread-safe. */
+    public OpenJournal journal() {
+        return journal;
+    }
+
+    /** Creates an actor, or throws {@link CodecException} or {@link IllegalArgumentException} if this node can't. */
+    HostedActor create(Shard shard, ActivationRequest request, EncodedSpec encoded) {
+        var key = request.key();
+        var type = factory.typeOf(encoded);
+        var target = targets.target(key, type);
+        remembered.put(key, type);
+        specs.put(key, encoded);
+        HostedActor cell;
+        try {
+            cell = request.encoded() == null
+                    ? factory.reactivate(key, encoded)
+                    : factory.create(key, encoded, request.spec());
+        } catch (RuntimeException e) {
+            specs.remove(key);
+            throw e;
+        }
+        residents.put(key, new Resident(cell, encoded, target, shard));
+        // Needed even without local senders: when the actor moves, new messages must not overtake its queued ones.
+        handovers.started(cell, target);
+        forgetPassivated(shard, key);
+        var idleTimeout = factory.passivateAfter(encoded);
+        if (!idleTimeout.isZero()) {
+            cell.passivateAfter(idleTimeout, target);
+        }
+        return cell;
+    }
+
+    /** Returns whether this application version has a constructor for the spec's arguments. */
+    boolean canCreate(EncodedSpec encoded) {
+        return factory.canCreate(encoded);
+    }
+
+    /** Retires an actor that was reactivated from its stored spec, unless it can serve a spawn with this one. */
+    void offerSpawn(Resident resident, EncodedSpec requested) {
+        if (!factory.adopt(resident.cell(), requested)) {
+            resident.cell().retire(resident.target());
+        }
+    }
+
+    private void forgetPassivated(Shard shard, String key) {
+        passivated.computeIfPresent(shard, (any, keys) -> {
+            keys.remove(key);
+            return keys.isEmpty() ? null : keys;
+        });
+    }
+
+    /** Returns the actor with this key, even if it is stopping, or null if it is not on this node. */
+    @Nullable
+    Resident resident(String key) {
+        return residents.get(key);
+    }
+
+    @Override
+    public @Nullable HostedActor hosted(String key) {
+        var resident = residents.get(key);
+        return resident == null || resident.cell().isTerminating() ? null : resident.cell();
+    }
+
+    /** Returns the spec of a local actor, or of its top-level ancestor; null if it does not run here. Thread-safe. */
+    public @Nullable
+    EncodedSpec spec(String key) {
+        return specs.get(ReplicatedName.parse(key).root());
+    }
+
+    /** Returns how many actors are running or remembered. */
+    public int knownCount() {
+        return remembered.size();
+    }
+
+    @Override
+    public @Nullable NamedTarget forwarder(String key) {
+        var resident = residents.get(key);
+        if (resident != null) {
+            return resident.target();
+        }
+        var type = passivatedIn(ReplicatedName.parse(key).shard()).getOrDefault(key, remembered.get(key));
+        return type == null ? null : targets.target(key, type);
+    }
+
+    private Map<String, ActorType<?, ?>> passivatedIn(Shard shard) {
+        return passivated.getOrDefault(shard, Map.of());
+    }
+
+    /** Returns the target that reactivates an actor passivated on this node, or null if there is no such actor. */
+    public @Nullable NamedTarget passivatedTarget(String name) {
+        return ReplicatedName.isKey(name) && isPassivatedHere(name) ? forwarder(name) : null;
+    }
+
+    private boolean isPassivatedHere(String key) {
+        var name = ReplicatedName.parse(key);
+        var resident = residents.get(key);
+        return (resident == null
+                        ? passivatedIn(name.shard()).containsKey(key)
+                        : resident.cell().hasPassivated())
+                && strategies.apply(name).isLocal(name.shard());
+    }
+
+    @Override
+    public void notHere(PeerLink from, String key) {
+        if (!isPassivatedHere(key)) {
+            sendNotHere(from, key);
+        }
+    }
+
+    private void sendNotHere(PeerLink from, String key) {
+        from.send(out -> Primitives.writeString(out.writeByte(ItemKind.NOT_HERE), key));
+    }
+
+    @Override
+    public AskException absenceFailure(PeerLink from, String key) {
+        sendNotHere(from, key);
+        var name = ReplicatedName.parse(key);
+        if (strategies.apply(name).isKnownAbsent(name)) {
+            return ReplicaActivator.noSuchActor(key);
+        }
+        return new OwnerUnavailableException(
+                key + " is no longer on " + self + ". The message was not handled, so it is safe to ask again");
+    }
+
+    // ---- stopping
+
+    /**
+     * Stops an actor and forwards its unprocessed messages. A child is stopped through its top-level ancestor, because
+     * only its parent can recreate it.
+     */
+    public void retire(String key) {
+        var resident = residents.get(ReplicatedName.parse(key).root());
+        if (resident != null) {
+            resident.cell().retire(resident.target());
+        }
+    }
+
+    /** Retires an actor, running or passivated, that now belongs to another node. */
+    public void movedAway(Shard shard, String key) {
+        forgetPassivated(shard, key);
+        retire(key);
+    }
+
+    /** Stops an actor that has lost the ownership of its state. */
+    public void lost(HostedActor cell) {
+        var resident = residents.get(cell.path());
+        if (resident != null && resident.cell() == cell) {
+            cell.retire(resident.target());
+        } else {
+            cell.requestStop();
+        }
+    }
+
+    public void onStopped(HostedActor cell) {
+        var key = cell.path();
+        var resident = residents.get(key);
+        if (resident == null || resident.cell() != cell) {
+            return;
+        }
+        residents.remove(key);
+        specs.remove(key);
+        journal.forget(key);
+        // The shard may have been lost since the actor was passivated.
+        if (cell.hasPassivated() && strategies.apply(ReplicatedName.parse(key)).isLocal(resident.shard())) {
+            passivated.computeIfAbsent(resident.shard(), any -> new HashMap<>()).put(key, cell.actorType());
+        }
+        var name = ReplicatedName.parse(key);
+        if (strategies.apply(name).isKnownAbsent(name)) {
+            tombstonePurged(key);
+        }
+        evictions.onActorStopped(resident.shard(), key);
+    }
+
+    /** Late messages to a deleted actor need no forwarding. */
+    @Override
+    public void tombstonePurged(String key) {
+        if (!residents.containsKey(key)) {
+            remembered.remove(key);
+        }
+    }
+
+    @Override
+    public void lost(Shard shard) {
+        passivated.remove(shard);
+        for (var each : List.copyOf(residents.values())) {
+            if (each.shard().equals(shard)) {
+                each.cell().retire(each.target());
+            }
+        }
+    }
+
+    @Override
+    public void evict(Shard shard, Runnable evicted) {
+        evictions.start(shard, () -> lost(shard), evicted);
+    }
+
+    private List<HostedActor> residentsOf(Shard shard) {
+        return residents.values().stream()
+                .filter(each -> each.shard().equals(shard))
+                .map(Resident::cell)
+                .toList();
+    }
+
+    boolean isEvicting(Shard shard) {
+        return evictions.blocksActivation(shard);
+    }
+
+    @Override
+    public void resume(Shard shard) {
+        evictions.end(shard);
+    }
+}

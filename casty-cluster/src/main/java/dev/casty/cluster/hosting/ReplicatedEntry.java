@@ -1,0 +1,113 @@
+package dev.casty.cluster.hosting;
+
+import dev.casty.cluster.routing.EncodedSpec;
+import dev.casty.cluster.wire.MalformedException;
+import dev.casty.journal.Entry;
+import dev.casty.journal.WakeTime;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The format of a replicated actor's journal entries. Each snapshot includes the actor's spec, so that any node with a
+ * replica can create the actor. The first byte of an entry is its kind.
+ */
+public final class ReplicatedEntry {
+    private static final int CHANGE = 0;
+    /** The actor was created and has no state yet. */
+    private static final int CREATION = 1;
+
+    private static final int STATE = 2;
+
+    /** The payload of an actor that has changed nothing (an empty map), so that there is a state to delete. */
+    private static final byte[] UNCHANGED = {(byte) 0x80};
+
+    private ReplicatedEntry() {}
+
+    /** Returns the first entry of a new actor. */
+    static Entry creation(EncodedSpec encoded) {
+        var out = Unpooled.buffer();
+        encoded.write(out.writeByte(CREATION));
+        return new Entry(Entry.Kind.SNAPSHOT, ByteBufUtil.getBytes(out));
+    }
+
+    /** Returns a single entry with the same state and a new spec. */
+    static Entry withNewSpec(List<Entry> replica, EncodedSpec encoded) {
+        if (replica.size() == 1 && replica.getFirst().payload()[0] == CREATION) {
+            return creation(encoded);
+        }
+        // A snapshot's payload may be followed by changes.
+        var payload = WakeTime.join(unwrap(replica).stream().map(Entry::payload).toList());
+        return wrap(Entry.Kind.SNAPSHOT, payload, encoded);
+    }
+
+    /** Adds the replicated framing to an entry that the actor wrote. */
+    public static Entry wrap(Entry.Kind kind, byte[] payload, EncodedSpec encoded) {
+        return switch (kind) {
+            case CHANGE ->
+                new Entry(kind, concat(Unpooled.buffer(payload.length + 1).writeByte(CHANGE), payload));
+            case SNAPSHOT -> {
+                var out = Unpooled.buffer(payload.length + encoded.bytes().length + Byte.MAX_VALUE);
+                encoded.write(out.writeByte(STATE));
+                yield new Entry(kind, concat(out, payload));
+            }
+            case DELETION -> new Entry(kind, payload);
+        };
+    }
+
+    /** Returns how much of an entry's size limit is left for the payload, given that a snapshot includes the spec. */
+    public static int maxPayloadBytes(int maxEntryBytes, @Nullable EncodedSpec spec) {
+        return Math.max(0, maxEntryBytes - EncodedSpec.MAX_TYPE_BYTES - (spec == null ? 0 : spec.bytes().length));
+    }
+
+    private static byte[] concat(ByteBuf out, byte[] payload) {
+        return ByteBufUtil.getBytes(out.writeBytes(payload));
+    }
+
+    /** Returns whether the entry with the actor's spec was lost, and a change was written in its place. */
+    static boolean lacksSpec(List<Entry> replica) {
+        return !replica.isEmpty() && replica.getFirst().payload()[0] == CHANGE;
+    }
+
+    /** Returns the stored spec, or null if there are no entries. */
+    public static @Nullable EncodedSpec encodedSpec(List<Entry> replica) {
+        if (replica.isEmpty()) {
+            return null;
+        }
+        if (lacksSpec(replica)) {
+            throw new MalformedException(
+                    "the state doesn't record how to create its actor; spawn the actor to repair it");
+        }
+        return EncodedSpec.read(
+                Unpooled.wrappedBuffer(replica.getFirst().payload()).skipBytes(1));
+    }
+
+    /** Returns the wake-up time recorded in an actor's last entry. */
+    public static long wakeMillis(Entry last) {
+        if (last.kind() == Entry.Kind.DELETION) {
+            return WakeTime.NEVER;
+        }
+        var in = Unpooled.wrappedBuffer(last.payload());
+        if (in.readByte() != CHANGE) {
+            EncodedSpec.read(in);
+        }
+        return WakeTime.of(in.nioBuffer());
+    }
+
+    /** Returns the entries as the actor wrote them. */
+    public static List<Entry> unwrap(List<Entry> replica) {
+        var entries = new ArrayList<Entry>();
+        for (var each : replica) {
+            var in = Unpooled.wrappedBuffer(each.payload());
+            int kind = in.readByte();
+            if (kind == STATE) {
+                EncodedSpec.read(in);
+            }
+            entries.add(new Entry(each.kind(), kind == CREATION ? UNCHANGED : ByteBufUtil.getBytes(in)));
+        }
+        return entries;
+    }
+}

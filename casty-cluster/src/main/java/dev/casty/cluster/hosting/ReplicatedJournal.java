@@ -1,0 +1,173 @@
+package dev.casty.cluster.hosting;
+
+import dev.casty.cluster.messaging.MessageLimits;
+import dev.casty.cluster.quorum.ReplicatedName;
+import dev.casty.cluster.quorum.ReplicationException;
+import dev.casty.cluster.routing.EncodedSpec;
+import dev.casty.cluster.transport.Loop;
+import dev.casty.journal.Entry;
+import dev.casty.journal.JournalException;
+import dev.casty.journal.Receipt;
+import dev.casty.journal.Stored;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The journal that replicated actors write to. It passes their entries to the {@link ReplicationStrategy}, and an entry is
+ * committed once as many replicas have it as the actor's consistency level requires.
+ */
+public final class ReplicatedJournal implements StateJournal {
+    private final Function<ReplicatedName, ReplicationStrategy> strategies;
+    private final Function<String, @Nullable EncodedSpec> specs;
+    private final Loop loop;
+    private final MessageLimits limits;
+    private final boolean wakesActors;
+    private final BooleanSupplier closing;
+    private final Consumer<String> onDelete;
+    /** The ownership token under which each state was read. Under any other token the state is outdated. */
+    private final Map<String, Object> ownerships = new ConcurrentHashMap<>();
+
+    /**
+     * Creates the journal of one node.
+     *
+     * @param wakesActors whether the node's own journal supports wake-ups
+     * @param onDelete called with the key of a state that is about to be deleted
+     */
+    public ReplicatedJournal(
+            Function<ReplicatedName, ReplicationStrategy> strategies,
+            Function<String, @Nullable EncodedSpec> specs,
+            Loop loop,
+            MessageLimits limits,
+            boolean wakesActors,
+            BooleanSupplier closing,
+            Consumer<String> onDelete) {
+        this.strategies = strategies;
+        this.specs = specs;
+        this.loop = loop;
+        this.limits = limits;
+        this.wakesActors = wakesActors;
+        this.closing = closing;
+        this.onDelete = onDelete;
+    }
+
+    @Override
+    public CompletableFuture<Stored> readAsync(String key) {
+        var name = ReplicatedName.parse(key);
+        var read = new CompletableFuture<Stored>();
+        loop.execute(() -> strategies.apply(name).read(key, name, new ReplicationStrategy.ReadCallback() {
+            @Override
+            public void onOwned(Object ownership) {
+                ownerships.put(key, ownership);
+            }
+
+            @Override
+            public void onState(Stored state) {
+                read.complete(new Stored(state.sequence(), ReplicatedEntry.unwrap(state.entries())));
+            }
+
+            @Override
+            public void onOwnershipLost() {
+                read.completeExceptionally(ReplicatedJournal.unavailable(key, "this node no longer owns its shard"));
+            }
+        }));
+        return read;
+    }
+
+    @Override
+    public void append(String key, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
+        if (kind == Entry.Kind.DELETION) {
+            onDelete.accept(key);
+        }
+        if (closing.getAsBoolean()) {
+            receipt.failed(unavailable(key, "its node is closing, and nothing was written"));
+            return;
+        }
+        int max = limits.maxMessageBytes();
+        if (payload.length > max) {
+            receipt.failed(new JournalException(
+                    "an entry of " + key + " has " + payload.length + " bytes, but replicas take at most " + max
+                            + " at once: change less per message, split the state over several actors, or raise"
+                            + " maxMessageBytes on all nodes"));
+            return;
+        }
+        var name = ReplicatedName.parse(key);
+        var strategy = strategies.apply(name);
+        var merged = strategy.merging(key);
+        loop.execute(() -> {
+            var spec = specs.apply(key);
+            if (spec == null) {
+                receipt.failed(strategy.superseded(key));
+            } else {
+                var entry = ReplicatedEntry.wrap(kind, payload, spec);
+                strategy.append(new ReplicationStrategy.StateChange(key, name, sequence, entry, ownerships.get(key), merged, receipt));
+            }
+        });
+    }
+
+    @Override
+    public @Nullable JournalException lost(String key) {
+        var name = ReplicatedName.parse(key);
+        return checkOwnership(key, name, strategies.apply(name));
+    }
+
+    private @Nullable JournalException checkOwnership(String key, ReplicatedName name, ReplicationStrategy strategy) {
+        var ownership = strategy.ownership(key, name);
+        return ownership != null && ownership == ownerships.get(key)
+                ? null
+                : unavailable(key, "this node no longer owns its shard");
+    }
+
+    @Override
+    public long fencingToken(String key) {
+        var name = ReplicatedName.parse(key);
+        var strategy = strategies.apply(name);
+        var epoch = strategy.epoch(name.shard());
+        // Checked after reading the epoch: if the ownership is unchanged, the epoch belongs to it.
+        var lost = epoch.isPresent() ? checkOwnership(key, name, strategy) : null;
+        if (lost != null) {
+            throw lost;
+        }
+        return epoch.orElse(0);
+    }
+
+    public static JournalException unavailable(String key, String reason) {
+        return new ReplicationException("the state of " + key + " is unavailable on this node: " + reason);
+    }
+
+    @Override
+    public boolean wakesActors() {
+        return wakesActors;
+    }
+
+    @Override
+    public CompletableFuture<List<Entry>> peek(ReplicatedName name) {
+        return strategies.apply(name).peek(name);
+    }
+
+    @Override
+    public void forget(String key) {
+        ownerships.remove(key);
+    }
+
+    @Override
+    public int maxPayloadBytes(String key) {
+        return ReplicatedEntry.maxPayloadBytes(limits.maxMessageBytes(), specs.apply(key));
+    }
+
+    @Override
+    public Set<String> keys() {
+        return Set.copyOf(ownerships.keySet());
+    }
+
+    @Override
+    public void close() {
+        // The underlying stores are closed with the node.
+    }
+}

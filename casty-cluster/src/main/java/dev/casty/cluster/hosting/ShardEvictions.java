@@ -1,0 +1,167 @@
+package dev.casty.cluster.hosting;
+
+import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.transport.Loop;
+import dev.casty.runtime.host.HostedActor;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+
+/**
+ * Stops the actors of a shard gracefully before the shard moves to another node. An eviction has three stages:
+ *
+ * <pre>
+ * WORKING     the actors run normally, until none has unfinished work that another node could not resume
+ * FINISHING   new messages are held for the next owner while the actors finish the work they started since
+ * STOPPING    the actors stop and forward their queued messages
+ * </pre>
+ *
+ * <p>An actor that is always busy is interrupted after a timeout. Confined to the event loop.
+ */
+final class ShardEvictions {
+    private static final long MIN_BACKOFF_NANOS = 10_000_000;
+    private static final long MAX_BACKOFF_NANOS = 160_000_000;
+    /** How many shards may be past WORKING at once, unless time runs out. This limits how many asks are held. */
+    private static final int MAX_INTERRUPTED = 64;
+
+    private final Loop loop;
+    private final long workNanos;
+    private final long finishNanos;
+    private final Function<Shard, List<HostedActor>> actors;
+    private final Map<Shard, Eviction> evictions = new HashMap<>();
+    private int interrupted;
+
+    private enum Stage {
+        WORKING,
+        FINISHING,
+        STOPPING
+    }
+
+    private final class Eviction {
+        private final Shard shard;
+        private final Runnable stop;
+        private final Runnable evicted;
+        private final Set<String> remaining = new HashSet<>();
+        private Stage stage = Stage.WORKING;
+        private long backoffNanos = MIN_BACKOFF_NANOS;
+
+        Eviction(Shard shard, Runnable stop, Runnable evicted) {
+            this.shard = shard;
+            this.stop = stop;
+            this.evicted = evicted;
+        }
+
+        private boolean isCurrent() {
+            return evictions.get(shard) == this;
+        }
+
+        /** Advances to the next stage once no actor has unfinished work. */
+        private void poll() {
+            var polledStage = stage;
+            var all = actors.apply(shard);
+            var unanswered = new AtomicInteger(all.size());
+            var foundWork = new AtomicBoolean();
+            if (all.isEmpty()) {
+                onPolled(polledStage, false);
+                return;
+            }
+            all.forEach(each -> each.findUnfinishedWork(isWorking -> {
+                if (isWorking) {
+                    foundWork.set(true);
+                }
+                if (unanswered.decrementAndGet() == 0) {
+                    loop.execute(() -> onPolled(polledStage, foundWork.get()));
+                }
+            }));
+        }
+
+        private void onPolled(Stage polledStage, boolean isWorking) {
+            if (!isCurrent() || stage != polledStage) {
+                return;
+            }
+            if (isWorking || stage == Stage.WORKING && interrupted >= MAX_INTERRUPTED) {
+                loop.schedule(backoffNanos, () -> {
+                    if (isCurrent() && stage == polledStage) {
+                        poll();
+                    }
+                });
+                backoffNanos = Math.min(2 * backoffNanos, MAX_BACKOFF_NANOS);
+            } else if (stage == Stage.WORKING) {
+                finish();
+            } else {
+                stop();
+            }
+        }
+
+        private void finish() {
+            if (isCurrent() && stage == Stage.WORKING) {
+                stage = Stage.FINISHING;
+                interrupted++;
+                backoffNanos = MIN_BACKOFF_NANOS;
+                actors.apply(shard).forEach(HostedActor::beginRetirement);
+                loop.schedule(finishNanos, this::stop);
+                poll();
+            }
+        }
+
+        private void stop() {
+            if (isCurrent() && stage == Stage.FINISHING) {
+                stage = Stage.STOPPING;
+                actors.apply(shard).forEach(each -> remaining.add(each.path()));
+                if (remaining.isEmpty()) {
+                    evicted.run();
+                } else {
+                    stop.run();
+                }
+            }
+        }
+    }
+
+    /**
+     * Creates the evictions of one node.
+     *
+     * @param limitNanos the total time that actors have to finish their work
+     * @param finishNanos the part of that time during which new messages may be held
+     * @param actors returns the local actors of a shard
+     */
+    ShardEvictions(Loop loop, long limitNanos, long finishNanos, Function<Shard, List<HostedActor>> actors) {
+        this.loop = loop;
+        this.finishNanos = Math.min(finishNanos, limitNanos / 2);
+        workNanos = limitNanos - this.finishNanos;
+        this.actors = actors;
+    }
+
+    /** Starts an eviction, which calls {@code stop} to stop the shard's actors and {@code evicted} once they have. */
+    void start(Shard shard, Runnable stop, Runnable evicted) {
+        var eviction = new Eviction(shard, stop, evicted);
+        evictions.put(shard, eviction);
+        loop.schedule(workNanos, eviction::finish);
+        eviction.poll();
+    }
+
+    /** Returns whether the shard's actors must not be activated. */
+    boolean blocksActivation(Shard shard) {
+        var eviction = evictions.get(shard);
+        return eviction != null && eviction.stage != Stage.WORKING;
+    }
+
+    void onActorStopped(Shard shard, String key) {
+        var eviction = evictions.get(shard);
+        if (eviction != null && eviction.remaining.remove(key) && eviction.remaining.isEmpty()) {
+            eviction.evicted.run();
+        }
+    }
+
+    /** Forgets an eviction when the shard's handover is over. */
+    void end(Shard shard) {
+        if (blocksActivation(shard)) {
+            interrupted--;
+        }
+        evictions.remove(shard);
+    }
+}

@@ -1,0 +1,69 @@
+package dev.casty.cluster.messaging;
+
+import dev.casty.cluster.link.ActorAddress;
+import dev.casty.cluster.link.ItemKind;
+import dev.casty.cluster.link.PeerLink;
+import dev.casty.cluster.wire.Primitives;
+import dev.casty.runtime.host.Barrier;
+import io.netty.buffer.ByteBuf;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Sends barriers to other nodes and tracks them until they are reached. A barrier is reached once its actor has handled
+ * all earlier messages. Confined to the event loop.
+ */
+public final class RemoteBarriers {
+    /**
+     * The address for a barrier that only has to arrive at a node. It matches no actor, so it is reached on arrival.
+     */
+    public static final ActorAddress NO_ACTOR = new ActorAddress.Exported(Long.MAX_VALUE);
+
+    /** Concurrent, because any thread may call {@link #isEmpty}. */
+    private final Map<Long, Sent> sent = new ConcurrentHashMap<>();
+
+    private long last;
+
+    private record Sent(PeerLink link, Barrier barrier) {}
+
+    /** Returns whether no barrier is outstanding. Thread-safe. */
+    public boolean isEmpty() {
+        return sent.isEmpty();
+    }
+
+    /** Sends a barrier behind the earlier messages to a remote actor. Returns false if its node is declared dead. */
+    public boolean send(PeerLink link, ActorAddress to, Barrier barrier) {
+        long number = ++last;
+        sent.put(number, new Sent(link, barrier));
+        boolean accepted = link.send(out -> {
+            Primitives.writeVarint(out.writeByte(ItemKind.BARRIER), number);
+            to.write(out);
+        });
+        if (!accepted) {
+            sent.remove(number);
+        }
+        return accepted;
+    }
+
+    /** Creates the local counterpart of an incoming barrier, which notifies the sender when it is reached. */
+    public Barrier arrived(PeerLink from, long number) {
+        return new Barrier(() -> from.send(out -> Primitives.writeVarint(out.writeByte(ItemKind.REACHED), number)));
+    }
+
+    /** Handles the notification that a sent barrier was reached. */
+    public void reached(PeerLink from, ByteBuf item) {
+        var known = sent.get(Primitives.readVarint(item));
+        if (known != null && known.link() == from) {
+            sent.values().remove(known);
+            known.barrier().reach();
+        }
+    }
+
+    /** Releases the barriers sent to a node that was declared dead. */
+    public void failed(PeerLink link) {
+        var lost = sent.values().stream().filter(each -> each.link() == link).toList();
+        sent.values().removeAll(List.copyOf(lost));
+        lost.forEach(each -> each.barrier().reach());
+    }
+}

@@ -1,0 +1,145 @@
+package dev.casty.cluster.node;
+
+import dev.casty.ActorSystem;
+import dev.casty.AskException;
+import dev.casty.cluster.failure.AskFailures;
+import dev.casty.cluster.quorum.ReplicatedName;
+import dev.casty.cluster.routing.ActorPaths;
+import dev.casty.cluster.routing.HandoverOrdering;
+import dev.casty.cluster.routing.RefCodec;
+import dev.casty.journal.OpenJournal;
+import dev.casty.journal.Stored;
+import dev.casty.runtime.host.SystemHost;
+import dev.casty.runtime.host.HostedActor;
+import dev.casty.runtime.host.ActorEndpoint;
+import dev.casty.spi.Target;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Handles the callbacks of the local actor system, such as journal lookups, stops and wake-ups, by passing them to the
+ * directory or to the replication components. Thread-safe.
+ */
+final class ClusterHost implements SystemHost {
+    private final NodeComponents wiring;
+    private final RefCodec refsInOwnStates;
+    private final RefCodec refsInReplicas;
+    private final AskFailures failures;
+    private final HandoverOrdering handovers;
+
+    ClusterHost(
+            NodeComponents wiring,
+            RefCodec refsInOwnStates,
+            RefCodec refsInReplicas,
+            AskFailures failures,
+            HandoverOrdering handovers) {
+        this.wiring = wiring;
+        this.refsInOwnStates = refsInOwnStates;
+        this.refsInReplicas = refsInReplicas;
+        this.failures = failures;
+        this.handovers = handovers;
+    }
+
+    @Override
+    public ActorSystem system() {
+        return wiring.system();
+    }
+
+    @Override
+    public RefCodec addressesInState(String path) {
+        return ReplicatedName.isKey(path) ? refsInReplicas : refsInOwnStates;
+    }
+
+    @Override
+    public Target targetOf(HostedActor cell) {
+        return wiring.targets().target(ActorPaths.nameOf(cell), cell.actorType());
+    }
+
+    @Override
+    public @Nullable OpenJournal journal(String path, @Nullable OpenJournal own) {
+        if (ReplicatedName.isKey(path)) {
+            return wiring.replication().actors().journal();
+        }
+        // In a shared journal, the state of a node-local actor could not be attributed to its node.
+        return wiring.mode().sharesJournal() ? null : own;
+    }
+
+    @Override
+    public boolean isOwned(String path) {
+        return ReplicatedName.isKey(path) && ReplicatedName.parse(path).isSingleton();
+    }
+
+    @Override
+    public CompletableFuture<Stored> readForInspection(String path) {
+        if (!ReplicatedName.isKey(path)) {
+            return SystemHost.super.readForInspection(path); // a node-local actor, on a node with a shared journal
+        }
+        var found = new CompletableFuture<Stored>();
+        wiring.loop().execute(() -> {
+            var unused = wiring.replication().peekState(path).whenComplete((stored, failure) -> {
+                if (failure == null) {
+                    found.complete(stored);
+                } else {
+                    found.completeExceptionally(failure);
+                }
+            });
+        });
+        return found;
+    }
+
+    /** A node-local actor is never remote, so its callers see the original exception. */
+    @Override
+    public AskException normalizeFailure(ActorEndpoint asked, AskException why) {
+        return ActorPaths.isClusterPath(asked.path()) ? failures.toPortable(why) : why;
+    }
+
+    @Override
+    public void ownershipLost(HostedActor cell) {
+        wiring.loop().execute(() -> wiring.replication().actors().lost(cell));
+    }
+
+    @Override
+    public void release(HostedActor cell) {
+        cell.retire(wiring.targets().target(ActorPaths.nameOf(cell), cell.actorType()));
+    }
+
+    /** The other nodes forget their routes, so that their next spawn of the name reaches its owner. */
+    @Override
+    public void leavesTombstone(HostedActor cell) {
+        if (ActorPaths.isClustered(cell)) {
+            wiring.replication().invalidateRoutes(ActorPaths.nameOf(cell));
+        }
+    }
+
+    @Override
+    public void stopped(HostedActor cell) {
+        if (wiring.isClosing() || !ActorPaths.isClustered(cell)) {
+            return;
+        }
+        boolean isReplicated = ReplicatedName.isKey(cell.path());
+        if (wiring.isLeaving() && !isReplicated) {
+            return;
+        }
+        boolean leavesState = !isReplicated && cell.leavesState();
+        wiring.loop().execute(() -> {
+            handovers.stopped(cell);
+            if (isReplicated) {
+                wiring.replication().actors().onStopped(cell);
+            } else {
+                wiring.directory().registrar().stopped(cell, leavesState);
+            }
+        });
+    }
+
+    /** The journal keys of actors without replicas contain their names; all other keys belong to replicas. */
+    @Override
+    public void wake(String key) {
+        var names = ActorPaths.namesOfPath(key);
+        if (names.isEmpty()) {
+            wiring.replication().waker().wake(key);
+        } else {
+            wiring.loop()
+                    .execute(() -> wiring.directory().lookup().wake(names.getFirst(), names.subList(1, names.size())));
+        }
+    }
+}

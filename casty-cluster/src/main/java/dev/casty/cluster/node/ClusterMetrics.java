@@ -1,0 +1,68 @@
+package dev.casty.cluster.node;
+
+import dev.casty.cluster.link.PeerLink;
+import dev.casty.telemetry.Figure;
+import dev.casty.telemetry.Measure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Collects a node's cluster metrics. Thread-safe. */
+final class ClusterMetrics {
+    private static final Measure MEMBERS =
+            Measure.level("casty.cluster.members", "nodes", "Members of the cluster, as this node sees them.");
+    private static final Measure LINKS =
+            Measure.level("casty.cluster.links", "nodes", "Other nodes that this node can reach.");
+    private static final Measure RECEIVED =
+            Measure.count("casty.cluster.received", "bytes", "Bytes received from other nodes.");
+    private static final Measure SENT = Measure.count("casty.cluster.sent", "bytes", "Bytes sent to other nodes.");
+    private static final Measure FOUNDERS = Measure.level(
+            "casty.cluster.founders",
+            "nodes",
+            "Founders that are members. Without a majority of them, no node can own replicated actors.");
+    private static final Measure OWNED =
+            Measure.level("casty.cluster.shards.owned", "shards", "Shards of replicated actors that this node owns.");
+    private static final Measure MISSING = Measure.level(
+            "casty.cluster.copies.missing", "copies", "Replicas that this node's replicated actors are missing.");
+    private static final Measure CHANGES = Measure.count(
+            "casty.cluster.replica.changes",
+            "changes",
+            "Changes to this node's replicated actors that were sent to another node.");
+    private static final Measure LAG = Measure.level(
+            "casty.cluster.replica.lag",
+            "changes",
+            "Changes to this node's replicated actors that another node has not acknowledged.");
+    private static final Measure LEASE = Measure.level(
+            "casty.cluster.lease", "seconds", "Time until this node's lease expires unless it is renewed.");
+
+    private static final double NANOS_PER_SECOND = TimeUnit.SECONDS.toNanos(1);
+
+    private ClusterMetrics() {}
+
+    static List<Figure> of(NodeComponents wiring) {
+        var figures = new ArrayList<Figure>();
+        figures.add(MEMBERS.of(wiring.view().members().size()));
+        figures.add(LINKS.of(wiring.links().all().stream()
+                .filter(PeerLink::isReachable)
+                .filter(each ->
+                        wiring.view().isLive(each.peer()) && !each.peer().equals(wiring.self()))
+                .count()));
+        var counters = wiring.transport().counters();
+        figures.add(RECEIVED.of(counters.bytesIn()));
+        figures.add(SENT.of(counters.bytesOut()));
+        var owners = wiring.replication().owners();
+        if (owners != null) {
+            if (wiring.mode().hasFounders()) {
+                figures.add(FOUNDERS.of(wiring.replication().role().liveFounders()));
+            }
+            figures.add(OWNED.of(owners.ownedShardCount()));
+            figures.add(MISSING.of(owners.missingReplicas()));
+            owners.replicationProgress().forEach((node, progress) -> {
+                figures.add(CHANGES.of("replica", node, progress.writes()));
+                figures.add(LAG.of("replica", node, progress.lag()));
+            });
+            figures.add(LEASE.of(owners.leaseNanosLeft() / NANOS_PER_SECOND));
+        }
+        return figures;
+    }
+}

@@ -1,0 +1,257 @@
+package dev.casty.cluster.node;
+
+import dev.casty.ActorRef;
+import dev.casty.ActorSpec;
+import dev.casty.cluster.NodeAddress;
+import dev.casty.cluster.membership.Peer;
+import dev.casty.cluster.routing.NamedTarget;
+import dev.casty.cluster.routing.RemoteTarget;
+import dev.casty.cluster.transport.Loop;
+import dev.casty.runtime.host.HostedSystem;
+import dev.casty.spi.GeneratedRef;
+import dev.casty.telemetry.Figure;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * The lifecycle and operations of one cluster node, whose components are in its {@link NodeComponents}. Messages from other
+ * nodes are handled on the event loop. Actors and other threads send directly, and leave everything that needs a
+ * decision to the loop. The methods of this class can be called on any thread.
+ */
+public final class ClusterNode {
+    /** The timeout of each shutdown step. */
+    private static final long SHUTDOWN_STEP_NANOS = 1_000_000_000;
+
+    private static final long REPLACE_TIMEOUT_NANOS = 5_000_000_000L;
+
+    /** How long to wait for the coordination store. A node that gets no peers from it starts alone and asks again. */
+    private static final long LOOKUP_TIMEOUT_NANOS = 5_000_000_000L;
+
+    private static final long POLL_NANOS = 1_000_000;
+
+    private final NodeComponents wiring;
+    private final Loop loop;
+    private final HostedSystem local;
+
+    ClusterNode(NodeComponents wiring) {
+        this.wiring = wiring;
+        loop = wiring.loop();
+        local = wiring.local();
+    }
+
+    NodeComponents wiring() {
+        return wiring;
+    }
+
+    StorageMode mode() {
+        return wiring.mode();
+    }
+
+    /** Starts the node and contacts the seeds. */
+    void start(List<NodeAddress> seeds) {
+        wiring.setSeeds(seeds);
+        wiring.transport().start(self(), wiring.peers());
+        loop.execute(wiring::start);
+    }
+
+    SeedStatus seeds() {
+        return wiring.seeds();
+    }
+
+    /** Returns whether this node has met a peer and has synchronized its directory. */
+    boolean hasJoined() {
+        return members().size() > 1 && wiring.directory().antiEntropy().isSynced();
+    }
+
+    /** Hands over its shards, stops its actors, announces its departure and closes its connections. */
+    void close() {
+        new GracefulLeave(wiring).run();
+        closeWithOthers();
+    }
+
+    /** Closes without a handover, for when all nodes stop together. */
+    void closeWithOthers() {
+        wiring.markClosing();
+        onLoop(wiring.replication()::stop);
+        local.close();
+        onLoop(wiring.view()::leave);
+        onLoop(wiring::shutDownLinks);
+        wiring.transport().close();
+    }
+
+    /** Stops immediately without notifying any peer, as if the process were killed. */
+    void kill() {
+        wiring.markClosing();
+        // Otherwise actors would wait for replies that can no longer arrive.
+        onLoop(() -> {
+            wiring.replication().stop();
+            wiring.shutDownLinks();
+        });
+        wiring.transport().close();
+        local.close();
+    }
+
+    private void onLoop(Runnable task) {
+        await(SHUTDOWN_STEP_NANOS, done -> {
+            task.run();
+            done.run();
+        });
+    }
+
+    /** Starts a task on the event loop, and waits until it is done and its messages are sent, or until the timeout. */
+    private void await(long nanos, Consumer<Runnable> task) {
+        var done = new AtomicBoolean();
+        loop.execute(() -> task.accept(() -> loop.execute(() -> done.set(true))));
+        long deadline = local.nanoTime() + nanos;
+        while (!done.get() && local.nanoTime() - deadline < 0) {
+            local.park(POLL_NANOS);
+        }
+    }
+
+    /** Returns whether all other members have reported their actor constructors. */
+    boolean hasHeardFromOthers() {
+        var others = members().stream().filter(each -> !each.equals(self())).toList();
+        return wiring.match().hasHeardFrom(others);
+    }
+
+    /** Returns why this application version and another node's can't run each other's actors, if so. */
+    Optional<String> incompatibility() {
+        return wiring.match().incompatibility();
+    }
+
+    /** Returns why this node must not host replicas, if so. */
+    Optional<String> journalProblem() {
+        return wiring.discovery().foreignJournal().or(wiring.replication()::journalProblem);
+    }
+
+    /** Records the cluster ID in a shared journal that has none. Blocks briefly, then continues in the background. */
+    void recordClusterId() {
+        if (wiring.discovery() instanceof SharedJournalDiscovery shared) {
+            await(LOOKUP_TIMEOUT_NANOS, shared.clusterId()::record);
+        }
+    }
+
+    /** Returns the metrics of the local actors and of the cluster. */
+    List<Figure> figures() {
+        return Stream.concat(local.figures().stream(), ClusterMetrics.of(wiring).stream())
+                .toList();
+    }
+
+    /** Returns how long this node has been without a lease, or 0 if it has one or never had one. */
+    long nanosWithoutLease() {
+        var owners = wiring.replication().owners();
+        return owners == null ? 0 : owners.nanosSinceLeaseExpiry();
+    }
+
+    /** Returns whether this node has just started and is about to take part in shard ownership. */
+    boolean isStarting() {
+        return !wiring.replication().hold().isHeld()
+                && wiring.replication().role().isStarting();
+    }
+
+    /** Lets this node take its share of the shards, and starts reminders and redelivery. */
+    void startBackgroundWork() {
+        wiring.replication().hold().release();
+        local.startBackgroundWork();
+    }
+
+    /** Replaces the founders that are down. Blocks until all founders are alive, or the replacement has failed. */
+    boolean replaceFounders() {
+        return replace(wiring.replication().role()::replaceFounders);
+    }
+
+    /** Like {@link #replaceFounders()}, and also changes the number of founders. */
+    boolean replaceFounders(int number) {
+        return replace(done -> wiring.replication().role().replaceFounders(number, done));
+    }
+
+    private boolean replace(Consumer<Consumer<Boolean>> replacement) {
+        var replaced = new AtomicBoolean();
+        await(
+                REPLACE_TIMEOUT_NANOS,
+                done -> replacement.accept(succeeded -> {
+                    replaced.set(succeeded);
+                    done.run();
+                }));
+        return replaced.get();
+    }
+
+    /** Returns this node and the nodes that the coordination store lists. Blocks briefly; call it before the start. */
+    List<NodeAddress> findNodes() {
+        var found = new AtomicReference<>(List.<NodeAddress>of());
+        await(
+                LOOKUP_TIMEOUT_NANOS,
+                done -> wiring.discovery().findListed(nodes -> {
+                    found.set(nodes);
+                    done.run();
+                }));
+        return Stream.concat(found.get().stream(), Stream.of(self().address())).toList();
+    }
+
+    /** Returns all members, including this node. */
+    List<Peer> members() {
+        return wiring.view().members();
+    }
+
+    public Peer self() {
+        return wiring.self();
+    }
+
+    String id() {
+        return self().address().toString();
+    }
+
+    HostedSystem local() {
+        return local;
+    }
+
+    /** Returns the clustered actor with this name, creating it if necessary. */
+    <R extends ActorRef> R actor(String name, ActorSpec<R> spec) {
+        return wiring.targets().actor(name, spec);
+    }
+
+    /** Stops an actor that may be on another node. */
+    void stop(ActorRef ref) {
+        switch (GeneratedRef.of(ref).target()) {
+            case NamedTarget named -> named.stop();
+            case RemoteTarget remote -> remote.stop();
+            default -> local.stop(ref);
+        }
+    }
+
+    // ---- hooks for tests, the test kit and DevelopmentCluster; a production node never calls them
+
+    /**
+     * Keeps all routing targets in memory. Otherwise the garbage collector would decide which actors have to be located
+     * again, and a simulation would not be reproducible. Simulations therefore don't cover the eviction of targets.
+     */
+    public void keepTargets() {
+        wiring.targets().keepTargets();
+    }
+
+    /** Returns how many peers this node keeps a link for. */
+    public int knownPeers() {
+        return wiring.links().all().size();
+    }
+
+    /** Returns how many directory entries, live or stopped, and locally hosted replicated actors it remembers. */
+    public int knownActors() {
+        return wiring.directory().registrar().size()
+                + wiring.replication().actors().knownCount();
+    }
+
+    /** Returns how many nodes the shards are distributed over, as far as this node knows. */
+    public int rosterSize() {
+        var owners = wiring.replication().owners();
+        return owners == null ? 0 : owners.rosterSize();
+    }
+
+    /** Returns how many founders this node considers alive. */
+    public int liveFounders() {
+        return wiring.replication().role().liveFounders();
+    }
+}

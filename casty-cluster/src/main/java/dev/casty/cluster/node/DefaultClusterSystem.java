@@ -1,0 +1,309 @@
+package dev.casty.cluster.node;
+
+import dev.casty.ActorRef;
+import dev.casty.ActorSpec;
+import dev.casty.Cancellable;
+import dev.casty.Events;
+import dev.casty.Health;
+import dev.casty.cluster.ClusterConfig;
+import dev.casty.cluster.ClusterSystem;
+import dev.casty.cluster.Member;
+import dev.casty.cluster.MemberEvent;
+import dev.casty.cluster.NodeAddress;
+import dev.casty.cluster.transport.netty.NettyTransport;
+import dev.casty.cluster.transport.Transport;
+import dev.casty.cluster.transport.netty.TransportSettings;
+import dev.casty.inspect.Inspector;
+import dev.casty.runtime.spec.DependencyCheck;
+import dev.casty.runtime.host.Platform;
+import dev.casty.runtime.host.SystemConfig;
+import dev.casty.runtime.spec.TypeIndex;
+import dev.casty.telemetry.Figure;
+import dev.casty.telemetry.SystemListener;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** The implementation of {@link ClusterSystem}, which creates a {@link ClusterNode} from the configuration and joins it. */
+public final class DefaultClusterSystem implements ClusterSystem {
+    /** How long to wait for the members' actor constructors. A member that has just failed never sends them. */
+    private static final int COMPATIBILITY_WAIT_PERIODS = 5;
+
+    private static final long POLL_NANOS = 2_000_000;
+
+    private final ClusterConfig config;
+    private final MemberEventPublisher events;
+    private final ClusterNode node;
+    private final NodeHealth health;
+    private final DefaultFounders defaultFounders;
+    private final ScopeValidator scopes;
+    private final FutureTask<Boolean> shutdown = new FutureTask<>(this::leave, true);
+
+    /** Creates a node that has yet to {@link #join}. */
+    public DefaultClusterSystem(ClusterConfig config, Transport transport, Platform platform, TypeIndex types) {
+        this(config, transport, platform, types, List.of());
+    }
+
+    /** Creates a node with listeners that has yet to {@link #join}. */
+    public DefaultClusterSystem(
+            ClusterConfig config, Transport transport, Platform platform, TypeIndex types, List<SystemListener> listeners) {
+        this(config, transport, platform, types, listeners, false);
+    }
+
+    @SuppressWarnings("this-escape") // nothing calls back before the constructor has returned
+    private DefaultClusterSystem(
+            ClusterConfig config,
+            Transport transport,
+            Platform platform,
+            TypeIndex types,
+            List<SystemListener> listeners,
+            boolean holdsBackgroundWork) {
+        this.config = config;
+        events = new MemberEventPublisher(platform.callbacks(), transport.loop()::nanoTime);
+        var journal = config.journal() == null ? null : new JournalOpener(config.journal());
+        var name = transport.address().toString();
+        try {
+            var local = new SystemConfig(
+                    name, config.askTimeout(), journal, listeners, config.provisions(), holdsBackgroundWork, config.shutdownTimeout());
+            node = new ClusterNode(new NodeComponents(this, config, local, transport, platform, types, events::publish));
+        } catch (RuntimeException | Error e) {
+            if (journal != null) {
+                journal.closeAfter(e);
+            }
+            throw e;
+        }
+        health = new NodeHealth(node, DefaultFounders.of(config));
+        defaultFounders = new DefaultFounders(config, node, platform.callbacks());
+        scopes = new ScopeValidator(node, defaultFounders, isDevelopment(config));
+    }
+
+    /** Starts a node with the real network, threads and clock. */
+    public static ClusterSystem start(
+            ClusterConfig config, List<SystemListener> listeners, boolean holdsBackgroundWork) {
+        var bind = new NodeAddress(config.bindHost(), config.port());
+        var settings = TransportSettings.builder(config.clusterId(), bind).advertised(config.advertisedAddress());
+        var tls = config.tls();
+        if (tls != null) {
+            settings.tls(tls.certificate(), tls.key(), tls.authority());
+        } else if (config.insecure()) {
+            settings.insecure();
+        }
+        var types = WireTypes.load();
+        DependencyCheck.check(bind.toString(), config.provisions());
+        var transport = NettyTransport.bind(settings.build());
+        var platform = Platform.production(transport.address().toString(), config.workers());
+        DefaultClusterSystem started;
+        try {
+            started = new DefaultClusterSystem(config, transport, platform, types, listeners, holdsBackgroundWork);
+        } catch (RuntimeException | Error e) {
+            // For example, the journal can't be opened. The running threads would keep the JVM alive.
+            platform.shutdown();
+            transport.close();
+            throw e;
+        }
+        started.join();
+        return started;
+    }
+
+    /** Starts the node and waits until it has joined a cluster or is its first node. Stops the node on failure. */
+    public void join() {
+        try {
+            startAndJoin();
+        } catch (RuntimeException | Error e) {
+            node.kill();
+            throw e;
+        }
+        requireCompatiblePeers();
+        health.onJoined();
+    }
+
+    /** Leaves again gracefully if this application version can't run the actors of the other members. */
+    private void requireCompatiblePeers() {
+        var local = node.local();
+        long deadline =
+                local.nanoTime() + COMPATIBILITY_WAIT_PERIODS * config.protocolPeriod().toNanos();
+        while (!node.hasHeardFromOthers() && local.nanoTime() - deadline < 0) {
+            local.park(POLL_NANOS);
+        }
+        node.incompatibility().ifPresent(text -> {
+            close();
+            throw new IllegalStateException(address() + " leaves the cluster again, because " + text);
+        });
+    }
+
+    private void startAndJoin() {
+        var replication = node.wiring().replication();
+        if (node.mode().hasFounders()) {
+            replication.embeddedAuthority().whenFoundersAreNeeded(defaultFounders::bootstrap);
+            node.start(config.seeds());
+            if (!config.founders().isEmpty()) {
+                replication.bootstrap(config.founders());
+            }
+        } else {
+            var seeds = Stream.concat(config.seeds().stream(), node.findNodes().stream());
+            requireOwnJournal();
+            node.start(seeds.distinct().toList());
+        }
+        new JoinWait(node, config).await();
+        node.recordClusterId();
+        requireOwnJournal();
+    }
+
+    private void requireOwnJournal() {
+        node.wiring().discovery().foreignJournal().ifPresent(reason -> {
+            throw new IllegalStateException(reason);
+        });
+    }
+
+    /** Returns whether the node is unreachable from other machines and has neither founders nor several seeds. */
+    private static boolean isDevelopment(ClusterConfig config) {
+        return config.tls() == null
+                && !config.insecure()
+                && config.advertisedHost() == null
+                && config.founders().isEmpty()
+                && config.seeds().size() < DefaultFounders.MIN_SEEDS;
+    }
+
+    /** Stops immediately without notifying any peer, as if the process were killed. */
+    public void kill() {
+        node.kill();
+    }
+
+    /** Closes without a handover, for when all nodes stop together. */
+    public void closeWithOthers() {
+        health.onLeaving();
+        node.closeWithOthers();
+    }
+
+    /** Returns the underlying node, for tests and the development cluster. */
+    public ClusterNode node() {
+        return node;
+    }
+
+    @Override
+    public String nodeId() {
+        return node.id();
+    }
+
+    @Override
+    public NodeAddress address() {
+        return node.self().address();
+    }
+
+    @Override
+    public List<Member> members() {
+        return node.members().stream()
+                .map(each -> new Member(each.address().toString(), each.address()))
+                .toList();
+    }
+
+    @Override
+    public boolean replaceFounders() {
+        return node.replaceFounders();
+    }
+
+    @Override
+    public boolean replaceFounders(int number) {
+        if (number < 1 || number > ClusterConfig.MAX_FOUNDERS) {
+            throw new IllegalArgumentException("the number of founders must be between 1 and "
+                    + ClusterConfig.MAX_FOUNDERS + ", but was " + number);
+        }
+        return node.replaceFounders(number);
+    }
+
+    @Override
+    public Cancellable onMemberEvent(Consumer<? super MemberEvent> subscriber) {
+        return events.subscribe(subscriber);
+    }
+
+    @Override
+    public String name() {
+        return node.local().name();
+    }
+
+    @Override
+    public <R extends ActorRef> R actor(String name, ActorSpec<R> spec) {
+        if (Objects.requireNonNull(spec, "spec").scope() == null) {
+            scopes.validateLocal(spec);
+            return node.local().actor(name, spec);
+        }
+        node.local().checkName(name);
+        return node.actor(name, scopes.validate(name, spec));
+    }
+
+    @Override
+    public <R extends ActorRef> R actor(ActorSpec<R> spec) {
+        if (Objects.requireNonNull(spec, "spec").scope() != null) {
+            throw new IllegalArgumentException(
+                    "a clustered actor must have a name: spawn " + spec.type().name() + " with actor(name, spec)");
+        }
+        return node.local().actor(spec);
+    }
+
+    @Override
+    public void stop(ActorRef ref) {
+        node.stop(ref);
+    }
+
+    @Override
+    public InstantSource clock() {
+        return node.local().clock();
+    }
+
+    @Override
+    public Events events() {
+        return node.local().events();
+    }
+
+    @Override
+    public void startBackgroundWork() {
+        node.startBackgroundWork();
+    }
+
+    @Override
+    public Cancellable listen(SystemListener listener) {
+        return node.local().listen(listener);
+    }
+
+    @Override
+    public List<Figure> figures() {
+        return node.figures();
+    }
+
+    @Override
+    public Inspector inspector() {
+        return new NodeInspector(node.wiring(), node.local().inspector(), events);
+    }
+
+    @Override
+    public Health health() {
+        return health.health();
+    }
+
+    /** A second call waits for the first, because leaving again would wait for nodes that have already moved on. */
+    @Override
+    public void close() {
+        shutdown.run();
+        try {
+            shutdown.get();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("the node could not be closed: " + e.getCause(), e.getCause());
+        }
+    }
+
+    private void leave() {
+        health.onLeaving();
+        node.close();
+    }
+
+    @Override
+    public String toString() {
+        return "ClusterSystem(" + nodeId() + ")";
+    }
+}

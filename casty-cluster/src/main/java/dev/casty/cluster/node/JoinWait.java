@@ -1,0 +1,71 @@
+package dev.casty.cluster.node;
+
+import dev.casty.cluster.ClusterConfig;
+import dev.casty.cluster.JoinTimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Blocks a starting node until it has joined the cluster, or has concluded that it is the first seed and can start the
+ * cluster alone.
+ */
+final class JoinWait {
+    private static final Logger LOG = LoggerFactory.getLogger(JoinWait.class);
+    private static final long POLL_NANOS = 2_000_000;
+    /** Nodes that are not seeds may remember this node from an earlier run, and contact it every five periods. */
+    private static final int PERIODS_TO_BE_FOUND = 6;
+    /** DNS is given a third of the join timeout to learn about new hosts. */
+    private static final int DNS_WAIT_DIVISOR = 3;
+
+    private final ClusterNode node;
+    private final ClusterConfig config;
+    private final SeedStatus seeds;
+
+    JoinWait(ClusterNode node, ClusterConfig config) {
+        this.node = node;
+        this.config = config;
+        seeds = node.seeds();
+    }
+
+    /**
+     * Waits for the join.
+     *
+     * @throws JoinTimeoutException if no seed has admitted this node, and it can't be the first node
+     */
+    void await() {
+        if (seeds.others().isEmpty()) {
+            return;
+        }
+        var local = node.local();
+        long startNanos = local.nanoTime();
+        while (!node.hasJoined()) {
+            long waited = local.nanoTime() - startNanos;
+            if (isFirst(waited)) {
+                LOG.info(
+                        "{} is the first node of its cluster, and runs alone until others join ({})", node.id(), seeds);
+                return;
+            }
+            if (config.seeds().stream().anyMatch(seeds::hasOtherKindOfJournal)) {
+                throw new IllegalStateException(node.id() + " can't join the cluster. " + seeds);
+            }
+            if (waited > config.joinTimeout().toNanos()
+                    || Thread.currentThread().isInterrupted()) {
+                throw new JoinTimeoutException(node.id() + " could not join the cluster '" + config.clusterId()
+                        + "' within " + config.joinTimeout() + ", because no seed has let it in. " + seeds
+                        + ". A node starts a new cluster only if it is one of its own seeds, or has none");
+            }
+            local.park(POLL_NANOS);
+        }
+    }
+
+    private boolean isFirst(long waited) {
+        long timeoutNanos = config.joinTimeout().toNanos();
+        boolean couldHaveBeenFound = waited
+                > Math.min(timeoutNanos, PERIODS_TO_BE_FOUND * config.protocolPeriod().toNanos());
+        return couldHaveBeenFound && seeds.isFirst()
+                // An external store may still list dead nodes. Starting alone is safe there, and nodes keep searching.
+                || couldHaveBeenFound && !node.mode().hasFounders() && seeds.mayBeFirst()
+                || waited > timeoutNanos / DNS_WAIT_DIVISOR && seeds.isFirstOfThoseKnown()
+                || waited > timeoutNanos && seeds.mayBeFirst();
+    }
+}

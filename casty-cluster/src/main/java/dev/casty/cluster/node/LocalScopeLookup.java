@@ -1,0 +1,72 @@
+package dev.casty.cluster.node;
+
+import dev.casty.cluster.hosting.PlainEntries;
+import dev.casty.cluster.hosting.ReplicatedEntry;
+import dev.casty.cluster.hosting.StateJournal;
+import dev.casty.cluster.quorum.ReplicatedName;
+import dev.casty.cluster.routing.ActorPaths;
+import dev.casty.codec.CodecException;
+import dev.casty.journal.Entry;
+import dev.casty.journal.OpenJournal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Searches this node's stored states for an actor with the same name in another scope. Confined to the event loop.
+ *
+ * @param journal the journal of the actors without replicas, or null if this node has none
+ */
+record LocalScopeLookup(StateJournal replicated, @Nullable OpenJournal journal) {
+
+    /**
+     * Finds an actor of this type with the same name but another scope. Completes on any thread, with its path or null.
+     */
+    CompletableFuture<@Nullable String> findInOtherScope(String path, String type) {
+        var name = ActorPaths.withoutScope(path);
+        var found = new ArrayList<CompletableFuture<@Nullable String>>();
+        ReplicatedName.allOf(name)
+                .filter(each -> !each.key().equals(path))
+                .forEach(each -> found.add(
+                        replicated.peek(each).thenApply(entries -> pathIfType(type, each.key(), replicatedType(entries)))));
+        if (journal != null) {
+            Stream.of("/" + name, ActorPaths.pathOf(name))
+                    .filter(each -> !each.equals(path))
+                    .forEach(each -> found.add(journal.readAsync(each)
+                            .thenApply(stored -> pathIfType(type, each, plainType(stored.entries())))));
+        }
+        return CompletableFuture.allOf(found.toArray(CompletableFuture[]::new))
+                .handle((done, failure) -> firstOf(found));
+    }
+
+    private static @Nullable String replicatedType(List<Entry> entries) {
+        var encoded = ReplicatedEntry.encodedSpec(entries);
+        return encoded == null ? null : encoded.type();
+    }
+
+    /** An actor without replicas stores its type in its first entry, along with its fields. */
+    private static @Nullable String plainType(List<Entry> entries) {
+        try {
+            return PlainEntries.type(entries);
+        } catch (CodecException unreadable) {
+            return null; // reported when the actor itself is activated
+        }
+    }
+
+    private static @Nullable String pathIfType(String type, String path, @Nullable String storedType) {
+        return type.equals(storedType) ? path : null;
+    }
+
+    /** Ignores unreadable states, which must not prevent an activation. */
+    private static @Nullable String firstOf(List<CompletableFuture<@Nullable String>> found) {
+        for (var each : found) {
+            var path = each.isCompletedExceptionally() ? null : each.join();
+            if (path != null) {
+                return path;
+            }
+        }
+        return null;
+    }
+}

@@ -1,0 +1,427 @@
+package dev.casty.cluster.node;
+
+import dev.casty.ActorSystem;
+import dev.casty.AskException;
+import dev.casty.cluster.ClusterConfig;
+import dev.casty.cluster.NodeAddress;
+import dev.casty.cluster.directory.DirectoryServices;
+import dev.casty.cluster.failure.AskFailures;
+import dev.casty.cluster.link.Relays;
+import dev.casty.cluster.link.PeerLinks;
+import dev.casty.cluster.membership.MembershipChange;
+import dev.casty.cluster.membership.Peer;
+import dev.casty.cluster.membership.SwimSettings;
+import dev.casty.cluster.messaging.RemoteBarriers;
+import dev.casty.cluster.messaging.ExportTable;
+import dev.casty.cluster.messaging.InboundMessages;
+import dev.casty.cluster.messaging.InboundReplies;
+import dev.casty.cluster.messaging.MessageLimits;
+import dev.casty.cluster.messaging.LocalActorLookup;
+import dev.casty.cluster.messaging.LostMessages;
+import dev.casty.cluster.messaging.OutboundMessages;
+import dev.casty.cluster.messaging.OutboundReplies;
+import dev.casty.cluster.messaging.PendingAsks;
+import dev.casty.cluster.ownership.OwnershipSettings;
+import dev.casty.cluster.ownership.StartupHold;
+import dev.casty.cluster.routing.ClusteredActorFactory;
+import dev.casty.cluster.routing.DistributedDeadlockDetector;
+import dev.casty.cluster.routing.EncodedSpec;
+import dev.casty.cluster.routing.HandoverOrdering;
+import dev.casty.cluster.routing.NamedTarget;
+import dev.casty.cluster.routing.NamedTargets;
+import dev.casty.cluster.routing.ProgramCompatibility;
+import dev.casty.cluster.routing.RefCodec;
+import dev.casty.cluster.routing.RemoteWatches;
+import dev.casty.cluster.routing.TargetContext;
+import dev.casty.cluster.transport.JournalKind;
+import dev.casty.cluster.transport.Loop;
+import dev.casty.cluster.transport.Transport;
+import dev.casty.cluster.view.MembershipView;
+import dev.casty.journal.SharedJournal;
+import dev.casty.runtime.host.HostedSystem;
+import dev.casty.runtime.host.Platform;
+import dev.casty.runtime.host.SystemConfig;
+import dev.casty.runtime.spec.TypeIndex;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Creates and connects the components of one node, and runs its periodic housekeeping. {@link PeerEventDispatcher} and
+ * {@link ClusterHost} pass events from other nodes and from local actors to these components.
+ */
+final class NodeComponents {
+    /** The interval of the directory's anti-entropy comparison, in protocol periods. */
+    private static final int PERIODS_TO_COMPARE = 5;
+    /** The most periods until all members know of a registration, by when each has compared several times. */
+    private static final int PERIODS_TO_SPREAD = 50;
+
+    private final ActorSystem system;
+    private final Transport transport;
+    private final Loop loop;
+    private final Peer self;
+    private final SwimSettings swim;
+    private final OwnershipSettings settings;
+    private final StorageMode mode;
+    private final PeerEventDispatcher peers;
+    /** The peers whose link was removed, but which may still return. */
+    private final Set<Peer> released = new HashSet<>();
+
+    private final MembershipView view;
+    private final Relays detours;
+    private final PeerLinks links;
+    private final HostedSystem local;
+    private final PendingAsks pending = new PendingAsks();
+    private final RemoteBarriers barriers = new RemoteBarriers();
+    private final RemoteWatches watches = new RemoteWatches();
+    private final HandoverOrdering handovers = new HandoverOrdering();
+    private final LostMessages lost;
+    private final NamedTargets targets;
+    private final DirectoryServices directory;
+    private final ReplicationServices replication;
+    private final PeerDiscovery discovery;
+    private final InspectionRequests inspection;
+    private final DistributedDeadlockDetector deadlocks;
+    private final ItemDispatcher items;
+    private volatile SeedStatus seeds;
+    private volatile List<NodeAddress> contactAddresses = List.of();
+    private final ConnectFailureLog connectFailures;
+    private final ProgramCompatibility match;
+    /** Whether the node is leaving, so that its actors without replicas stop in order to restart elsewhere. */
+    private volatile boolean leaving;
+
+    private volatile boolean closing;
+
+    /** Creates the components. Blocks while it recovers their state from the journal. */
+    @SuppressWarnings("this-escape") // nothing calls back before the start
+    NodeComponents(
+            ActorSystem system,
+            ClusterConfig config,
+            SystemConfig localConfig,
+            Transport transport,
+            Platform platform,
+            TypeIndex types,
+            Consumer<MembershipChange> listener) {
+        this.system = system;
+        this.transport = transport;
+        loop = transport.loop();
+        peers = new PeerEventDispatcher(this, listener);
+        swim = new SwimSettings(
+                config.protocolPeriod().toNanos(),
+                config.pingTimeout().toNanos(),
+                config.fanout(),
+                config.suspicionMultiplier(),
+                config.forgetAfter().toNanos());
+        settings = new OwnershipSettings(
+                config.lease().toNanos(),
+                config.quorumTimeout().toNanos(),
+                config.replaceAfter().toNanos(),
+                config.leaveTimeout().toNanos());
+        var random = platform.random();
+        var limits = new MessageLimits(config.maxMessageBytes());
+        // With a shared journal the uid doubles as the storage ID, which must be positive.
+        long uid = config.journal() instanceof SharedJournal ? random.nextLong(1, Long.MAX_VALUE) : random.nextLong();
+        self = new Peer(transport.address(), uid);
+        seeds = new SeedStatus(self.address(), List.of());
+
+        // Messaging between nodes.
+        view = new MembershipView(transport, self, swim, random, peers);
+        var exports = new ExportTable();
+        var refs = new RefCodec(self, exports, types, this::targets, RefCodec.Use.MESSAGES);
+        var refsInSpecs = new RefCodec(self, exports, types, this::targets, RefCodec.Use.SPECS);
+        var refsInOwnStates = new RefCodec(self, exports, types, this::targets, RefCodec.Use.OWN_STATES);
+        var refsInReplicas = new RefCodec(self, exports, types, this::targets, RefCodec.Use.REPLICATED_STATES);
+        var failures = new AskFailures(types, refs);
+        local = HostedSystem.start(
+                localConfig, platform, new ClusterHost(this, refsInOwnStates, refsInReplicas, failures, handovers));
+        mode = StorageMode.of(local.ownJournal(), config.authority());
+        connectFailures = new ConnectFailureLog(local::wallMillis);
+        detours = new Relays(transport, view);
+        links = new PeerLinks(transport, detours, self, local, limits.maxItemBytes(), peers);
+        lost = new LostMessages(refs, local);
+        var replies = new OutboundReplies(loop, refs, limits, local, failures);
+
+        // Routing to actors.
+        var context = new TargetContext(
+                self,
+                system,
+                local,
+                loop,
+                links,
+                new OutboundMessages(pending, refs, limits),
+                replies,
+                barriers,
+                watches,
+                this::locate,
+                settings.takeoverNanos());
+        targets = new NamedTargets(context, mode.sharesJournal());
+        match = new ProgramCompatibility(types);
+        var factory = new ClusteredActorFactory(local, types, refsInSpecs, match);
+
+        // Actors without replicas.
+        directory = new DirectoryServices(
+                self,
+                loop,
+                view,
+                links,
+                factory,
+                targets,
+                handovers,
+                local,
+                refs,
+                limits,
+                this::checkScope,
+                random,
+                swim.fanout(),
+                PERIODS_TO_COMPARE * swim.periodNanos());
+        var journal = mode.privateJournal();
+        if (journal != null) {
+            directory.registrar().recover(journal);
+        }
+
+        // Replicated actors.
+        replication = new ReplicationServices(
+                mode,
+                context,
+                transport,
+                view,
+                factory,
+                targets,
+                handovers,
+                refs,
+                limits,
+                random,
+                settings,
+                this::isClosing,
+                new StartupHold(localConfig.holdsBackgroundWork()));
+        discovery = switch (mode) {
+            case StorageMode.WithFounders founders -> PeerDiscovery.SEEDS_ONLY;
+            case StorageMode.WithAuthority external -> new AddressBookDiscovery(this, external.authority());
+            case StorageMode.WithSharedJournal shared -> new SharedJournalDiscovery(this, shared, config.clusterId());
+        };
+        transport.identity().setJournalKind(mode.sharesJournal() ? JournalKind.SHARED : JournalKind.OWN);
+
+        // Incoming messages.
+        inspection = new InspectionRequests(view, links, platform.callbacks(), limits, replication.storages()::supportsInspection);
+        var actors = new LocalActorLookup(exports, directory.cells(), replication.actors(), handovers::queueFor);
+        deadlocks = new DistributedDeadlockDetector(self, loop, links, pending, actors);
+        items = new ItemDispatcher(
+                actors,
+                new InboundMessages(self.address(), actors, refs, replies),
+                new InboundReplies(pending, exports, refs, local, failures),
+                barriers,
+                watches,
+                deadlocks,
+                targets,
+                directory,
+                replication,
+                inspection);
+    }
+
+    // ---- components
+
+    ActorSystem system() {
+        return system;
+    }
+
+    Transport transport() {
+        return transport;
+    }
+
+    Loop loop() {
+        return loop;
+    }
+
+    Peer self() {
+        return self;
+    }
+
+    PeerEventDispatcher peers() {
+        return peers;
+    }
+
+    MembershipView view() {
+        return view;
+    }
+
+    Relays detours() {
+        return detours;
+    }
+
+    PeerLinks links() {
+        return links;
+    }
+
+    ItemDispatcher items() {
+        return items;
+    }
+
+    LostMessages lost() {
+        return lost;
+    }
+
+    HostedSystem local() {
+        return local;
+    }
+
+    NamedTargets targets() {
+        return targets;
+    }
+
+    StorageMode mode() {
+        return mode;
+    }
+
+    OwnershipSettings settings() {
+        return settings;
+    }
+
+    long periodNanos() {
+        return swim.periodNanos();
+    }
+
+    PeerDiscovery discovery() {
+        return discovery;
+    }
+
+    DirectoryServices directory() {
+        return directory;
+    }
+
+    ReplicationServices replication() {
+        return replication;
+    }
+
+    InspectionRequests inspection() {
+        return inspection;
+    }
+
+    ProgramCompatibility match() {
+        return match;
+    }
+
+    ConnectFailureLog connectFailures() {
+        return connectFailures;
+    }
+
+    SeedStatus seeds() {
+        return seeds;
+    }
+
+    private void checkScope(String path, EncodedSpec wanted, Consumer<@Nullable Supplier<AskException>> done) {
+        replication.scopeCheck().check(path, wanted, done);
+    }
+
+    private void locate(NamedTarget target) {
+        (target.isReplicated() ? replication.locator() : directory.lookup()).locate(target);
+    }
+
+    PendingAsks pending() {
+        return pending;
+    }
+
+    RemoteBarriers barriers() {
+        return barriers;
+    }
+
+    RemoteWatches watches() {
+        return watches;
+    }
+
+    /**
+     * Returns whether all asks up to this ID are answered, and no message to a moved actor is in flight. Thread-safe.
+     */
+    boolean isDrained(long lastAsk) {
+        return pending.isAnswered(lastAsk)
+                && barriers.isEmpty()
+                && !replication.locator().isSearching();
+    }
+
+    // ---- lifecycle
+
+    /** Sets the addresses to contact. Call it before the transport starts. */
+    void setSeeds(List<NodeAddress> addresses) {
+        var unverified = discovery.unverified();
+        contactAddresses = addresses.stream().filter(each -> !unverified.contains(each)).toList();
+        seeds = new SeedStatus(self.address(), addresses, each -> unverified.contains(each) && discovery.isStale(each));
+    }
+
+    /** Starts the protocols and periodic tasks. Runs on the event loop. */
+    void start() {
+        view.join(contactAddresses);
+        directory.antiEntropy().start();
+        deadlocks.start();
+        replication.start(discovery::whenPermitted);
+        discovery.start();
+        loop.schedule(PERIODS_TO_COMPARE * swim.periodNanos(), this::evictOldState);
+    }
+
+    /** Starts the membership protocol with these nodes and the seeds. Runs on the event loop. */
+    void introduceTo(List<NodeAddress> addresses) {
+        var all = new LinkedHashSet<>(addresses);
+        all.addAll(contactAddresses);
+        view.join(List.copyOf(all));
+    }
+
+    /** Marks the node as leaving, so that its actors stay registered when they stop. Thread-safe. */
+    void markLeaving() {
+        leaving = true;
+    }
+
+    /** Marks the node as closing, so that incoming frames are ignored. Thread-safe. */
+    void markClosing() {
+        closing = true;
+    }
+
+    boolean isClosing() {
+        return closing;
+    }
+
+    boolean isLeaving() {
+        return leaving;
+    }
+
+    /** Shuts down the links, and releases all callers that wait for capacity or for a reply. Runs on the event loop. */
+    void shutDownLinks() {
+        links.close();
+        for (var link : links.all()) {
+            peers.failAsks(link.peer(), self.address() + " was closed in the meantime");
+        }
+        targets.close();
+    }
+
+    /** Periodically drops the state of peers that will not return, and of actors that stopped long ago. */
+    private void evictOldState() {
+        directory.registrar().expire(PERIODS_TO_SPREAD * swim.periodNanos(), swim.forgetNanos());
+        targets.expungeCollected();
+        links.sweep(view, link -> {
+            if (link.isReachable()) {
+                peers.onPeerDown(link.peer());
+            }
+            released.add(link.peer());
+        });
+        released.removeIf(this::isResolved);
+        loop.schedule(PERIODS_TO_COMPARE * swim.periodNanos(), this::evictOldState);
+    }
+
+    /**
+     * Returns whether a peer without a link is a member again or will never return; in the latter case its announcement
+     * is dropped. It must be kept until then, because a peer that doesn't know it was declared dead won't announce
+     * itself again. Another process at the same address proves nothing, since that may be the older one whose death has
+     * not been detected yet.
+     */
+    private boolean isResolved(Peer peer) {
+        if (view.isLive(peer)) {
+            return true;
+        }
+        if (view.remembers(peer)) {
+            return false;
+        }
+        replication.network().forget(peer);
+        return true;
+    }
+}

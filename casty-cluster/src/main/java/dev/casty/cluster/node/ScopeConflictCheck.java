@@ -1,0 +1,156 @@
+package dev.casty.cluster.node;
+
+import dev.casty.AskException;
+import dev.casty.cluster.UnknownTypeException;
+import dev.casty.cluster.link.ItemKind;
+import dev.casty.cluster.link.PeerLink;
+import dev.casty.cluster.link.PeerLinks;
+import dev.casty.cluster.membership.Peer;
+import dev.casty.cluster.quorum.ReplicationCodec;
+import dev.casty.cluster.routing.ActorPaths;
+import dev.casty.cluster.routing.EncodedSpec;
+import dev.casty.cluster.routing.ScopeCheck;
+import dev.casty.cluster.transport.Loop;
+import dev.casty.cluster.view.MembershipView;
+import dev.casty.cluster.wire.Primitives;
+import io.netty.buffer.ByteBuf;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Prevents a durable actor from starting with empty state when its name has a state in another scope, by asking all
+ * nodes first. A node that does not respond is waited for once, and then skipped until it responds. Confined to the
+ * event loop.
+ */
+public final class ScopeConflictCheck implements ScopeCheck {
+    private static final long TIMEOUT_NANOS = 2_000_000_000;
+
+    private final LocalScopeLookup localStates;
+    private final PeerLinks links;
+    private final MembershipView view;
+    private final Loop loop;
+    private final Peer self;
+    /** The peers whose Casty version supports the query. */
+    private final Set<Peer> capablePeers = new HashSet<>();
+    /** The peers that have let a query time out. */
+    private final Set<Peer> unresponsive = new HashSet<>();
+
+    private final Map<Long, PendingQuery> queries = new HashMap<>();
+    private long lastRequestId;
+
+    ScopeConflictCheck(LocalScopeLookup localStates, PeerLinks links, MembershipView view, Loop loop, Peer self) {
+        this.localStates = localStates;
+        this.links = links;
+        this.view = view;
+        this.loop = loop;
+        this.self = self;
+    }
+
+    private record PendingQuery(Set<Peer> missing, Consumer<@Nullable Conflict> callback) {}
+
+    /** A state in another scope. */
+    private record Conflict(String path, Peer host) {}
+
+    @Override
+    public void check(String path, EncodedSpec spec, Consumer<@Nullable Supplier<AskException>> done) {
+        if (!spec.bound()) {
+            done.accept(null); // the actor is not durable
+            return;
+        }
+        queryAll(path, spec.type(), found -> done.accept(found == null ? null : () -> refusal(path, found)));
+    }
+
+    private static UnknownTypeException refusal(String path, Conflict found) {
+        var name = ActorPaths.withoutScope(path);
+        return new UnknownTypeException("'" + name + "' has its state in another scope, as " + found.path() + " on "
+                + found.host().address() + ", and would start with empty state as " + path
+                + ". Spawn it with its previous scope, or migrate it: read the old actor's state, have it call"
+                + " ctx.deleteState(), and send the state to the new actor");
+    }
+
+    private void queryAll(String path, String type, Consumer<@Nullable Conflict> callback) {
+        long requestId = ++lastRequestId;
+        var recipients = new HashSet<>(view.others());
+        recipients.retainAll(capablePeers);
+        recipients.removeAll(unresponsive);
+        for (var each : recipients) {
+            links.to(each).send(out -> {
+                Primitives.writeVarint(out.writeByte(ItemKind.OTHER_SCOPE), requestId);
+                Primitives.writeString(out, path);
+                Primitives.writeString(out, type);
+            });
+        }
+        recipients.add(self);
+        queries.put(requestId, new PendingQuery(recipients, callback));
+        var unused = localStates.findInOtherScope(path, type).thenAccept(found -> loop.dispatch(() -> onResponse(requestId, self, found)));
+        if (recipients.size() > 1) {
+            loop.schedule(TIMEOUT_NANOS, () -> onTimeout(requestId));
+        }
+    }
+
+    /** Stops waiting for other nodes. This node's own journal is always waited for. */
+    private void onTimeout(long requestId) {
+        var query = queries.get(requestId);
+        if (query != null) {
+            var late = new HashSet<>(query.missing());
+            late.remove(self);
+            unresponsive.addAll(late);
+            late.forEach(each -> skipPeer(requestId, query, each));
+        }
+    }
+
+    private void skipPeer(long requestId, PendingQuery query, Peer peer) {
+        if (query.missing().remove(peer) && query.missing().isEmpty() && queries.remove(requestId, query)) {
+            query.callback().accept(null);
+        }
+    }
+
+    private void onResponse(long requestId, Peer responder, @Nullable String found) {
+        unresponsive.remove(responder);
+        var query = queries.get(requestId);
+        if (query == null || !query.missing().remove(responder)) {
+            return;
+        }
+        if (found != null || query.missing().isEmpty()) {
+            queries.remove(requestId);
+            query.callback().accept(found == null ? null : new Conflict(found, responder));
+        }
+    }
+
+    /** Registers a peer that supports the query. */
+    void addCapablePeer(Peer peer) {
+        capablePeers.add(peer);
+        unresponsive.remove(peer);
+    }
+
+    /** Stops waiting for a peer that was declared dead. */
+    void onPeerDead(Peer peer) {
+        capablePeers.remove(peer);
+        unresponsive.remove(peer);
+        Map.copyOf(queries).forEach((requestId, query) -> skipPeer(requestId, query, peer));
+    }
+
+    /** Answers another node's query. */
+    public void onRequest(PeerLink from, ByteBuf item) {
+        long requestId = Primitives.readVarint(item);
+        var path = Primitives.readString(item, ReplicationCodec.MAX_KEY_BYTES);
+        var type = Primitives.readString(item, EncodedSpec.MAX_TYPE_BYTES);
+        var unused = localStates.findInOtherScope(path, type)
+                .thenAccept(found -> from.send(out -> {
+                    Primitives.writeVarint(out.writeByte(ItemKind.IN_OTHER_SCOPE), requestId);
+                    Primitives.writeString(out, found == null ? "" : found);
+                }));
+    }
+
+    /** Handles another node's response. */
+    public void onResponse(PeerLink from, ByteBuf item) {
+        long requestId = Primitives.readVarint(item);
+        var found = Primitives.readString(item, ReplicationCodec.MAX_KEY_BYTES);
+        onResponse(requestId, from.peer(), found.isEmpty() ? null : found);
+    }
+}

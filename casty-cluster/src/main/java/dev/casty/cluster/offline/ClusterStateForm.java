@@ -1,0 +1,126 @@
+package dev.casty.cluster.offline;
+
+import dev.casty.cluster.eventual.VersionStore;
+import dev.casty.cluster.hosting.ReplicatedEntry;
+import dev.casty.cluster.admission.ClusterRenaming;
+import dev.casty.cluster.quorum.OfflineReplica;
+import dev.casty.cluster.quorum.ReplicatedName;
+import dev.casty.cluster.quorum.SharedStateStore;
+import dev.casty.cluster.routing.ActorPaths;
+import dev.casty.cluster.wire.MalformedException;
+import dev.casty.codec.CodecException;
+import dev.casty.journal.Entry;
+import dev.casty.journal.OpenJournal;
+import dev.casty.runtime.journal.TargetJournalKind;
+import dev.casty.runtime.journal.StateForm;
+import dev.casty.runtime.journal.StateConverter;
+import dev.casty.runtime.journal.StoredStates;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets offline tools, such as the journal CLI, read and edit the records that cluster nodes write to their journals:
+ * replicas of actors and node metadata.
+ */
+public final class ClusterStateForm implements StateForm {
+    /** Excludes actors without replicas, which are stored under their paths in the plain format. */
+    @Override
+    public boolean covers(String key) {
+        return isShared(key) || !key.startsWith("/") && !ActorPaths.isClusterPath(key);
+    }
+
+    /** A shared journal stores actors in the replicated format, but without replica positions. */
+    private static boolean isShared(String key) {
+        return ReplicatedName.isKey(key) && ReplicatedName.parse(key).isShared();
+    }
+
+    @Override
+    public @Nullable String path(String key) {
+        if (isShared(key)) {
+            return key;
+        }
+        return isVersioned(key)
+                ? key.substring(VersionStore.PREFIX.length())
+                : key.startsWith(OfflineReplica.PREFIX) ? key.substring(OfflineReplica.PREFIX.length()) : null;
+    }
+
+    private static boolean isVersioned(String key) {
+        return key.startsWith(VersionStore.PREFIX);
+    }
+
+    @Override
+    public List<Entry> read(String key, List<Entry> journaled) {
+        return parse(() -> ReplicatedEntry.unwrap(replicaEntries(key, journaled)));
+    }
+
+    private static List<Entry> replicaEntries(String key, List<Entry> journaled) {
+        if (isShared(key)) {
+            return journaled.stream().map(SharedStateStore::withoutTime).toList();
+        }
+        return isVersioned(key)
+                ? VersionStore.decode(journaled).entries()
+                : OfflineReplica.read(journaled).entries();
+    }
+
+    /** Runs a reader on untrusted bytes, and reports malformed input as a {@link CodecException}. */
+    static <T extends @Nullable Object> T parse(Supplier<T> reader) {
+        try {
+            return reader.get();
+        } catch (MalformedException | IndexOutOfBoundsException e) {
+            throw new CodecException("not a valid cluster record: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public Entry next(String key, List<Entry> journaled, Entry entry) {
+        return parse(() -> {
+            var spec = Objects.requireNonNull(ReplicatedEntry.encodedSpec(replicaEntries(key, journaled)), "spec");
+            var wrapped = ReplicatedEntry.wrap(entry.kind(), entry.payload(), spec);
+            if (isShared(key)) {
+                return wrapped;
+            }
+            return isVersioned(key) ? nextVersion(journaled, wrapped) : OfflineReplica.next(journaled, wrapped);
+        });
+    }
+
+    /**
+     * Returns the successor of this journal's version. Its author is random and makes no other change, so no different
+     * state can have the same version.
+     */
+    private static Entry nextVersion(List<Entry> journaled, Entry entry) {
+        var last = VersionStore.decode(journaled);
+        long author = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
+        var version = last.version().incremented(author, System.currentTimeMillis());
+        return VersionStore.entryOf(last.with(entry, version));
+    }
+
+    @Override
+    public List<String> rescue(List<OpenJournal> journals, boolean apply) {
+        return parse(() -> new ClusterRescue(journals).run(apply));
+    }
+
+    @Override
+    public boolean renameCluster(OpenJournal journal, String from, String to) {
+        ClusterRenaming.rename(journal, from, to);
+        return true;
+    }
+
+    @Override
+    public StateConverter converter(List<StoredStates> journals, TargetJournalKind home) {
+        return parse(() -> new ClusterStateConverter(journals, home));
+    }
+
+    @Override
+    public String advice(String key) {
+        if (isShared(key)) {
+            return "Stop all nodes first: a node that has the actor in memory would reject the change.";
+        }
+        return isVersioned(key)
+                ? "The other replicas adopt this change when the nodes restart. Don't repeat it in their journals."
+                : "Repeat this in the journals of its other replicas before you restart any of these nodes. Otherwise"
+                        + " the replicas with the older state may outvote this one.";
+    }
+}

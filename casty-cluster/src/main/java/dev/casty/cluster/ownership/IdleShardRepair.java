@@ -1,0 +1,49 @@
+package dev.casty.cluster.ownership;
+
+import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.quorum.ReplicaStore;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Gets idle shards an owner, so that their lost replicas are replaced. Only an owner re-replicates a shard, and a shard
+ * whose owner has failed would otherwise have none until its next message, while another disk could fail. Whenever the
+ * roster changes, each node therefore resolves the owners of all shards that it stores, a few at a time.
+ */
+final class IdleShardRepair {
+    private static final int BATCH_SIZE = 16;
+
+    private final ShardOwnerResolver resolver;
+    private final RosterTracker roster;
+    private final ReplicaStore replicaStore;
+    private final Deque<Shard> remaining = new ArrayDeque<>();
+    private SortedSet<Long> stores = new TreeSet<>();
+
+    IdleShardRepair(ShardOwnerResolver resolver, RosterTracker roster, ReplicaStore replicaStore) {
+        this.resolver = resolver;
+        this.roster = roster;
+        this.replicaStore = replicaStore;
+    }
+
+    /** Called periodically to resolve the next batch. */
+    void check() {
+        if (!roster.roster().stores().equals(stores)) {
+            stores = roster.roster().stores();
+            remaining.clear();
+            replicaStore.shards().stream()
+                    .filter(each -> !each.isForSingletons())
+                    .sorted()
+                    .forEach(remaining::add);
+        }
+        for (int i = Math.min(BATCH_SIZE, remaining.size()); i > 0; i--) {
+            var shard = remaining.remove();
+            resolver.find(shard, owner -> {
+                if (owner instanceof ShardOwner.Unavailable) {
+                    remaining.add(shard);
+                }
+            });
+        }
+    }
+}

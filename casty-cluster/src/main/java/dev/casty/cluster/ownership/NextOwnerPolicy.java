@@ -1,0 +1,52 @@
+package dev.casty.cluster.ownership;
+
+import dev.casty.cluster.quorum.Shard;
+import java.util.LinkedHashSet;
+import java.util.List;
+
+/** Chooses the next owner of a shard, and that owner's replicas. */
+final class NextOwnerPolicy {
+    private final long self;
+    private final RosterTracker roster;
+    private final StoreNetwork network;
+
+    NextOwnerPolicy(long self, RosterTracker roster, StoreNetwork network) {
+        this.self = self;
+        this.roster = roster;
+        this.network = network;
+    }
+
+    /**
+     * Returns the live store that should own a shard, or 0 if there is none. Stores that hold its replicas come first,
+     * unless the journal is shared, and stores that have left the roster come last.
+     *
+     * @param includeSelf whether this node is a candidate
+     */
+    long nextOwner(Shard shard, ShardAssignment assignment, boolean includeSelf) {
+        var candidates = new LinkedHashSet<Long>();
+        var placement = roster.placementOf(shard);
+        var holders = shard.isShared() ? List.<Long>of() : assignment.authoritativeReplicas();
+        placement.stream().filter(holders::contains).forEach(candidates::add);
+        holders.stream().filter(each -> roster.roster().stores().contains(each)).forEach(candidates::add);
+        candidates.addAll(placement);
+        candidates.addAll(holders);
+        candidates.add(self);
+        return candidates.stream()
+                .filter(each -> each == self ? includeSelf : network.isLive(each))
+                .findFirst()
+                .orElse(0L);
+    }
+
+    /** Returns the replicas to use if this node takes the shard: the current ones if they include it and suffice. */
+    List<Long> nextReplicas(Shard shard, ShardAssignment assignment) {
+        var placement = roster.placementOf(shard);
+        if (assignment.replicas().contains(self) && assignment.replicas().size() >= placement.size()) {
+            return assignment.replicas();
+        }
+        var replicas = new LinkedHashSet<Long>();
+        replicas.add(self);
+        replicas.addAll(placement);
+        replicas.addAll(assignment.replicas());
+        return replicas.stream().limit(shard.replicas()).toList();
+    }
+}

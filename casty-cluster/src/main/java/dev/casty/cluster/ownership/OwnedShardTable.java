@@ -1,0 +1,87 @@
+package dev.casty.cluster.ownership;
+
+import dev.casty.cluster.lease.LocalLease;
+import dev.casty.cluster.quorum.ShardPrimary;
+import dev.casty.cluster.quorum.Shard;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The table of the shards that this node owns under its lease. Modified on the loop; readable from any thread. */
+final class OwnedShardTable {
+    private final LocalLease lease;
+    private final Map<Shard, OwnedShard> all = new ConcurrentSkipListMap<>();
+
+    OwnedShardTable(LocalLease lease) {
+        this.lease = lease;
+    }
+
+    Map<Shard, OwnedShard> all() {
+        return all;
+    }
+
+    @Nullable
+    OwnedShard get(Shard shard) {
+        return all.get(shard);
+    }
+
+    /** Returns the entry of this primary, or null if the shard has a different primary by now, or none. */
+    @Nullable
+    OwnedShard get(ShardPrimary primary) {
+        var shardEntry = all.get(primary.shard());
+        return shardEntry != null && shardEntry.primary == primary ? shardEntry : null;
+    }
+
+    boolean contains(OwnedShard shardEntry) {
+        return all.get(shardEntry.primary.shard()) == shardEntry;
+    }
+
+    void put(OwnedShard shardEntry) {
+        all.put(shardEntry.primary.shard(), shardEntry);
+    }
+
+    void closeAll(String reason) {
+        for (var each : List.copyOf(all.values())) {
+            each.primary.close(reason);
+        }
+    }
+
+    // ---- queries for actors: any thread
+
+    /**
+     * Returns a token that stays the same object during this node's uninterrupted ownership of a shard, or null if the
+     * node must not serve the shard now.
+     */
+    @Nullable
+    Object ownershipToken(Shard shard) {
+        var shardEntry = all.get(shard);
+        return shardEntry != null && lease.isHeld() ? shardEntry.primary.ownershipToken() : null;
+    }
+
+    /** Returns the epoch in which this node owns a shard, or 0 if it doesn't. */
+    long epoch(Shard shard) {
+        var shardEntry = all.get(shard);
+        return shardEntry == null ? 0 : shardEntry.primary.epoch();
+    }
+
+    /** Returns the primary that serves a shard's reads and writes, or null if this node doesn't own it. */
+    @Nullable
+    ShardPrimary primary(Shard shard) {
+        var shardEntry = all.get(shard);
+        return shardEntry == null || shardEntry.primary.ownershipToken() == null ? null : shardEntry.primary;
+    }
+
+    /** Returns the ranges of the shared journal that this node currently owns. */
+    Set<Integer> ranges() {
+        return lease.isHeld()
+                ? all.values().stream()
+                        .map(each -> each.primary)
+                        .filter(each -> each.isOpen() && each.shard().isShared())
+                        .map(each -> each.shard().range())
+                        .collect(Collectors.toUnmodifiableSet())
+                : Set.of();
+    }
+}

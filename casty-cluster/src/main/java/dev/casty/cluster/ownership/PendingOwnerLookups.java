@@ -1,0 +1,28 @@
+package dev.casty.cluster.ownership;
+
+import dev.casty.cluster.quorum.Shard;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** The callbacks that are waiting for a shard's owner to be determined. Runs on the loop. */
+final class PendingOwnerLookups {
+    private final Map<Shard, List<Consumer<ShardOwner>>> waiting = new HashMap<>();
+
+    /** Adds a callback, and returns whether it is the first for the shard. */
+    boolean add(Shard shard, Consumer<ShardOwner> callback) {
+        var callbacks = waiting.computeIfAbsent(shard, any -> new ArrayList<>());
+        callbacks.add(callback);
+        return callbacks.size() == 1;
+    }
+
+    /** Completes all pending lookups of the shard. */
+    void complete(Shard shard, ShardOwner owner) {
+        var callbacks = waiting.remove(shard);
+        if (callbacks != null) {
+            callbacks.forEach(each -> each.accept(owner));
+        }
+    }
+}

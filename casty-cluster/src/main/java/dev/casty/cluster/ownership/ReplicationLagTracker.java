@@ -1,0 +1,53 @@
+package dev.casty.cluster.ownership;
+
+import dev.casty.cluster.quorum.Shard;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Tracks how many writes this node has sent to each replica node, and how far each one lags. Runs on the loop, except
+ * for {@link #snapshot}.
+ */
+public final class ReplicationLagTracker {
+    private final StoreNetwork network;
+    /** The number of writes sent, by storage ID. */
+    private final Map<Long, Long> sent = new HashMap<>();
+
+    private volatile Map<String, Progress> snapshot = Map.of();
+
+    /**
+     * The replication progress of one node.
+     *
+     * @param writes the number of writes sent to it since this node started
+     * @param lag the number of writes that it has not acknowledged
+     */
+    public record Progress(long writes, long lag) {}
+
+    ReplicationLagTracker(StoreNetwork network) {
+        this.network = network;
+    }
+
+    void recordSent(long store) {
+        sent.merge(store, 1L, Long::sum);
+    }
+
+    /** Recomputes the progress. Forgets dead stores that no longer replicate any of the given shards. */
+    void update(Map<Shard, OwnedShard> shards) {
+        var lag = new HashMap<Long, Long>();
+        for (var each : shards.values()) {
+            each.primary.lag().forEach((store, writes) -> lag.merge(store, writes, Long::sum));
+        }
+        sent.keySet().removeIf(each -> !lag.containsKey(each) && !network.isLive(each));
+        lag.keySet().forEach(each -> sent.putIfAbsent(each, 0L));
+        var named = new TreeMap<String, Progress>();
+        sent.forEach((store, writes) ->
+                named.put(network.nameOf(store), new Progress(writes, lag.getOrDefault(store, 0L))));
+        snapshot = named;
+    }
+
+    /** Returns the progress at the last update, by node name. Thread-safe. */
+    Map<String, Progress> snapshot() {
+        return snapshot;
+    }
+}

@@ -1,0 +1,275 @@
+package dev.casty.cluster.ownership;
+
+import dev.casty.cluster.lease.RegisterClient;
+import dev.casty.cluster.HashRing;
+import dev.casty.cluster.authority.Register;
+import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.transport.Loop;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Maintains the cluster-wide roster of stores, and places shards on them by consistent hashing.
+ *
+ * <p>A node adds itself and any other new stores. The first live node on the roster removes stores that have been
+ * unreachable for too long. A store whose node has returned with a different journal is removed immediately, because
+ * its shards are under-replicated until then and another disk may fail.
+ */
+final class RosterTracker {
+    private static final int CHECKS_BETWEEN_READS = 8;
+    /** The number of checks for which a new node waits to be added by another new node. */
+    private static final int MAX_WAITS = 8;
+    /** The number of nodes that monitor the lease of an unresponsive node. */
+    private static final int WATCHERS = 8;
+
+    private final long self;
+    private final RegisterClient registers;
+    private final Loop loop;
+    private final OwnershipSettings settings;
+    private final StoreNetwork network;
+    private final StartupHold hold;
+    private final Map<Long, Long> unreachableSince = new HashMap<>();
+    /** The roster to use while the register is empty. */
+    private StorageRoster initialRoster = new StorageRoster(new TreeSet<>());
+
+    private StorageRoster roster = initialRoster;
+    /** Updated lazily, because clusters without replicated actors never need it. */
+    private final HashRing ring = new HashRing();
+    /** The stores that are on the ring. */
+    private SortedSet<Long> onRing = Collections.emptySortedSet();
+    /** Caches the ring's results, because an owner checks hundreds of shards several times a second. */
+    private final Map<Shard, List<Long>> placements = new HashMap<>();
+
+    private boolean busy;
+    /** The callbacks that wait for the next read of the roster. */
+    private final List<Runnable> waiting = new ArrayList<>();
+
+    private int checks;
+    /** The number of consecutive checks that found a live store missing from the roster. */
+    private int checksWithUnlisted;
+
+    private int waits;
+    private boolean leaving;
+    private boolean left;
+
+    RosterTracker(
+            long self,
+            RegisterClient registers,
+            Loop loop,
+            OwnershipSettings settings,
+            StoreNetwork network,
+            StartupHold hold) {
+        this.hold = hold;
+        this.self = self;
+        this.registers = registers;
+        this.loop = loop;
+        this.settings = settings;
+        this.network = network;
+    }
+
+    /** Uses the founders as the initial roster, so that they don't have to compete to add themselves. */
+    void bootstrapped(List<Long> stores) {
+        initialRoster = new StorageRoster(new TreeSet<>(stores));
+        if (roster.stores().isEmpty()) {
+            adopt(initialRoster);
+        }
+    }
+
+    StorageRoster roster() {
+        return roster;
+    }
+
+    /**
+     * Returns the stores that should hold a shard, with the preferred owner first. For a shard in a shared journal,
+     * returns all stores in order of preference.
+     */
+    List<Long> placementOf(Shard shard) {
+        return placements.computeIfAbsent(shard, this::place);
+    }
+
+    private List<Long> place(Shard shard) {
+        updateRing();
+        int count = shard.isShared() ? roster.stores().size() : shard.replicas();
+        return ring.preferenceList(shard.toString(), count).stream()
+                .map(each -> Long.parseUnsignedLong(each, 16))
+                .toList();
+    }
+
+    private void updateRing() {
+        var stores = roster.stores();
+        if (onRing != stores) {
+            onRing.stream().filter(each -> !stores.contains(each)).forEach(each -> ring.removeNode(nameOf(each)));
+            stores.forEach(each -> ring.addNode(nameOf(each)));
+            onRing = stores;
+        }
+    }
+
+    private static String nameOf(long store) {
+        return Long.toHexString(store);
+    }
+
+    /** Called periodically to read or update the roster. */
+    void check() {
+        if (busy) {
+            return;
+        }
+        if (leaving) {
+            change(now -> now.without(self));
+        } else if (needsAdding()) {
+            change(
+                    shouldWait()
+                            ? UnaryOperator.identity()
+                            : now -> now.with(Set.of(self)).with(network.newStores()));
+        } else if (checks++ % CHECKS_BETWEEN_READS == 0 || shouldReread()) {
+            change(UnaryOperator.identity());
+        } else {
+            removeUnreachable();
+        }
+    }
+
+    /**
+     * When several nodes join at once, the one with the lowest ID adds them all, which avoids contention on the
+     * register. That node may fail, so the wait is bounded.
+     */
+    private boolean shouldWait() {
+        return waits++ < MAX_WAITS
+                && network.newStores().stream()
+                        .anyMatch(each -> each < self && !roster.stores().contains(each));
+    }
+
+    /**
+     * Rereads the roster when a live store is missing from it, with exponential backoff, because some store is always
+     * missing while many nodes join.
+     */
+    private boolean shouldReread() {
+        checksWithUnlisted = roster.stores().containsAll(network.liveStores()) ? 0 : checksWithUnlisted + 1;
+        return Integer.bitCount(checksWithUnlisted) == 1;
+    }
+
+    private void removeUnreachable() {
+        long now = loop.nanoTime();
+        unreachableSince.keySet().retainAll(roster.stores());
+        for (long each : roster.stores()) {
+            if (each == self || network.isLive(each)) {
+                unreachableSince.remove(each);
+            } else {
+                unreachableSince.putIfAbsent(each, now);
+            }
+        }
+        boolean isFirst = roster.stores().stream()
+                .filter(each -> !unreachableSince.containsKey(each))
+                .findFirst()
+                .filter(each -> each == self)
+                .isPresent();
+        unreachableSince.forEach((store, since) -> {
+            boolean isOverdue = isFirst && now - since > settings.replaceAfterNanos();
+            if (!busy && (isOverdue || network.isReplaced(store) && watches(store))) {
+                change(roster -> roster.without(store));
+            }
+        });
+    }
+
+    /** Runs a callback after the roster has been read again, or the read has failed. */
+    void refresh(Runnable callback) {
+        waiting.add(callback);
+        if (!busy) {
+            reread();
+        }
+    }
+
+    private void reread() {
+        busy = true;
+        var callbacks = List.copyOf(waiting);
+        waiting.clear();
+        registers.read(StorageRoster.REGISTER, register -> {
+            if (register != null) {
+                adopt(register);
+            }
+            onOperationDone();
+            callbacks.forEach(Runnable::run);
+        });
+    }
+
+    private void change(UnaryOperator<StorageRoster> update) {
+        busy = true;
+        registers.read(StorageRoster.REGISTER, register -> {
+            if (register == null) {
+                onOperationDone();
+                return;
+            }
+            adopt(register);
+            var next = update.apply(roster);
+            if (next.equals(roster)) {
+                onOperationDone();
+                return;
+            }
+            registers.change(StorageRoster.REGISTER, register.version(), next.toBytes(), result -> {
+                if (result != null) {
+                    adopt(result);
+                }
+                onOperationDone();
+            });
+        });
+    }
+
+    /** Callbacks that were added during the operation need a read that starts after them. */
+    private void onOperationDone() {
+        busy = false;
+        if (!waiting.isEmpty()) {
+            reread();
+        }
+    }
+
+    private void adopt(Register register) {
+        adopt(register.version() == 0 ? initialRoster : StorageRoster.of(register));
+    }
+
+    private void adopt(StorageRoster newest) {
+        left = leaving && !newest.stores().contains(self);
+        if (!newest.equals(roster)) {
+            roster = newest;
+            placements.clear();
+        }
+    }
+
+    /** Marks this node as leaving. One of the next checks {@linkplain #hasLeft removes it from the roster}. */
+    void leave() {
+        leaving = true;
+    }
+
+    /**
+     * Returns whether this node should monitor a store's lease. Only the next few live stores on the roster do so,
+     * since more would only duplicate the reads.
+     */
+    boolean watches(long store) {
+        var stores = roster.stores();
+        return Stream.concat(stores.tailSet(store).stream(), stores.headSet(store).stream())
+                .filter(each -> each != store && (each == self || network.isLive(each)))
+                .limit(WATCHERS)
+                .anyMatch(each -> each == self);
+    }
+
+    /** Returns whether this node should be on the roster but is not yet. */
+    boolean needsAdding() {
+        return !leaving && !hold.isHeld() && !roster.stores().contains(self);
+    }
+
+    /** Returns whether the listed nodes can serve a shard, and none of them expects this node to take part. */
+    boolean canDoWithoutThisNode(Shard shard) {
+        return !roster.stores().contains(self)
+                && roster.stores().stream().filter(network::isLive).count() >= (shard.isShared() ? 1 : shard.requiredAcks());
+    }
+
+    /** Returns whether this node has been removed from the roster after {@link #leave}. */
+    boolean hasLeft() {
+        return left;
+    }
+}

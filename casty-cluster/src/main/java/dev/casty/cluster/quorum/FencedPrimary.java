@@ -1,0 +1,249 @@
+package dev.casty.cluster.quorum;
+
+import dev.casty.cluster.transport.Loop;
+import dev.casty.journal.Claim;
+import dev.casty.journal.Draft;
+import dev.casty.journal.Entry;
+import dev.casty.journal.JournalException;
+import dev.casty.journal.JournalUnavailableException;
+import dev.casty.journal.QueryableState;
+import dev.casty.journal.Receipt;
+import dev.casty.journal.SupersededException;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The primary of a shard in a shared journal. Nothing needs to be replicated, so taking over consists of fencing off
+ * earlier owners in the journal:
+ *
+ * <pre>
+ *  FENCING  asks the journal to reject writes with an older token
+ *  FENCED   the journal does so; reads now include every write that was ever acknowledged
+ *  OPEN     accepts writes, and passes the epoch as their fencing token
+ *  CLOSED   a newer owner exists, or the lease has expired
+ * </pre>
+ *
+ * <p>Runs on the loop, except for writes: an actor's thread passes them directly to the journal, which may block it.
+ */
+public final class FencedPrimary implements ShardPrimary {
+    private static final long RETRY_NANOS = 200_000_000;
+
+    private final Shard shard;
+    private final long epoch;
+    private final QuorumPrimary.ReplicaSet replicaSet;
+    private final Claim claim;
+    private final SharedStateStore states;
+    private final Loop loop;
+    private final Effects effects;
+    private volatile Phase phase = Phase.FENCING;
+
+    private enum Phase {
+        FENCING,
+        FENCED,
+        OPEN,
+        CLOSED
+    }
+
+    /** Notified of phase changes, on the loop. */
+    public interface Effects {
+        /** Called when the journal rejects earlier owners. */
+        void fenced(FencedPrimary primary);
+
+        /** Called when the journal has seen a higher epoch, from a newer owner or from another authority. */
+        void superseded(FencedPrimary primary, long newestEpoch);
+
+        /** Called when the primary has closed. */
+        void closed(FencedPrimary primary, String reason);
+    }
+
+    public FencedPrimary(Shard shard, long epoch, long self, SharedStateStore states, Loop loop, Effects effects) {
+        this.shard = shard;
+        this.epoch = epoch;
+        replicaSet = new QuorumPrimary.ReplicaSet(self, List.of(self), List.of(), Baseline.NONE);
+        claim = new Claim(shard.range(), epoch);
+        this.states = states;
+        this.loop = loop;
+        this.effects = effects;
+    }
+
+    @Override
+    public Shard shard() {
+        return shard;
+    }
+
+    @Override
+    public long epoch() {
+        return epoch;
+    }
+
+    @Override
+    public QuorumPrimary.ReplicaSet replicaSet() {
+        return replicaSet;
+    }
+
+    // ---- lifecycle
+
+    @Override
+    public void start() {
+        if (phase != Phase.FENCING) {
+            return;
+        }
+        states.fence(claim, newest -> {
+            if (phase != Phase.FENCING) {
+                return;
+            }
+            if (newest == null) {
+                loop.schedule(RETRY_NANOS, this::start);
+            } else if (newest != epoch) {
+                effects.superseded(this, newest);
+            } else {
+                phase = Phase.FENCED;
+                effects.fenced(this);
+            }
+        });
+    }
+
+    @Override
+    public void open() {
+        if (phase == Phase.FENCED) {
+            phase = Phase.OPEN;
+            states.opened();
+        }
+    }
+
+    @Override
+    public boolean isOpen() {
+        return phase == Phase.OPEN;
+    }
+
+    @Override
+    public boolean isClosed() {
+        return phase == Phase.CLOSED;
+    }
+
+    @Override
+    public void close(String reason) {
+        if (phase != Phase.CLOSED) {
+            phase = Phase.CLOSED;
+            effects.closed(this, reason);
+        }
+    }
+
+    @Override
+    public boolean isBusy() {
+        return phase != Phase.OPEN;
+    }
+
+    /** Does nothing, because retries are scheduled on the loop. */
+    @Override
+    public void tick(long timeoutNanos) {}
+
+    @Override
+    public String whyNotOpen() {
+        return "the shared journal is not responding";
+    }
+
+    /** Ownership ends as soon as the journal reports a new generation, before the loop closes this epoch. */
+    @Override
+    public @Nullable Object ownershipToken() {
+        return phase == Phase.OPEN && epoch >= states.generation() ? this : null;
+    }
+
+    /** Always true, because all nodes share the journal. */
+    @Override
+    public boolean isSynced(long store) {
+        return true;
+    }
+
+    // ---- states
+
+    /** Retries until the journal responds or the shard is closed. */
+    @Override
+    public void read(String key, Consumer<ReplicaState> reader) {
+        states.read(key, stored -> {
+            if (stored != null) {
+                reader.accept(new ReplicaState(new ReplicaHead(epoch, stored.sequence()), stored.entries()));
+            } else if (phase == Phase.OPEN) {
+                loop.schedule(RETRY_NANOS, () -> read(key, reader));
+            } else {
+                reader.accept(ReplicaState.EMPTY);
+            }
+        });
+    }
+
+    /** May be called on any thread, and may notify the receipt on any thread. */
+    @Override
+    public void append(String key, long sequence, Entry entry, Receipt receipt) {
+        if (phase == Phase.OPEN) {
+            states.append(claim, key, sequence, entry, new TranslatingReceipt(key, receipt));
+        } else {
+            receipt.failed(notOwned(key));
+        }
+    }
+
+    /** Like {@link #append(String, long, Entry, Receipt)}, for a write that coalesces changes while it is queued. */
+    public void append(String key, long sequence, Draft change) {
+        if (phase == Phase.OPEN) {
+            states.append(claim, key, sequence, change, new TranslatingReceipt(key, change));
+        } else {
+            change.failed(notOwned(key));
+        }
+    }
+
+    private static ReplicationException notOwned(String key) {
+        return new ReplicationException(key + " is no longer owned by this node; nothing was written");
+    }
+
+    /** Translates journal failures, so that the actor knows whether its in-memory state is still valid. */
+    private final class TranslatingReceipt implements Receipt {
+        private final String key;
+        private final Receipt receipt;
+
+        TranslatingReceipt(String key, Receipt receipt) {
+            this.key = key;
+            this.receipt = receipt;
+        }
+
+        @Override
+        public void safe() {
+            receipt.safe();
+        }
+
+        @Override
+        public void failed(JournalException cause) {
+            switch (cause) {
+                case SupersededException newer -> {
+                    loop.execute(() -> close("another node has taken it over"));
+                    receipt.failed(notOwned(key));
+                }
+                case JournalUnavailableException unavailable ->
+                    receipt.failed(new ReplicationException(
+                            "the last write of " + key + " may or may not have been stored: " + unavailable.getMessage()));
+                default -> receipt.failed(cause);
+            }
+        }
+
+        @Override
+        public @Nullable QueryableState queryableState() {
+            return receipt.queryableState();
+        }
+    }
+
+    /** Always false, because only the journal knows. */
+    @Override
+    public boolean isUnknown(String key) {
+        return false;
+    }
+
+    @Override
+    public void findKeys(Consumer<Collection<String>> found) {
+        states.findKeys(List.of(shard), found::accept);
+    }
+
+    @Override
+    public String toString() {
+        return "shard " + shard + ", epoch " + epoch + ", " + phase;
+    }
+}

@@ -1,0 +1,121 @@
+package dev.casty.cluster.quorum;
+
+import dev.casty.cluster.Consistency;
+import dev.casty.cluster.wire.MalformedException;
+import java.util.Locale;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The identity of a replicated actor: its name together with its consistency level and number of replicas.
+ *
+ * @param consistency determines how many replicas must acknowledge a write
+ * @param replicas the number of replicas, or 1 in a shared journal
+ * @param name the actor's name; for a child, preceded by the names of its ancestors, separated by slashes
+ */
+public record ReplicatedName(Consistency consistency, int replicas, String name) {
+    private static final String SEPARATOR = ":/";
+    /** The prefix of singleton names, which users' names can't have. */
+    private static final String SINGLETON = "$";
+
+    /** The prefix of keys in a shared journal. */
+    private static final String SHARED = "shared:/";
+
+    /** Returns the name of an actor in a shared journal. */
+    public static ReplicatedName ofShared(String name) {
+        return new ReplicatedName(Consistency.QUORUM, Shard.SHARED, name);
+    }
+
+    /** Returns the name of a singleton in a shared journal. */
+    public static ReplicatedName ofSharedSingleton(String name) {
+        return ofShared(SINGLETON + name);
+    }
+
+    public static ReplicatedName ofSingleton(Consistency consistency, int replicas, String name) {
+        return new ReplicatedName(consistency, replicas, SINGLETON + name);
+    }
+
+    /** Parses a {@link #key}. */
+    public static ReplicatedName parse(String key) {
+        if (key.startsWith(SHARED)) {
+            return ofShared(key.substring(SHARED.length()));
+        }
+        int dash = key.indexOf('-');
+        int colon = key.indexOf(SEPARATOR);
+        if (dash > 0 && colon == dash + 2) {
+            int replicas = key.charAt(dash + 1) - '0';
+            for (var each : Consistency.values()) {
+                if (prefixOf(each).equals(key.substring(0, dash)) && isCount(replicas)) {
+                    return new ReplicatedName(each, replicas, key.substring(colon + SEPARATOR.length()));
+                }
+            }
+        }
+        throw new MalformedException(
+                "expected the key of a replicated actor, such as quorum-3:/cart, but found '" + key + "'");
+    }
+
+    /** Returns whether a string has the form of a {@link #key}. */
+    public static boolean isKey(String text) {
+        if (text.startsWith(SHARED)) {
+            return true;
+        }
+        int colon = text.indexOf(SEPARATOR);
+        return colon > 2 && text.charAt(colon - 2) == '-' && isCount(text.charAt(colon - 1) - '0');
+    }
+
+    private static boolean isCount(int replicas) {
+        return replicas >= Shard.MIN_REPLICAS && replicas <= Shard.MAX_REPLICAS;
+    }
+
+    private static String prefixOf(Consistency consistency) {
+        return consistency.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns whether the actor's state is in a shared journal. */
+    public boolean isShared() {
+        return replicas == Shard.SHARED;
+    }
+
+    /** Returns the actor's storage key and path, such as {@code quorum-3:/cart} or {@code shared:/cart}. */
+    public String key() {
+        return isShared() ? SHARED + name : prefixOf(consistency) + "-" + replicas + SEPARATOR + name;
+    }
+
+    /** Returns the actor's shard. A child is in the shard of its top-level ancestor. */
+    public Shard shard() {
+        return isSingleton()
+                ? Shard.ofSingleton(consistency, replicas, root())
+                : Shard.of(consistency, replicas, root());
+    }
+
+    /** Returns whether the actor or its top-level ancestor is a singleton. */
+    public boolean isSingleton() {
+        return name.startsWith(SINGLETON);
+    }
+
+    /** Returns the name without the singleton prefix. */
+    public String userName() {
+        return isSingleton() ? name.substring(SINGLETON.length()) : name;
+    }
+
+    /** Returns the identities that a user's name has in all replicated scopes. */
+    public static Stream<ReplicatedName> allOf(String userName) {
+        return Stream.of(Consistency.values())
+                .flatMap(consistency -> IntStream.rangeClosed(Shard.MIN_REPLICAS, Shard.MAX_REPLICAS)
+                        .boxed()
+                        .flatMap(replicas -> Stream.of(
+                                new ReplicatedName(consistency, replicas, userName),
+                                ofSingleton(consistency, replicas, userName))));
+    }
+
+    /** Returns whether the actor is a child, which only its parent can start. */
+    public boolean isChild() {
+        return name.indexOf('/') >= 0;
+    }
+
+    /** Returns the key of the top-level ancestor, or the actor's own key if it has no parent. */
+    public String root() {
+        int slash = name.indexOf('/');
+        return slash < 0 ? key() : new ReplicatedName(consistency, replicas, name.substring(0, slash)).key();
+    }
+}

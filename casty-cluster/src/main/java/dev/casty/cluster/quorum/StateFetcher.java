@@ -1,0 +1,160 @@
+package dev.casty.cluster.quorum;
+
+import dev.casty.cluster.quorum.ReplicationMessage.Fetch;
+import dev.casty.cluster.quorum.ReplicationMessage.Fetched;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
+
+/**
+ * Brings a new primary up to date by fetching the newest state of each key from the previous epoch's replicas. States
+ * arrive in chunks; if a transfer stalls, the next replica that has the state is tried. Runs on the loop.
+ */
+final class StateFetcher {
+    /** The time without a chunk after which a transfer is restarted. */
+    private static final long STALL_TIMEOUT_NANOS = 2_000_000_000;
+
+    private final Shard shard;
+    private final long epoch;
+    private final ReplicaStore store;
+    private final QuorumPrimary.Effects effects;
+    private final Runnable fetched;
+    private final Consumer<String> failed;
+    private final Map<String, Transfer> transfers = new HashMap<>();
+    /** The number of stale local copies whose removal is not durable yet. */
+    private int dropping;
+
+    /**
+     * Creates the fetcher for one epoch.
+     *
+     * @param fetched called whenever a state has been stored or dropped
+     * @param failed receives the reason if the fetcher can't continue
+     */
+    StateFetcher(
+            Shard shard, long epoch, ReplicaStore store, QuorumPrimary.Effects effects, Runnable fetched, Consumer<String> failed) {
+        this.shard = shard;
+        this.epoch = epoch;
+        this.store = store;
+        this.effects = effects;
+        this.fetched = fetched;
+        this.failed = failed;
+    }
+
+    /** A transfer in progress. */
+    private static final class Transfer {
+        private final ReplicaHead wanted;
+        private final List<Long> sources;
+        private int next;
+        /** The replica that was asked last. Late chunks from an earlier one must not be mixed with its chunks. */
+        private long source;
+
+        private long lastProgress;
+        private boolean started;
+        private boolean written;
+
+        Transfer(ReplicaHead wanted, List<Long> sources) {
+            this.wanted = wanted;
+            this.sources = sources;
+        }
+    }
+
+    /**
+     * Fetches the current copies that the local store lacks, and drops its stale ones.
+     *
+     * @param local the copies in the local store
+     * @param reported the copies in a read quorum of the former stores, which may include the local one
+     */
+    void start(Map<String, ReplicaHead> local, Map<Long, Map<String, ReplicaHead>> reported, Baseline baseline) {
+        var current = current(reported, baseline);
+        current.forEach((key, head) -> {
+            if (!head.equals(local.get(key))) {
+                transfers.put(key, new Transfer(head, sources(reported, key, head)));
+            }
+        });
+        var stale = local.keySet().stream()
+                .filter(each -> !current.containsKey(each))
+                .toList();
+        dropping = stale.size();
+        stale.forEach(this::drop);
+        transfers.forEach(this::fetch);
+    }
+
+    private static Map<String, ReplicaHead> current(Map<Long, Map<String, ReplicaHead>> reported, Baseline baseline) {
+        var current = new TreeMap<String, ReplicaHead>();
+        reported.forEach((source, heads) -> heads.forEach((key, head) -> {
+            if (baseline.accepts(source, head)) {
+                current.merge(key, head, BinaryOperator.maxBy(Comparator.naturalOrder()));
+            }
+        }));
+        return current;
+    }
+
+    private static List<Long> sources(Map<Long, Map<String, ReplicaHead>> reported, String key, ReplicaHead head) {
+        return reported.entrySet().stream()
+                .filter(each -> head.equals(each.getValue().get(key)))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** The epoch must not open before the drop is durable: if it failed, the stale copy would become current. */
+    private void drop(String key) {
+        store.drop(shard, key, durable -> {
+            if (durable) {
+                dropping--;
+                fetched.run();
+            } else {
+                failed.accept("a write to the local journal failed");
+            }
+        });
+    }
+
+    private void fetch(String key, Transfer transfer) {
+        transfer.started = false;
+        transfer.lastProgress = effects.nanoTime();
+        transfer.source = transfer.sources.get(transfer.next++ % transfer.sources.size());
+        effects.send(transfer.source, new Fetch(shard, epoch, key));
+    }
+
+    void received(long from, Fetched chunk) {
+        var transfer = transfers.get(chunk.key());
+        if (transfer == null
+                || transfer.source != from
+                || transfer.written
+                || !chunk.head().equals(transfer.wanted)) {
+            return;
+        }
+        if (!chunk.first() && !transfer.started) {
+            return; // The first chunk was lost.
+        }
+        transfer.started = true;
+        transfer.lastProgress = effects.nanoTime();
+        transfer.written = chunk.last();
+        store.install(shard, chunk.key(), chunk.head(), chunk.first(), chunk.last(), chunk.entries(), durable -> {
+            if (!durable) {
+                failed.accept("a write to the local journal failed");
+            } else if (chunk.last()) {
+                transfers.remove(chunk.key());
+                fetched.run();
+            }
+        });
+    }
+
+    /** Restarts stalled transfers. */
+    void retry(long now) {
+        List.copyOf(transfers.keySet()).forEach(key -> {
+            var transfer = transfers.get(key);
+            if (transfer != null && !transfer.written && now - transfer.lastProgress > STALL_TIMEOUT_NANOS) {
+                fetch(key, transfer);
+            }
+        });
+    }
+
+    /** Returns whether the local store holds exactly the current copies. */
+    boolean isDone() {
+        return transfers.isEmpty() && dropping == 0;
+    }
+}

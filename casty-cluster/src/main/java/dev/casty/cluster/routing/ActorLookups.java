@@ -1,0 +1,161 @@
+package dev.casty.cluster.routing;
+
+import dev.casty.ActorSpec;
+import dev.casty.AskException;
+import dev.casty.cluster.UnknownTypeException;
+import dev.casty.cluster.link.PeerLink;
+import dev.casty.cluster.messaging.MessageLimits;
+import dev.casty.cluster.transport.Loop;
+import dev.casty.cluster.wire.Primitives;
+import dev.casty.codec.CodecException;
+import dev.casty.spi.Addresses;
+import io.netty.buffer.ByteBuf;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks this node's pending lookups of clustered actors, with their remote requests, retries and timeouts. The
+ * {@link Strategy} decides which nodes to ask and interprets their responses.
+ *
+ * <p>Runs on the loop unless noted otherwise.
+ *
+ * @param <T> the type that identifies a queried node
+ */
+public final class ActorLookups<T> implements ActorLocator {
+    /** The time after which a request counts as unanswered. */
+    private static final long RESPONSE_TIMEOUT_NANOS = 1_000_000_000;
+    /** The delay before an inconclusive lookup is retried. */
+    private static final long RETRY_NANOS = 50_000_000;
+
+    private final Loop loop;
+    private final Addresses addresses;
+    private final MessageLimits limits;
+    private final long timeoutNanos;
+    private final Strategy strategy;
+    private final Map<Long, Request<T>> requests = new TreeMap<>();
+    /** The start time of each lookup. Concurrent, because any thread may check whether it is empty. */
+    private final Map<NamedTarget, Long> startTimes = new ConcurrentHashMap<>();
+
+    /** The targets that had no spec when their lookup started. */
+    private final Set<NamedTarget> onlyExisting = new HashSet<>();
+
+    private long lastRequest;
+
+    /** The strategy for locating an actor. */
+    @FunctionalInterface
+    public interface Strategy {
+        /**
+         * Locates an actor.
+         *
+         * @param spec the spec to create it from, or null if only an existing actor is wanted
+         * @param encoded the serialized form of that spec
+         */
+        void locate(NamedTarget target, @Nullable ActorSpec<?> spec, @Nullable EncodedSpec encoded);
+    }
+
+    /** A pending request to another node for the location of a target. */
+    public record Request<T>(NamedTarget target, T asked) {}
+
+    public ActorLookups(Loop loop, Addresses addresses, MessageLimits limits, long timeoutNanos, Strategy strategy) {
+        this.loop = loop;
+        this.addresses = addresses;
+        this.limits = limits;
+        this.timeoutNanos = timeoutNanos;
+        this.strategy = strategy;
+    }
+
+    /** Returns whether no lookup is pending. Thread-safe. */
+    public boolean isEmpty() {
+        return startTimes.isEmpty();
+    }
+
+    @Override
+    public void locate(NamedTarget target) {
+        startTimes.putIfAbsent(target, loop.nanoTime());
+        var spec = target.startSearch();
+        if (spec == null) {
+            onlyExisting.add(target);
+        } else {
+            onlyExisting.remove(target);
+        }
+        EncodedSpec encoded;
+        try {
+            encoded = spec == null ? null : EncodedSpec.of(spec, addresses, limits.maxMessageBytes());
+        } catch (CodecException e) {
+            var text = "the spec of " + target.path() + " can't be sent to another node: " + e.getMessage();
+            fail(target, () -> new UnknownTypeException(text));
+            return;
+        }
+        strategy.locate(target, spec, encoded);
+    }
+
+    /** Schedules a retry and returns true, unless the lookup has timed out or is no longer needed. */
+    public boolean retry(NamedTarget target) {
+        Long startTime = startTimes.get(target);
+        if (startTime != null && loop.nanoTime() - startTime > timeoutNanos || !target.isAwaited()) {
+            return false;
+        }
+        loop.schedule(RETRY_NANOS, () -> locate(target));
+        return true;
+    }
+
+    /** Ends a lookup that has succeeded or was abandoned. */
+    public void end(NamedTarget target) {
+        startTimes.remove(target);
+        onlyExisting.remove(target);
+    }
+
+    /** Fails a lookup. If the actor has been spawned since the lookup started, retries with its spec instead. */
+    public void fail(NamedTarget target, Supplier<AskException> error) {
+        if (onlyExisting.contains(target) && target.pendingSpec() != null) {
+            locate(target);
+            return;
+        }
+        end(target);
+        target.lookupFailed(error);
+    }
+
+    /**
+     * Sends a lookup request to a node.
+     *
+     * @param kind the item kind of the request
+     * @param rest writes the fields that follow the actor's name and class
+     * @param unanswered called if no response arrives in time
+     */
+    public void ask(NamedTarget target, T asked, PeerLink link, int kind, Consumer<ByteBuf> rest, Runnable unanswered) {
+        long number = ++lastRequest;
+        requests.put(number, new Request<>(target, asked));
+        boolean sent = link.send(out -> {
+            Primitives.writeVarint(out.writeByte(kind), number);
+            Primitives.writeString(out, target.name());
+            Primitives.writeString(out, target.type().stableName());
+            rest.accept(out);
+        });
+        loop.schedule(sent ? RESPONSE_TIMEOUT_NANOS : 0, () -> {
+            if (requests.remove(number) != null) {
+                unanswered.run();
+            }
+        });
+    }
+
+    /** Removes and returns the request with this number, or returns null unless it was sent to the given node. */
+    public @Nullable Request<T> answered(long number, T by) {
+        var request = requests.get(number);
+        return request != null && request.asked().equals(by) ? requests.remove(number) : null;
+    }
+
+    /** Removes and returns the requests to a node that has failed, oldest first. */
+    public List<Request<T>> failed(T asked) {
+        var failed = new ArrayList<Request<T>>();
+        requests.values().removeIf(each -> each.asked().equals(asked) && failed.add(each));
+        return failed;
+    }
+}

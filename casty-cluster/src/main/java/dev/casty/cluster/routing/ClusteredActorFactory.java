@@ -1,0 +1,76 @@
+package dev.casty.cluster.routing;
+
+import dev.casty.ActorSpec;
+import dev.casty.codec.CodecException;
+import dev.casty.runtime.host.HostedActor;
+import dev.casty.runtime.host.HostedSystem;
+import dev.casty.runtime.spec.TypeIndex;
+import dev.casty.spi.ActorType;
+import dev.casty.spi.Addresses;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** Creates clustered actors on this node from their serialized specs. Runs on the loop. */
+public final class ClusteredActorFactory {
+    private final HostedSystem local;
+    private final TypeIndex types;
+    private final Addresses addresses;
+    private final ProgramCompatibility compatibility;
+
+    public ClusteredActorFactory(HostedSystem local, TypeIndex types, Addresses addresses, ProgramCompatibility compatibility) {
+        this.local = local;
+        this.types = types;
+        this.addresses = addresses;
+        this.compatibility = compatibility;
+    }
+
+    public ActorType<?, ?> typeOf(EncodedSpec encoded) {
+        return types.require(encoded.type());
+    }
+
+    /**
+     * Returns the local actor at a path, creating it if necessary from the original spec, if given, or its encoding.
+     */
+    public HostedActor create(String path, EncodedSpec encoded, @Nullable ActorSpec<?> given) {
+        var spec = given == null ? encoded.spec(typeOf(encoded), addresses) : given;
+        var cell = local.spawn(path, spec);
+        compatibility.recordCreated(encoded);
+        return cell;
+    }
+
+    /** Like {@link #create}, but for a message or a wake-up rather than a spawn. It doesn't start a deleted actor. */
+    public HostedActor reactivate(String path, EncodedSpec encoded) {
+        var spec = encoded.spec(typeOf(encoded), addresses);
+        var cell = spec.durable() ? local.reactivate(path, spec) : local.spawn(path, spec);
+        compatibility.recordCreated(encoded);
+        return cell;
+    }
+
+    /** Returns whether a running actor can serve a spawn. If not, it was reactivated and has to be replaced. */
+    public boolean adopt(HostedActor cell, EncodedSpec wanted) {
+        try {
+            return cell.adopt(wanted.spec(typeOf(wanted), addresses));
+        } catch (CodecException e) {
+            return true; // This node could not create the replacement.
+        }
+    }
+
+    public ProgramCompatibility compatibility() {
+        return compatibility;
+    }
+
+    /** Returns whether this program version has a constructor for the spec's arguments. */
+    public boolean canCreate(EncodedSpec encoded) {
+        try {
+            var unused = encoded.spec(typeOf(encoded), addresses);
+            return true;
+        } catch (CodecException e) {
+            return false;
+        }
+    }
+
+    /** Returns the idle time after which the actor is passivated, or zero for never. */
+    public Duration passivateAfter(EncodedSpec encoded) {
+        return encoded.passivateAfter(addresses);
+    }
+}

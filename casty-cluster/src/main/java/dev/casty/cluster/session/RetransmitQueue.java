@@ -1,0 +1,84 @@
+package dev.casty.cluster.session;
+
+import io.netty.buffer.ByteBuf;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The sending half of a session: a sliding window of unacknowledged chunks, and the chunks waiting to enter it. */
+final class RetransmitQueue {
+    /** The maximum number of unacknowledged bytes. */
+    private static final int WINDOW_BYTES = 4 * 1024 * 1024;
+
+    private final Deque<Chunk> sent = new ArrayDeque<>();
+    private final Deque<QueuedChunk> waiting = new ArrayDeque<>();
+    private long lastNumber;
+    private long sentBytes;
+
+    /** A chunk that has no sequence number yet. {@code startsItem} is true if it starts at an item boundary. */
+    private record QueuedChunk(ByteBuf bytes, boolean startsItem) {}
+
+    /** A chunk in flight. */
+    record Chunk(long number, ByteBuf bytes, boolean startsItem) {}
+
+    /** Queues a chunk and takes ownership of it. */
+    void add(ByteBuf chunk, boolean startsItem) {
+        waiting.add(new QueuedChunk(chunk, startsItem));
+    }
+
+    /** Moves the next chunk into the window and returns it, or returns null if there is none or it doesn't fit. */
+    @Nullable
+    Chunk next() {
+        var first = waiting.peek();
+        if (first == null || sentBytes > 0 && sentBytes + first.bytes().readableBytes() > WINDOW_BYTES) {
+            return null;
+        }
+        waiting.remove();
+        var chunk = new Chunk(++lastNumber, first.bytes(), first.startsItem());
+        sent.add(chunk);
+        sentBytes += first.bytes().readableBytes();
+        return chunk;
+    }
+
+    /** Returns the chunks in flight, oldest first. */
+    Iterable<Chunk> unacknowledged() {
+        return sent;
+    }
+
+    boolean hasUnacknowledged() {
+        return !sent.isEmpty();
+    }
+
+    /** Releases the chunks up to a sequence number, and returns the number of newly acknowledged bytes. */
+    long acknowledge(long number) {
+        long freed = 0;
+        for (var first = sent.peek(); first != null && first.number() <= number; first = sent.peek()) {
+            sent.remove();
+            freed += first.bytes().readableBytes();
+            first.bytes().release();
+        }
+        sentBytes -= freed;
+        return freed;
+    }
+
+    /** Removes all unacknowledged chunks, and hands those from the first item boundary on to the caller, in order. */
+    List<ByteBuf> abandon() {
+        var all = new ArrayList<QueuedChunk>();
+        sent.forEach(each -> all.add(new QueuedChunk(each.bytes(), each.startsItem())));
+        all.addAll(waiting);
+        sent.clear();
+        waiting.clear();
+        sentBytes = 0;
+        var left = new ArrayList<ByteBuf>();
+        for (var queued : all) {
+            if (left.isEmpty() && !queued.startsItem()) {
+                queued.bytes().release();
+            } else {
+                left.add(queued.bytes());
+            }
+        }
+        return left;
+    }
+}

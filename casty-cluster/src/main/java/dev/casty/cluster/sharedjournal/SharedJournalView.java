@@ -1,0 +1,51 @@
+package dev.casty.cluster.sharedjournal;
+import dev.casty.runtime.journal.ForwardingJournal;
+
+import dev.casty.journal.Due;
+import dev.casty.journal.Entry;
+import dev.casty.journal.Obstacle;
+import dev.casty.journal.OpenJournal;
+import dev.casty.journal.OpenSharedJournal;
+import dev.casty.journal.Receipt;
+import dev.casty.journal.Stored;
+import dev.casty.telemetry.Figure;
+import dev.casty.telemetry.JournalWrite;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * One node's view of the shared journal, as given to its local actor system. The system closes the journal and polls it
+ * for due actors, which this view limits to the shards that the node owns. Actor states are written through
+ * {@link SharedStateJournal} instead, with fencing tokens.
+ */
+public final class SharedJournalView extends ForwardingJournal {
+    private final OpenSharedJournal journal;
+    private volatile Supplier<Set<Integer>> ownedRanges = Set::of;
+
+    public SharedJournalView(OpenSharedJournal journal) {
+        super(journal);
+        this.journal = journal;
+    }
+
+    public OpenSharedJournal journal() {
+        return journal;
+    }
+
+    /** Sets the source of the ranges that this node owns. Until then it owns none. */
+    public void setOwnedRanges(Supplier<Set<Integer>> ranges) {
+        ownedRanges = ranges;
+    }
+
+    @Override
+    public CompletableFuture<Due> due(long nowMillis, long againMillis, int max) {
+        var ranges = ownedRanges.get();
+        return ranges.isEmpty()
+                ? CompletableFuture.completedFuture(Due.NOTHING)
+                : journal.due(ranges, nowMillis, againMillis, max);
+    }
+}

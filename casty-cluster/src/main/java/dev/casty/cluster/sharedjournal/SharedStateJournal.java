@@ -1,0 +1,255 @@
+package dev.casty.cluster.sharedjournal;
+
+import dev.casty.cluster.hosting.ReplicatedEntry;
+import dev.casty.cluster.hosting.ReplicatedJournal;
+import dev.casty.cluster.hosting.ReplicationStrategy;
+import dev.casty.cluster.hosting.StateJournal;
+import dev.casty.cluster.quorum.FencedPrimary;
+import dev.casty.cluster.quorum.ReplicatedName;
+import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.quorum.SharedStateStore;
+import dev.casty.cluster.routing.EncodedSpec;
+import dev.casty.journal.Draft;
+import dev.casty.journal.Entry;
+import dev.casty.journal.JournalException;
+import dev.casty.journal.JournalUnavailableException;
+import dev.casty.journal.QueryableState;
+import dev.casty.journal.Receipt;
+import dev.casty.journal.Stored;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The journal that actors write to when all nodes share one database. The actor's thread passes each change directly to
+ * the shard's owner, which writes it with its fencing token. {@link ReplicatedJournal} is the counterpart for nodes
+ * with their own journals.
+ */
+public final class SharedStateJournal implements StateJournal {
+    private final SharedStateStore states;
+    private final Function<ReplicatedName, ReplicationStrategy> strategies;
+    private final Function<String, @Nullable EncodedSpec> specs;
+    private final BooleanSupplier closing;
+    private final Consumer<String> onDelete;
+    private final Map<String, ReadStamp> stamps = new ConcurrentHashMap<>();
+    /**
+     * The top-level actors that found no entries and have written none since. Their first entry, which records the
+     * spec, was written before they started, so the journal has lost it.
+     */
+    private final Set<String> withoutSpec = ConcurrentHashMap.newKeySet();
+
+    /** The owner and journal generation under which a state was read. Under any other owner the state is outdated. */
+    private record ReadStamp(ReplicatedName name, FencedPrimary owner, long generation) {}
+
+    public SharedStateJournal(
+            SharedStateStore states,
+            Function<ReplicatedName, ReplicationStrategy> strategies,
+            Function<String, @Nullable EncodedSpec> specs,
+            BooleanSupplier closing,
+            Consumer<String> onDelete) {
+        this.states = states;
+        this.strategies = strategies;
+        this.specs = specs;
+        this.closing = closing;
+        this.onDelete = onDelete;
+    }
+
+    private @Nullable Object ownership(String key, ReplicatedName name) {
+        return strategies.apply(name).ownership(key, name);
+    }
+
+    @Override
+    public CompletableFuture<Stored> readAsync(String key) {
+        var name = ReplicatedName.parse(key);
+        if (!(ownership(key, name) instanceof FencedPrimary owner)) {
+            return CompletableFuture.failedFuture(ownershipLost(key));
+        }
+        stamps.put(key, new ReadStamp(name, owner, states.generation()));
+        return states.find(key)
+                .thenApply(stored -> {
+                    if (stored.entries().isEmpty() && name.root().equals(key)) {
+                        withoutSpec.add(key);
+                    } else {
+                        withoutSpec.remove(key);
+                    }
+                    return new Stored(stored.sequence(), ReplicatedEntry.unwrap(stored.entries()));
+                })
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(readFailure(key, name, failure)));
+    }
+
+    /**
+     * A top-level actor that can't read its state is retired, and its next message activates it again. Only its parent
+     * can create a child, so a child fails instead, and is restarted until the journal responds.
+     */
+    private static JournalException readFailure(String key, ReplicatedName name, Throwable failure) {
+        return !name.root().equals(key) && failure.getCause() instanceof JournalUnavailableException unavailable
+                ? unavailable
+                : ReplicatedJournal.unavailable(key, "the journal did not respond: " + failure.getMessage());
+    }
+
+    private static JournalException ownershipLost(String key) {
+        return ReplicatedJournal.unavailable(key, "this node no longer owns its shard");
+    }
+
+    @Override
+    public void append(String key, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
+        if (kind == Entry.Kind.DELETION) {
+            onDelete.accept(key);
+        }
+        var spec = specs.apply(key);
+        var owner = owner(key, spec, receipt);
+        if (owner != null && spec != null) {
+            // The first change is the whole state, and a snapshot records the spec.
+            boolean isFirstChange = withoutSpec.remove(key) && kind == Entry.Kind.CHANGE;
+            var entry = ReplicatedEntry.wrap(isFirstChange ? Entry.Kind.SNAPSHOT : kind, payload, spec);
+            owner.append(key, sequence, entry, receipt);
+        }
+    }
+
+    @Override
+    public void append(String key, long sequence, Draft change) {
+        if (withoutSpec.contains(key)) {
+            append(key, sequence, Entry.Kind.CHANGE, change.finish(), change);
+            return;
+        }
+        var spec = specs.apply(key);
+        var owner = owner(key, spec, change);
+        if (owner != null && spec != null) {
+            owner.append(key, sequence, new WrappedChange(change, spec));
+        }
+    }
+
+    /** Returns the owner that writes an actor's changes, or fails the receipt and returns null. */
+    private @Nullable FencedPrimary owner(String key, @Nullable EncodedSpec spec, Receipt receipt) {
+        var stamp = stamps.get(key);
+        if (closing.getAsBoolean()) {
+            receipt.failed(ReplicatedJournal.unavailable(key, "its node is closing, and nothing was written"));
+        } else if (spec == null || stamp == null || lost(key) != null) {
+            receipt.failed(ReplicatedJournal.unavailable(key, "this node no longer owns its shard, and nothing was written"));
+        } else {
+            return stamp.owner();
+        }
+        return null;
+    }
+
+    /** Adds the replicated framing to a coalescing write. */
+    private record WrappedChange(Draft change, EncodedSpec spec) implements Draft {
+        private static final int HEADER_BYTES = 1;
+
+        @Override
+        public byte[] finish() {
+            return ReplicatedEntry.wrap(Entry.Kind.CHANGE, change.finish(), spec)
+                    .payload();
+        }
+
+        @Override
+        public int maxBytes() {
+            return change.maxBytes() + HEADER_BYTES;
+        }
+
+        @Override
+        public void safe() {
+            change.safe();
+        }
+
+        @Override
+        public void failed(JournalException cause) {
+            change.failed(cause);
+        }
+
+        @Override
+        public @Nullable QueryableState queryableState() {
+            return change.queryableState();
+        }
+    }
+
+    @Override
+    public @Nullable JournalException lost(String key) {
+        var stamp = stamps.get(key);
+        return stamp != null && ownership(key, stamp.name()) == stamp.owner() ? null : ownershipLost(key);
+    }
+
+    @Override
+    public long fencingToken(String key) {
+        var stamp = stamps.get(key);
+        var lost = lost(key);
+        if (stamp == null || lost != null) {
+            throw lost == null ? ownershipLost(key) : lost;
+        }
+        return stamp.owner().epoch();
+    }
+
+    /** A key that was not read has lost its state, so it gets a generation that no live actor shares. */
+    @Override
+    public long generation(String key) {
+        var stamp = stamps.get(key);
+        return stamp == null ? Long.MAX_VALUE : stamp.generation();
+    }
+
+    @Override
+    public boolean help(BooleanSupplier done) {
+        return states.journal().help(done);
+    }
+
+    @Override
+    public boolean wakesActors() {
+        return states.journal().wakesActors();
+    }
+
+    @Override
+    public boolean keepsQueryableStates() {
+        return states.journal().keepsQueryableStates();
+    }
+
+    @Override
+    public int snapshotThresholdBytes() {
+        return states.journal().snapshotThresholdBytes();
+    }
+
+    @Override
+    public int maxPayloadBytes(String key) {
+        return ReplicatedEntry.maxPayloadBytes(states.journal().maxPayloadBytes(key), specs.apply(key));
+    }
+
+    @Override
+    public Set<String> keys() {
+        return Set.copyOf(stamps.keySet());
+    }
+
+    @Override
+    public CompletableFuture<List<Entry>> peek(ReplicatedName name) {
+        return states.find(name.key()).thenApply(Stored::entries);
+    }
+
+    @Override
+    public void findSharedSingletons(Consumer<Shard> found) {
+        states.findKeys(
+                Shard.allSharedForSingletons(),
+                keys -> keys.stream()
+                        .map(each -> ReplicatedName.parse(each).shard())
+                        .distinct()
+                        .sorted()
+                        .forEach(found));
+    }
+
+    @Override
+    public SharedStateStore sharedStates() {
+        return states;
+    }
+
+    @Override
+    public void forget(String key) {
+        stamps.remove(key);
+        withoutSpec.remove(key);
+    }
+
+    /** The node closes the shared journal. */
+    @Override
+    public void close() {}
+}

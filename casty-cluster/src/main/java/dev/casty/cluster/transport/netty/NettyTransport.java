@@ -1,0 +1,285 @@
+package dev.casty.cluster.transport.netty;
+
+import dev.casty.cluster.transport.BlockingTasks;
+import dev.casty.cluster.transport.ClusterIdentity;
+import dev.casty.cluster.transport.Lane;
+import dev.casty.cluster.transport.Loop;
+import dev.casty.cluster.transport.Transport;
+import dev.casty.cluster.transport.TransportCounters;
+import dev.casty.cluster.transport.tls.Tls;
+import dev.casty.cluster.transport.tls.TransportSecurity;
+import dev.casty.cluster.NodeAddress;
+import dev.casty.cluster.membership.Peer;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
+import io.netty.channel.IoHandlerFactory;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.util.concurrent.FastThreadLocalThread;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.nio.channels.spi.SelectorProvider;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The TCP implementation of {@link Transport}, built on Netty with one I/O thread per node.
+ *
+ * <p>Each pair of nodes shares one connection, opened by the first to send. A handshake verifies the cluster, the node
+ * and the protocol version before any frame is read.
+ *
+ * <pre>
+ * send -> {@link Endpoints} -> {@link Endpoint} -> {@link SendQueues} -> {@link Connection} -> {@link FrameHandler} -> Receiver
+ * </pre>
+ *
+ * <p>Connections are established by {@link DialAttempt} with {@link DialHandshake}, or by {@link AcceptHandshake}.
+ */
+public final class NettyTransport implements Transport {
+    private static final long SHUTDOWN_MILLIS = 1_000;
+    private static final int BLOCKING_THREADS = 4;
+
+    private final TransportSettings settings;
+    private final MultiThreadIoEventLoopGroup threads;
+    private final EventLoop eventLoop;
+    private final NettyLoop loop;
+    private final BlockingTasks blockingTasks;
+    private final @Nullable Tls tls;
+    private final TransportMetrics counters = new TransportMetrics();
+    private final ClusterIdentity identity = new ClusterIdentity();
+    private final CompletableFuture<Void> closed = new CompletableFuture<>();
+    private final Channel server;
+    private final NodeAddress address;
+    private volatile @Nullable Running running;
+
+    /** The state that exists once {@link #start} has been called. */
+    private record Running(
+            TransportContext context, Endpoints endpoints, PendingHandshakes handshakes, AcceptedConnections admitted) {}
+
+    private NettyTransport(TransportSettings settings, @Nullable Tls tls) {
+        this.settings = settings;
+        this.tls = tls;
+        threads = new MultiThreadIoEventLoopGroup(1, this::newThread, newHandler());
+        eventLoop = threads.next();
+        loop = new NettyLoop(eventLoop);
+        blockingTasks = BlockingTasks.of(settings.name() + "-io-errand", BLOCKING_THREADS);
+        threads.terminationFuture().addListener(ended -> {
+            blockingTasks.close();
+            if (tls != null) {
+                tls.close();
+            }
+            closed.complete(null);
+        });
+        server = listen();
+        int port = ((InetSocketAddress) server.localAddress()).getPort();
+        var advertised = settings.advertised();
+        address = advertised.port() == 0 ? new NodeAddress(advertised.host(), port) : advertised;
+    }
+
+    private IoHandlerFactory newHandler() {
+        int cores = Runtime.getRuntime().availableProcessors();
+        return NioIoHandler.newFactory(
+                SelectorProvider.provider(),
+                () -> new BusyPolling(counters::bytes, counters::messages, System::nanoTime, cores));
+    }
+
+    /** Netty keeps its per-thread buffer caches in threads of this class. */
+    private Thread newThread(Runnable task) {
+        var thread = new FastThreadLocalThread(task, settings.name() + "-io");
+        thread.setDaemon(true);
+        return thread;
+    }
+
+    /**
+     * Binds a node's port. Connections are not accepted until {@link #start}. Blocks while the host is resolved.
+     *
+     * @throws UncheckedIOException if the port can't be bound
+     * @throws IllegalArgumentException if the address is not a loopback address and neither TLS nor
+     *     {@link TransportSettings.Builder#insecure} was chosen, or if the TLS files are unusable
+     */
+    public static NettyTransport bind(TransportSettings settings) {
+        return switch (settings.security()) {
+            case TransportSecurity.LoopbackOnly none -> {
+                ConnectionAcceptor.requireLoopback(settings);
+                yield new NettyTransport(settings, null);
+            }
+            case TransportSecurity.Insecure none -> new NettyTransport(settings, null);
+            case TransportSecurity.MutualTls files ->
+                new NettyTransport(settings, Tls.of(settings.name(), settings.maxHandshakes(), files));
+        };
+    }
+
+    private Channel listen() {
+        try {
+            return ConnectionAcceptor.listen(settings, threads, this::accept);
+        } catch (UncheckedIOException e) {
+            shutDown();
+            throw e;
+        }
+    }
+
+    private void accept(Channel connected) {
+        var started = running();
+        Channels.configure(connected, settings, counters);
+        if (tls != null) {
+            connected.pipeline().addLast(new TlsDetector(tls));
+        }
+        connected.pipeline().addLast(new AcceptHandshake(started.context, started.endpoints, started.handshakes, started.admitted));
+    }
+
+    private Running running() {
+        var started = running;
+        if (started == null) {
+            throw new IllegalStateException("the transport of " + settings.name() + " has not been started");
+        }
+        return started;
+    }
+
+    @Override
+    public NodeAddress address() {
+        return address;
+    }
+
+    @Override
+    public boolean isLocal(NodeAddress other) {
+        return other.equals(address)
+                || other.port() == address.port()
+                        && LocalHostAliases.of(address.host(), server.localAddress()).isAlias(other.host());
+    }
+
+    @Override
+    public ClusterIdentity identity() {
+        return identity;
+    }
+
+    @Override
+    public Loop loop() {
+        return loop;
+    }
+
+    @Override
+    public void start(Peer self, Receiver receiver) {
+        if (running != null) {
+            throw new IllegalStateException("the transport of " + settings.name() + " has already been started");
+        }
+        var context =
+                new TransportContext(settings, eventLoop, loop, blockingTasks, tls, counters, identity, self, receiver);
+        var endpoints = new Endpoints(context);
+        running = new Running(
+                context, endpoints, new PendingHandshakes(context), new AcceptedConnections(settings.maxNodesPerHost()));
+        loop.execute(() -> {
+            endpoints.sweep();
+            if (tls != null) {
+                scheduleReload(
+                        tls, ((TransportSecurity.MutualTls) settings.security()).reload().toNanos());
+            }
+            server.config().setAutoRead(true);
+        });
+    }
+
+    private void scheduleReload(Tls files, long intervalNanos) {
+        Runnable reload = () -> {
+            files.refresh();
+            scheduleReload(files, intervalNanos);
+        };
+        loop.schedule(intervalNanos, () -> blockingTasks.execute(reload));
+    }
+
+    @Override
+    public boolean send(NodeAddress to, Lane lane, ByteBuf frame) {
+        int size = frame.readableBytes();
+        if (size == 0 || size > MAX_FRAME) {
+            frame.release();
+            throw new IllegalArgumentException("a frame must have 1 to " + MAX_FRAME + " bytes, but had " + size);
+        }
+        var started = running();
+        if (started.context.partition().dropsTo(to)) {
+            frame.release();
+            return true;
+        }
+        return started.endpoints.to(to).send(lane, frame);
+    }
+
+    @Override
+    public void reject(Peer peer, String reason) {
+        if (loop.isCurrent()) {
+            running().endpoints.to(peer.address()).reject(peer, reason);
+        } else {
+            loop.execute(() -> reject(peer, reason));
+        }
+    }
+
+    /**
+     * Simulates a network partition, replacing any previous one. Frames are dropped silently, and no connection can be
+     * established with an address that is blocked in both directions.
+     *
+     * @param to the addresses to which frames are dropped
+     * @param from the addresses from which frames are dropped
+     */
+    public void block(Predicate<NodeAddress> to, Predicate<NodeAddress> from) {
+        setPartition(new InjectedPartition(to, from));
+    }
+
+    /** Ends the partition that {@link #block} started. */
+    public void heal() {
+        setPartition(InjectedPartition.NONE);
+    }
+
+    private void setPartition(InjectedPartition partition) {
+        var started = running();
+        started.context.partition(partition);
+        loop.execute(() -> {
+            started.handshakes.closeIgnored();
+            started.endpoints.retry();
+        });
+    }
+
+    @Override
+    public TransportCounters counters() {
+        return counters.snapshot();
+    }
+
+    /** Flushes what can be sent without blocking, then stops the event loop and releases the port. */
+    @Override
+    public void close() {
+        var started = running;
+        if (started != null) {
+            started.context.close();
+        }
+        loop.execute(() -> {
+            Channels.close(server);
+            if (started != null) {
+                started.handshakes.close();
+                started.endpoints.close();
+            }
+            shutDown(); // last, or it would close the connections before they are flushed
+        });
+        if (!loop.isCurrent()) {
+            awaitEnd();
+        }
+    }
+
+    private void awaitEnd() {
+        try {
+            closed.get(2 * SHUTDOWN_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException e) {
+            // The shutdown finishes in the background.
+        }
+    }
+
+    private void shutDown() {
+        var unused = threads.shutdownGracefully(0, SHUTDOWN_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Returns a stage that completes when the transport has stopped and its port is free. */
+    public CompletionStage<Void> closed() {
+        return closed;
+    }
+}

@@ -1,0 +1,98 @@
+package dev.casty.cluster.transport.netty;
+
+import dev.casty.cluster.transport.BlockingTasks;
+import dev.casty.cluster.transport.ClusterIdentity;
+import dev.casty.cluster.transport.RefusalReason;
+import dev.casty.cluster.transport.Transport;
+import dev.casty.cluster.transport.tls.Tls;
+import dev.casty.cluster.membership.Peer;
+import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The state shared by the components of one transport: settings, identity, event loop, counters and receiver. */
+final class TransportContext {
+    private static final Logger LOG = LoggerFactory.getLogger(NettyTransport.class);
+
+    final TransportSettings settings;
+    final EventLoop eventLoop;
+    final NettyLoop loop;
+    final BlockingTasks blockingTasks;
+    final Peer self;
+    final @Nullable Tls tls;
+    final TransportMetrics counters;
+    final ClusterIdentity identity;
+    final RateLimitedLog complaints;
+    private final Transport.Receiver receiver;
+    private volatile InjectedPartition partition = InjectedPartition.NONE;
+    private volatile boolean closed;
+    private long lastStamp;
+
+    TransportContext(
+            TransportSettings settings,
+            EventLoop eventLoop,
+            NettyLoop loop,
+            BlockingTasks blockingTasks,
+            @Nullable Tls tls,
+            TransportMetrics counters,
+            ClusterIdentity identity,
+            Peer self,
+            Transport.Receiver receiver) {
+        this.settings = settings;
+        this.eventLoop = eventLoop;
+        this.blockingTasks = blockingTasks;
+        this.tls = tls;
+        this.counters = counters;
+        this.identity = identity;
+        this.self = self;
+        this.receiver = receiver;
+        this.loop = loop;
+        complaints = new RateLimitedLog(settings.name());
+    }
+
+    InjectedPartition partition() {
+        return partition;
+    }
+
+    void partition(InjectedPartition changed) {
+        partition = changed;
+    }
+
+    /** Returns the next handshake sequence number. */
+    long nextStamp() {
+        return ++lastStamp;
+    }
+
+    /** Returns whether the peer's certificate is valid for the host. Always true without TLS. */
+    boolean trusts(Channel channel, String host) {
+        return tls == null || Tls.isPeerValidFor(channel, host);
+    }
+
+    /** Stops notifying the receiver. */
+    void close() {
+        closed = true;
+    }
+
+    void notifyReceiver(Consumer<Transport.Receiver> event) {
+        if (closed) {
+            return;
+        }
+        try {
+            event.accept(receiver);
+        } catch (RuntimeException e) {
+            LOG.error("{}: failed to handle a network event; the connection stays open", settings.name(), e);
+        }
+    }
+
+    /** Counts and logs a failed handshake. */
+    void refused(RefusalReason reason, String remote, String detail) {
+        counters.refused(reason);
+        // Both are normal: dials can cross, and a name shared by several nodes includes this one.
+        if (reason != RefusalReason.DUPLICATE && reason != RefusalReason.ITSELF) {
+            complaints.about(reason.name(), "no connection with " + remote + ": " + reason.describe(detail));
+        }
+    }
+}

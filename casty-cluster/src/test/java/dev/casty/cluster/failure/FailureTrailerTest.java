@@ -1,0 +1,65 @@
+package dev.casty.cluster.failure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.casty.ActorFailedException;
+import dev.casty.AskException;
+import dev.casty.MailboxFullException;
+import dev.casty.cluster.wire.FailureCodec;
+import dev.casty.runtime.host.AskFailure;
+import dev.casty.runtime.host.AsyncFailure;
+import dev.casty.runtime.host.PermanentFailure;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class FailureTrailerTest {
+    private static final AskFailure ANY = () -> new ActorFailedException("any", new IOException());
+
+    private static ByteBuf written(AskException failure) {
+        var out = Unpooled.buffer();
+        FailureCodec.write(out, failure);
+        return out;
+    }
+
+    private static AskFailure read(ByteBuf payload) {
+        return FailureTrailer.read(payload, FailureCodec::read);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theTrailerRecordsWhetherAFailureWasLate(boolean isLate) {
+        var payload = written(new ActorFailedException("/till failed to answer Charge: no answer", new IOException()));
+        FailureTrailer.write(payload, isLate ? new AsyncFailure(ANY) : ANY);
+        assertThat(read(payload) instanceof AsyncFailure).isEqualTo(isLate);
+    }
+
+    @Test
+    void aPermanentFailureArrivesAsOne() {
+        var payload = written(ANY.toException());
+        FailureTrailer.write(payload, new PermanentFailure(ANY));
+        assertThat(read(payload)).isInstanceOf(PermanentFailure.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/till failed to answer Charge: java.io.IOException, true",
+        "/till answered Charge with a failure: java.io.IOException, true",
+        "/till failed while handling Charge: it failed to answer me: with a failure, false",
+    })
+    void withoutATrailerTheMessageDeterminesLateness(String text, boolean isLate) {
+        var failure = read(written(new ActorFailedException(text, new IOException())));
+        assertThat(failure instanceof AsyncFailure).isEqualTo(isLate);
+        assertThat(failure.toException()).hasMessage(text);
+    }
+
+    @Test
+    void aMessageThatWasNotHandledAtAllIsNotLate() {
+        var failure = read(written(new MailboxFullException("/till failed to answer Charge")));
+        assertThat(failure).isNotInstanceOf(AsyncFailure.class);
+    }
+}

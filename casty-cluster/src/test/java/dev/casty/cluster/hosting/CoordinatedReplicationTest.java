@@ -1,0 +1,70 @@
+package dev.casty.cluster.hosting;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.casty.cluster.NodeAddress;
+import dev.casty.cluster.hosting.ActivationRequest.Outcome;
+import dev.casty.cluster.quorum.ReplicatedName;
+import dev.casty.journal.Entry;
+import dev.casty.journal.JournalException;
+import dev.casty.journal.Receipt;
+import java.util.ArrayList;
+import org.junit.jupiter.api.Test;
+
+/** Covers a node without founders. The cluster simulations cover nodes that have them. */
+class CoordinatedReplicationTest {
+    private static final String KEY = "quorum-3:/cart";
+    private static final ReplicatedName NAME = ReplicatedName.parse(KEY);
+
+    private final CoordinatedReplication replicas =
+            new CoordinatedReplication(new NodeAddress("node", 1), null, null, new OwnerHints(), null, () -> "");
+
+    @Test
+    void anActorCannotBeActivatedOnANodeWithoutFounders() {
+        var outcomes = new ArrayList<Outcome>();
+        replicas.activate(NAME, new ActivationRequest(KEY, null, null, null), outcomes::add);
+
+        assertThat(outcomes).containsExactly(new Outcome.RetryLater("node:1 was started without founders"));
+    }
+
+    @Test
+    void aNodeWithoutFoundersOwnsNothing() {
+        assertThat(replicas.ownership(KEY, NAME)).isNull();
+        assertThat(replicas.epoch(NAME.shard())).hasValue(0);
+        assertThat(replicas.isLocal(NAME.shard())).isFalse();
+    }
+
+    @Test
+    void aNodeWithoutFoundersRejectsChanges() {
+        var refusals = new ArrayList<JournalException>();
+        var entry = new Entry(Entry.Kind.CHANGE, new byte[1]);
+        var receipt = new Receipt() {
+            @Override
+            public void safe() {
+                throw new AssertionError();
+            }
+
+            @Override
+            public void failed(JournalException cause) {
+                refusals.add(cause);
+            }
+        };
+        replicas.append(new ReplicationStrategy.StateChange(KEY, NAME, 1, entry, new Object(), null, receipt));
+
+        assertThat(refusals)
+                .singleElement()
+                .satisfies(each -> assertThat(each).hasMessageContaining("nothing was written"));
+    }
+
+    @Test
+    void ownerHintsAreRemovedWithTheirNode() {
+        var hints = new OwnerHints();
+        var shard = NAME.shard();
+        hints.put(shard, 7);
+        hints.removeOwner(8);
+        assertThat(hints.get(shard)).isEqualTo(7);
+
+        hints.removeOwner(7);
+        assertThat(hints.get(shard)).isNull();
+    }
+}

@@ -1,0 +1,94 @@
+package dev.casty.cluster.ownership;
+
+import dev.casty.cluster.lease.RegisterClient;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.casty.cluster.authority.Authority;
+import dev.casty.cluster.authority.Register;
+import dev.casty.cluster.simulated.VirtualScheduler;
+import dev.casty.cluster.simulated.SimulatedLoop;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** Tests how nodes that start at the same time get on the roster. */
+class RosterTrackerTest {
+    private static final int NODES = 50;
+    private static final long LEG_NANOS = 5_000_000;
+    private static final long CHECK_NANOS = 100_000_000;
+
+    private final VirtualScheduler agenda = new VirtualScheduler();
+    private final Set<Long> all = LongStream.rangeClosed(1, NODES).boxed().collect(Collectors.toSet());
+    private final OneRegister authority = new OneRegister();
+    private final List<RosterTracker> nodes =
+            all.stream().sorted().map(this::node).toList();
+
+    /** An authority with a single register and a fixed latency. */
+    private final class OneRegister implements Authority {
+        private Register register = Register.EMPTY;
+        private int changes;
+
+        @Override
+        public CompletableFuture<Register> read(String name) {
+            return later(() -> {});
+        }
+
+        @Override
+        public CompletableFuture<Register> change(String name, long version, byte[] value) {
+            changes++;
+            return later(() -> {
+                if (register.version() == version) {
+                    register = new Register(version + 1, value);
+                }
+            });
+        }
+
+        private CompletableFuture<Register> later(Runnable change) {
+            var answer = new CompletableFuture<Register>();
+            agenda.after(LEG_NANOS, () -> {
+                change.run();
+                var now = register;
+                agenda.after(LEG_NANOS, () -> answer.complete(now));
+            });
+            return answer;
+        }
+    }
+
+    private RosterTracker node(long store) {
+        var loop = new SimulatedLoop(agenda);
+        var settings = new OwnershipSettings(
+                Duration.ofSeconds(1).toNanos(),
+                Duration.ofSeconds(1).toNanos(),
+                Duration.ofMinutes(1).toNanos(),
+                Duration.ofMinutes(1).toNanos());
+        return new RosterTracker(
+                store,
+                new RegisterClient(authority, loop),
+                loop,
+                settings,
+                new FakeStoreNetwork(all, all),
+                new StartupHold(false));
+    }
+
+    @Test
+    void oneNodeAddsAllNodesThatJoinTogether() {
+        for (int checks = 0; checks < 20; checks++) {
+            nodes.forEach(RosterTracker::check);
+            agenda.runUntil(agenda.now() + CHECK_NANOS);
+        }
+        assertThat(nodes).allSatisfy(each -> assertThat(each.roster().stores()).hasSize(NODES));
+        assertThat(authority.changes).isEqualTo(1);
+    }
+
+    @Test
+    void onlyAFewNodesWatchTheLeaseOfAnUnresponsiveNode() {
+        nodes.forEach(each -> each.bootstrapped(List.copyOf(all)));
+        for (long silent : all) {
+            assertThat(nodes.stream().filter(each -> each.watches(silent))).hasSize(8);
+        }
+    }
+}

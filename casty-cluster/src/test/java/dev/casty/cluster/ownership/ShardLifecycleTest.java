@@ -1,0 +1,193 @@
+package dev.casty.cluster.ownership;
+
+import dev.casty.cluster.lease.LocalLease;
+import dev.casty.cluster.lease.RegisterClient;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.casty.cluster.authority.Authority;
+import dev.casty.cluster.authority.Register;
+import dev.casty.cluster.quorum.BackupReplica;
+import dev.casty.cluster.quorum.ReplicationMessage;
+import dev.casty.cluster.quorum.ReplicatedName;
+import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.quorum.ReplicaStore;
+import dev.casty.cluster.simulated.VirtualScheduler;
+import dev.casty.cluster.simulated.SimulatedLoop;
+import dev.casty.journal.Entry;
+import dev.casty.journal.JournalException;
+import dev.casty.journal.MemoryJournal;
+import dev.casty.journal.Receipt;
+import dev.casty.journal.WakeTime;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests what an owner records for a shard whose replicas stop responding after its placement has changed. */
+class ShardLifecycleTest {
+    private static final String KEY = "quorum-3:/cart";
+    private static final Shard SHARD = ReplicatedName.parse(KEY).shard();
+    private static final long SECOND = 1_000_000_000;
+    private static final long SELF = 1;
+    private static final List<Long> FIRST_REPLICAS = List.of(SELF, 2L, 3L);
+    private static final List<Long> ROSTER = List.of(SELF, 4L, 5L);
+
+    private final VirtualScheduler agenda = new VirtualScheduler();
+    private final SimulatedLoop loop = new SimulatedLoop(agenda);
+    private final Map<String, Register> registers = new HashMap<>();
+    /** The stores that respond. */
+    private final Map<Long, BackupReplica> backups = new HashMap<>();
+
+    private final List<String> outcomes = new ArrayList<>();
+    private ShardLifecycle owned;
+
+    private final class ImmediateAuthority implements Authority {
+        @Override
+        public CompletableFuture<Register> read(String name) {
+            return CompletableFuture.completedFuture(registers.getOrDefault(name, Register.EMPTY));
+        }
+
+        @Override
+        public CompletableFuture<Register> change(String name, long version, byte[] value) {
+            if (registers.getOrDefault(name, Register.EMPTY).version() == version) {
+                registers.put(name, new Register(version + 1, value));
+            }
+            return read(name);
+        }
+    }
+
+    /** Ignores all actor and lease callbacks. */
+    private static final class NoOpCallbacks implements ShardActors, LocalLease.Listener {
+        @Override
+        public void lost(Shard shard) {}
+
+        @Override
+        public void evict(Shard shard, Runnable evicted) {}
+
+        @Override
+        public void resume(Shard shard) {}
+
+        @Override
+        public void tombstonePurged(String key) {}
+
+        @Override
+        public void leaseAcquired() {}
+
+        @Override
+        public void leaseLost() {}
+    }
+
+    @BeforeEach
+    void begin() {
+        var authority = new RegisterClient(new ImmediateAuthority(), loop);
+        var settings = new OwnershipSettings(SECOND, SECOND, 60 * SECOND, SECOND);
+        var network = new FakeStoreNetwork(Set.copyOf(ROSTER), Set.of(), this::send);
+        var lease = new LocalLease(SELF, authority, loop, SECOND, then -> then.accept(0), new NoOpCallbacks());
+        var roster = new RosterTracker(SELF, authority, loop, settings, network, new StartupHold(false));
+        var store = newStore();
+        owned = new ShardLifecycle(
+                SELF,
+                authority,
+                loop,
+                store,
+                settings,
+                network,
+                new NoOpCallbacks(),
+                lease,
+                roster,
+                null,
+                new PendingOwnerLookups(),
+                new OwnershipLog(store, network, loop, any -> {}),
+                new ReplicationLagTracker(network));
+        roster.bootstrapped(ROSTER);
+        lease.acquire();
+        advance(1);
+    }
+
+    private ReplicaStore newStore() {
+        return ReplicaStore.open(new MemoryJournal().open(), loop, any -> WakeTime.NEVER, (key, millis) -> {});
+    }
+
+    private void send(long store, ReplicationMessage message) {
+        if (backups.containsKey(store) && message instanceof ReplicationMessage.Request order) {
+            loop.execute(() ->
+                    backups.get(store).received(order, answer -> owned.received(store, (ReplicationMessage.Response) answer)));
+        }
+    }
+
+    private void answering(long store) {
+        backups.put(store, new BackupReplica(newStore()));
+    }
+
+    private void advance(int seconds) {
+        for (int tick = 0; tick < 10 * seconds; tick++) {
+            loop.execute(owned::tick);
+            agenda.runUntil(agenda.now() + SECOND / 10);
+        }
+    }
+
+    private void take() {
+        var first = ShardAssignment.NONE.reassign(SELF, 1, FIRST_REPLICAS);
+        registers.put(ShardAssignment.register(SHARD), new Register(1, first.toBytes()));
+        loop.execute(() -> owned.take(SHARD, ShardAssignment.NONE, first, 1));
+    }
+
+    private void change(long sequence) {
+        var receipt = new Receipt() {
+            @Override
+            public void safe() {
+                outcomes.add("safe");
+            }
+
+            @Override
+            public void failed(JournalException cause) {
+                outcomes.add("failed");
+            }
+        };
+        loop.execute(() -> owned.table()
+                .primary(SHARD)
+                .append(KEY, sequence, new Entry(Entry.Kind.SNAPSHOT, new byte[1]), receipt));
+    }
+
+    private List<Long> authoritativeStores() {
+        return ShardAssignment.of(registers.get(ShardAssignment.register(SHARD))).authoritativeReplicas();
+    }
+
+    @Test
+    void storesWithAcknowledgedWritesStayAuthoritativeWhenTheOwnerGivesUp() {
+        answering(2);
+        take();
+        advance(1);
+        change(1);
+        advance(1);
+
+        backups.clear();
+        change(2);
+        advance(3);
+
+        assertThat(outcomes).containsExactly("safe", "failed");
+        assertThat(authoritativeStores()).isEqualTo(FIRST_REPLICAS);
+    }
+
+    @Test
+    void anOwnerThatNeverOpenedTheShardDoesNotServeItAfterChangingReplicas() {
+        take();
+        advance(3);
+
+        assertThat(owned.table().epoch(SHARD)).as("it has tried others").isEqualTo(2);
+        assertThat(owned.table().ownershipToken(SHARD)).isNull();
+    }
+
+    @Test
+    void newReplicasThatNeverRespondAreReplaced() {
+        answering(4);
+        take();
+        advance(3);
+
+        assertThat(authoritativeStores()).containsExactlyInAnyOrderElementsOf(ROSTER);
+    }
+}

@@ -1,0 +1,120 @@
+package dev.casty.cluster.wakeup;
+
+import dev.casty.cluster.hosting.ReplicationStrategy;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.casty.cluster.Consistency;
+import dev.casty.cluster.hosting.ActivationRequest;
+import dev.casty.cluster.hosting.ActivationRequest.Outcome;
+import dev.casty.cluster.quorum.ReplicatedName;
+import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.simulated.VirtualScheduler;
+import dev.casty.cluster.simulated.SimulatedLoop;
+import dev.casty.journal.Entry;
+import dev.casty.journal.JournalException;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/** A wake-up is retried only if that may help, and pending wake-ups are bounded in number and time. */
+class PendingWakeUpsTest {
+    private static final Duration POLL = Duration.ofMillis(150);
+
+    private final VirtualScheduler agenda = new VirtualScheduler();
+    private final OwnedElsewhere strategy = new OwnedElsewhere();
+    private boolean ownerAlive = true;
+    private final PendingWakeUps wakeUps =
+            new PendingWakeUps(any -> strategy, any -> ownerAlive, any -> false, new SimulatedLoop(agenda));
+
+    private static String key(int number) {
+        return new ReplicatedName(Consistency.QUORUM, 3, "cart-" + number).key();
+    }
+
+    private int attemptsWithin(Duration time) {
+        strategy.attempts = 0;
+        agenda.runUntil(agenda.now() + time.toNanos());
+        return strategy.attempts;
+    }
+
+    @Test
+    void aWakeUpIsNotRetriedUntilTheOwnerIsDeclaredDead() {
+        wakeUps.add(key(0));
+        assertThat(attemptsWithin(Duration.ofSeconds(1))).isZero();
+        ownerAlive = false;
+        assertThat(attemptsWithin(POLL)).isEqualTo(1);
+    }
+
+    @Test
+    void anActorThatHasChangedIsNotWoken() {
+        wakeUps.add(key(0));
+        wakeUps.remove(key(0));
+        ownerAlive = false;
+        assertThat(attemptsWithin(POLL)).isZero();
+    }
+
+    @Test
+    void aWakeUpExpiresWhenTheJournalWouldReportItAgain() {
+        wakeUps.add(key(0));
+        attemptsWithin(Duration.ofSeconds(6));
+        ownerAlive = false;
+        assertThat(attemptsWithin(POLL)).isZero();
+    }
+
+    @Test
+    void atMostTenThousandWakeUpsAreRetriedButAllAreTriedOnce() {
+        for (int number = 0; number < 10_500; number++) {
+            wakeUps.add(key(number));
+        }
+        assertThat(strategy.attempts).isEqualTo(10_500);
+        ownerAlive = false;
+        assertThat(attemptsWithin(POLL)).isEqualTo(10_000);
+    }
+
+    private static final class OwnedElsewhere implements ReplicationStrategy {
+        int attempts;
+
+        @Override
+        public void activate(ReplicatedName name, ActivationRequest request, Consumer<Outcome> asker) {
+            attempts++;
+            asker.accept(new Outcome.Redirect(7));
+        }
+
+        @Override
+        public boolean isLocal(Shard shard) {
+            return false;
+        }
+
+        @Override
+        public Object ownership(String key, ReplicatedName name) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public OptionalLong epoch(Shard shard) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void read(String key, ReplicatedName name, ReadCallback reader) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public CompletableFuture<List<Entry>> peek(ReplicatedName name) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void append(StateChange change) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public JournalException superseded(String key) {
+            throw new UnsupportedOperationException();
+        }
+    }
+}

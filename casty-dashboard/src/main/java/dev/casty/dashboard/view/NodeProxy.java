@@ -1,0 +1,59 @@
+package dev.casty.dashboard.view;
+
+import dev.casty.dashboard.web.Response;
+import dev.casty.dashboard.web.Request;
+import dev.casty.inspect.OtherNodes;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Forwards dashboard requests to other nodes over the cluster's connections, and serves their requests. */
+final class NodeProxy {
+    private static final String NODE = "node";
+    private static final int STATUS_DIGITS = 3;
+
+    private final OtherNodes others;
+    private final String self;
+
+    NodeProxy(OtherNodes others, String self, Function<Request, Response> localViews) {
+        this.others = others;
+        this.self = self;
+        others.answer(target -> {
+            var response = localViews.apply(Request.of(URI.create(target)));
+            return response.status() + new String(response.body(), StandardCharsets.UTF_8);
+        });
+    }
+
+    /** Returns whether the request is addressed to another node. */
+    boolean isRemote(Request request) {
+        return !request.text(NODE).isEmpty() && !request.text(NODE).equals(self);
+    }
+
+    /** Forwards the request and blocks until the response arrives. */
+    Response forward(Request request) {
+        var target = request.parameters().entrySet().stream()
+                .filter(each -> !each.getKey().equals(NODE))
+                .map(each -> encode(each.getKey()) + "=" + encode(each.getValue()))
+                .collect(Collectors.joining("&", request.path() + "?", ""));
+        try {
+            var response = others.ask(request.text(NODE), target).join();
+            int status = Integer.parseInt(response.substring(0, STATUS_DIGITS));
+            var body = response.substring(STATUS_DIGITS);
+            return status == Response.OK ? Response.json(body) : Response.text(status, body.trim());
+        } catch (CompletionException e) {
+            return Response.text(Response.UNAVAILABLE, reason(e));
+        }
+    }
+
+    private static String reason(CompletionException failure) {
+        var cause = failure.getCause();
+        return String.valueOf(cause == null ? failure.getMessage() : cause.getMessage());
+    }
+
+    private static String encode(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8);
+    }
+}

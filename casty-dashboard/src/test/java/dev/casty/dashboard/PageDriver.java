@@ -1,0 +1,98 @@
+package dev.casty.dashboard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/**
+ * A JUnit extension that drives dashboard pages in one browser shared by all tests. Tests are skipped if Chromium is
+ * missing or with {@code -Dcasty.browser=none}. With {@code -Dcasty.browser=required}, a missing Chromium fails them.
+ */
+final class PageDriver implements BeforeAllCallback, BeforeEachCallback {
+    private static final String MISSING =
+            "there is no chromium on the PATH: \"apt-get install chromium\" brings it on Debian";
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final Path PICTURES = Path.of("target", "pictures");
+
+    private @Nullable Browser browser;
+
+    @Override
+    public void beforeAll(ExtensionContext context) {
+        var wanted = System.getProperty("casty.browser", "");
+        if (wanted.equals("required")) {
+            assertThat(Browser.installed()).as(MISSING).isPresent();
+        } else if (wanted.equals("none") || Browser.installed().isEmpty()) {
+            var reason = wanted.equals("none") ? "no browser is wanted" : MISSING;
+            System.out.println(context.getDisplayName() + " is skipped: " + reason);
+            abort(reason);
+        }
+        browser = context.getRoot()
+                .getStore(ExtensionContext.Namespace.GLOBAL)
+                .computeIfAbsent(Browser.class, any -> start(), Browser.class);
+    }
+
+    private static Browser start() {
+        try {
+            return Browser.start(Files.createTempDirectory("casty-page"));
+        } catch (IOException | InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    @Override
+    public void beforeEach(ExtensionContext context) {
+        browser.setViewport(1280, 900, false);
+    }
+
+    Browser browser() {
+        return browser;
+    }
+
+    /** Reloads the page with the given view. */
+    void visit(Dashboard dashboard, String view) {
+        browser.open(URI.create("about:blank"));
+        browser.open(URI.create(dashboard.address() + "#/" + view));
+        await().atMost(TIMEOUT).until(() -> browser.text().length() > 20);
+    }
+
+    /** Waits until the page contains all these strings. */
+    void awaitText(String... parts) {
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(browser.text()).contains(parts));
+    }
+
+    /** Waits for a link with this text, and clicks it. */
+    void click(String text) {
+        await().atMost(TIMEOUT).alias("a link with " + text).until(() -> browser.click(text));
+    }
+
+    /** Counts the elements that match a CSS selector. */
+    long count(String selector) {
+        return (Long) browser.evaluate("document.querySelectorAll('" + selector + "').length");
+    }
+
+    /** Returns the target of the view's JSON link. */
+    String linkToJson() {
+        return (String)
+                browser.evaluate("[...document.querySelectorAll('.head a')].find(each => each.text === 'JSON').href");
+    }
+
+    boolean hasToScrollSideways() {
+        return browser.evaluate("document.documentElement.scrollWidth > innerWidth")
+                .equals(true);
+    }
+
+    /** Saves a screenshot in {@code target/pictures} for manual review. */
+    void screenshot(String name) throws IOException {
+        browser.screenshot(Files.createDirectories(PICTURES).resolve(name + ".png"));
+    }
+}

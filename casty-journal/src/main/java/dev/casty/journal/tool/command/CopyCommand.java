@@ -1,0 +1,125 @@
+package dev.casty.journal.tool.command;
+
+import dev.casty.journal.tool.console.ExitStatus;
+import dev.casty.journal.tool.console.Text;
+import dev.casty.journal.tool.console.UsageException;
+import dev.casty.journal.tool.location.JournalLocation;
+import dev.casty.codec.CodecException;
+import dev.casty.journal.JournalException;
+import dev.casty.runtime.journal.TargetJournalKind;
+import dev.casty.runtime.journal.StateConverter;
+import dev.casty.runtime.journal.StoredStates;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Copies all actors from one journal, or from the journals of all nodes of a cluster, into an empty journal. Either all
+ * actors are copied or none.
+ *
+ * @param options the flags given on the command line
+ */
+public record CopyCommand(List<JournalLocation> from, JournalLocation to, Set<String> options) implements Command {
+    /** Reports what would be copied, without writing anything. */
+    static final String DRY_RUN = "--dry-run";
+    /** Copies even the states that may be stale. */
+    static final String YES = "--yes";
+    /** Converts a standalone system's actors for a cluster. */
+    static final String CLUSTER = "--cluster";
+    /** Converts a cluster's actors for a standalone system. */
+    static final String ALONE = "--alone";
+
+    @Override
+    public int run(PrintStream out) throws IOException {
+        var existing = to.firstOccupant();
+        if (!existing.isEmpty()) {
+            throw new UsageException("nothing was copied: " + to.notEmptyMessage(existing));
+        }
+        var sources = new ArrayList<StoredStates>();
+        try {
+            for (var each : from) {
+                if (isDamaged(each, sources, out)) {
+                    return ExitStatus.DAMAGED;
+                }
+            }
+            return copy(sources, out);
+        } catch (JournalException | CodecException e) {
+            throw new UsageException("nothing was copied: " + Text.printable(String.valueOf(e.getMessage())));
+        } finally {
+            sources.forEach(StoredStates::close);
+        }
+    }
+
+    /** Opens a source. A file journal counts as damaged if that fails for any reason but an I/O or lock error. */
+    private static boolean isDamaged(JournalLocation location, List<StoredStates> sources, PrintStream out) throws IOException {
+        try {
+            sources.add(location.states());
+            return false;
+        } catch (JournalException e) {
+            if (location.isShared() || e.getCause() != null) {
+                throw e;
+            }
+            out.println("Nothing was copied: " + Text.printable(e.getMessage()));
+            out.println("`casty-journal explain " + location + "` says more");
+            return true;
+        }
+    }
+
+    private int copy(List<StoredStates> sources, PrintStream out) throws IOException {
+        var converter = converter(sources);
+        if (options.contains(DRY_RUN)) {
+            var totals = new StateCopier(to, out).run(sources, converter, state -> {});
+            printSummary("would copy", totals, out);
+            converter.warnings().forEach(each -> out.println(text(each)));
+            return ExitStatus.OK;
+        }
+        try (var target = to.target()) {
+            var copier = new StateCopier(to, out);
+            var totals = copier.run(sources, converter, target::put);
+            requireConfirmed(converter);
+            copier.verify(target);
+            target.commit();
+            printSummary("copied", totals, out);
+            converter.warnings().forEach(each -> out.println(text(each)));
+        }
+        return ExitStatus.OK;
+    }
+
+    private StateConverter converter(List<StoredStates> sources) {
+        boolean isClustered = sources.stream().anyMatch(each -> each.anyKeyMatches(key -> !key.startsWith("/")));
+        var kind = options.contains(ALONE) || !isClustered && !options.contains(CLUSTER)
+                ? TargetJournalKind.SYSTEM
+                : to.isShared() ? TargetJournalKind.CLUSTER : TargetJournalKind.NODE;
+        for (var form : to.forms()) {
+            var converter = form.converter(sources, kind);
+            if (converter != null) {
+                return converter;
+            }
+        }
+        throw new UsageException(
+                "casty-cluster is not on the class path, but is needed to read the states of cluster nodes. Use the jar"
+                        + " that ends in -all.jar");
+    }
+
+    private void requireConfirmed(StateConverter converter) {
+        if (!converter.warnings().isEmpty() && !options.contains(YES)) {
+            throw new UsageException("nothing was copied: "
+                    + converter.warnings().stream().map(CopyCommand::text).collect(Collectors.joining(". "))
+                    + ". Specify the journals of all nodes, or add --yes to copy these states anyway");
+        }
+    }
+
+    private void printSummary(String verb, String totals, PrintStream out) {
+        out.println(verb + " " + totals);
+        out.println("from " + from.stream().map(JournalLocation::toString).collect(Collectors.joining(", ")) + " to " + to);
+    }
+
+    private static String text(StateConverter.Warning warning) {
+        return Text.count(warning.count(), "actor", "actors") + " " + warning.text() + ": "
+                + Text.printable(String.join(", ", warning.examples()))
+                + (warning.count() > warning.examples().size() ? ", ..." : "");
+    }
+}

@@ -1,0 +1,82 @@
+package dev.casty.journal.tool.command;
+
+import dev.casty.journal.tool.console.Suggestions;
+import dev.casty.journal.tool.console.Text;
+import dev.casty.journal.tool.console.UsageException;
+import dev.casty.journal.tool.location.JournalLocation;
+import dev.casty.journal.tool.location.JournalView;
+import dev.casty.journal.tool.state.ActorState;
+import dev.casty.journal.tool.state.ReplayResult;
+import dev.casty.journal.tool.state.StoredActor;
+import dev.casty.journal.tool.state.StoredActors;
+import dev.casty.journal.Entry;
+import dev.casty.journal.tool.command.JournalEditor.Edit;
+import dev.casty.runtime.inspection.StoredDeliveries;
+import java.io.IOException;
+import java.io.PrintStream;
+
+/**
+ * Resends or drops a dead letter. A resent message is delivered when its sender's system next runs.
+ *
+ * @param path the path of the sender
+ * @param confirmed whether the user has confirmed a drop
+ */
+public record DeadLetterCommand(JournalLocation location, String path, String id, Action action, boolean confirmed) implements Command {
+    public enum Action {
+        RESEND("nothing was resent"),
+        DROP("nothing was dropped");
+
+        private final String failurePrefix;
+
+        Action(String failurePrefix) {
+            this.failurePrefix = failurePrefix;
+        }
+    }
+
+    @Override
+    public int run(PrintStream out) throws IOException {
+        return new JournalEditor(location, action.failurePrefix, action.failurePrefix + ".").run(location.inspect(), this::plan, out);
+    }
+
+    private Edit plan(JournalView view) throws IOException {
+        var actor = new StoredActors(view, location).get(path);
+        var message = action == Action.DROP
+                ? "dropped " + id + " of " + Text.printable(path)
+                : Text.printable(path) + " sends " + id + " once more when its system runs again";
+        return new Edit(actor, new Entry(Entry.Kind.CHANGE, payload(view, actor)), message);
+    }
+
+    private byte[] payload(JournalView view, StoredActor actor) throws IOException {
+        var state = new ActorState();
+        var result = ReplayResult.replay(view, actor, state);
+        if (!result.isComplete()) {
+            throw new UsageException(
+                    action.failurePrefix + ": the state of " + Text.printable(path) + " can't be read: " + result.reason());
+        }
+        var deliveries = state.deliveries();
+        var letter = letter(deliveries);
+        if (action == Action.RESEND) {
+            return deliveries.resend(id);
+        } else if (!confirmed) {
+            throw new UsageException(
+                    action.failurePrefix + ": this would permanently drop the " + Text.printable(letter.type()) + " for "
+                            + Text.printable(letter.receiver()) + ". Check it with `show`, then add --yes");
+        }
+        return deliveries.drop(id);
+    }
+
+    private StoredDeliveries.Message letter(StoredDeliveries deliveries) {
+        var refused = deliveries.deadLetters();
+        return refused.stream()
+                .filter(each -> each.id().equals(id))
+                .findFirst()
+                .orElseThrow(() -> new UsageException(action.failurePrefix + ": " + Text.printable(path)
+                        + " has no dead letter with the id " + Text.printable(id)
+                        + Suggestions.hint(
+                                id,
+                                refused.stream()
+                                        .map(StoredDeliveries.Message::id)
+                                        .toList())
+                        + "; `casty-journal dead-letters " + location + "` lists them"));
+    }
+}

@@ -1,0 +1,135 @@
+package dev.casty.journal.tool.command;
+
+import dev.casty.journal.tool.console.ExitStatus;
+import dev.casty.journal.tool.console.Text;
+import dev.casty.journal.tool.location.DirectoryLocation;
+import dev.casty.journal.tool.location.DirectoryView;
+import dev.casty.journal.tool.state.ActorState;
+import dev.casty.journal.tool.state.ReplayResult;
+import dev.casty.journal.tool.state.StoredActors;
+import dev.casty.runtime.journal.offline.JournalReport;
+import dev.casty.runtime.journal.offline.JournalReport.Damage;
+import dev.casty.runtime.journal.offline.JournalReport.KeyReport;
+import dev.casty.runtime.journal.offline.JournalReport.Rule;
+import dev.casty.runtime.journal.offline.JournalReport.SegmentReport;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Explains a file journal's damage: what is wrong, the evidence, the affected actors and the remedies. */
+public record ExplainCommand(DirectoryLocation directory) implements Command {
+    private static final int MAX_LISTED = 20;
+
+    @Override
+    public int run(PrintStream out) throws IOException {
+        try (var view = directory.inspect()) {
+            var report = view.report();
+            if (report.recoveryError() == null) {
+                explainIntact(view, out);
+                return ExitStatus.OK;
+            }
+            out.println("A system that opens this journal is told:");
+            out.println("  " + Text.printable(report.recoveryError()));
+            explainMissing(report, out);
+            for (var segment : report.segments()) {
+                explain(segment, out);
+            }
+            if (!isOfAnotherVersion(report)) {
+                explainActors(report, out);
+                explainRemedies(report, out);
+            }
+            return ExitStatus.DAMAGED;
+        }
+    }
+
+    /** Returns whether the only problem is an unknown format, in which case nothing needs to be restored. */
+    private static boolean isOfAnotherVersion(JournalReport report) {
+        var rules = report.segments().stream()
+                .flatMap(each -> Stream.ofNullable(each.damage()))
+                .map(Damage::rule)
+                .toList();
+        return !rules.isEmpty()
+                && Set.of(Rule.VERSION, Rule.KIND).containsAll(rules)
+                && report.missing().isEmpty();
+    }
+
+    private void explainIntact(DirectoryView view, PrintStream out) throws IOException {
+        out.println("This journal is whole.");
+        view.printTornTail(out);
+        for (var actor : new StoredActors(view, directory).all()) {
+            var result = ReplayResult.replay(view, actor, new ActorState());
+            if (!result.isComplete()) {
+                out.println(Text.printable(actor.path()) + " can't be made again: entry " + Text.number(result.failedSequence())
+                        + ": " + result.reason()
+                        + ". Its records are as they were written, so something else than Casty, or a newer version,"
+                        + " has written them. Others are not concerned. `casty-journal delete " + directory + " "
+                        + Text.printable(actor.path()) + " --yes` lets it begin anew; its state is lost then.");
+            }
+        }
+    }
+
+    private static void explainMissing(JournalReport report, PrintStream out) {
+        for (long number : report.missing()) {
+            out.println();
+            out.println("segment " + number + " is missing");
+            out.println("  rule: segments disappear from the beginning only, after a record says that they may, and not"
+                    + " before the one that the mark names. This one was not dropped by the journal.");
+        }
+    }
+
+    private static void explain(SegmentReport segment, PrintStream out) {
+        var damage = segment.damage();
+        if (damage != null) {
+            out.println();
+            new DamagePrinter(segment, damage, out).print();
+        }
+    }
+
+    private static void explainActors(JournalReport report, PrintStream out) {
+        var incomplete = report.keys().values().stream()
+                .filter(each -> each.missing() > 0)
+                .toList();
+        out.println();
+        out.println("actors");
+        if (incomplete.isEmpty()) {
+            out.println("  no number is missing among the entries that can be read: what is lost, if anything is, are"
+                    + " actors' last entries, or entries that later ones stand for");
+        }
+        for (var each : first(incomplete)) {
+            out.println("  " + Text.printable(each.key()) + " lacks entry " + Text.number(each.missing()) + " of "
+                    + Text.number(each.sequence()));
+        }
+        if (incomplete.size() > MAX_LISTED) {
+            out.println("  ... " + Text.number(incomplete.size() - MAX_LISTED) + " more");
+        }
+        int complete = report.keys().size() - incomplete.size();
+        if (complete > 0) {
+            out.println("  " + Text.count(complete, "actor has", "actors have")
+                    + " all entries up to the last one that can be read; `show` shows them");
+        }
+    }
+
+    private static List<KeyReport> first(List<KeyReport> all) {
+        return all.subList(0, Math.min(all.size(), MAX_LISTED));
+    }
+
+    private void explainRemedies(JournalReport report, PrintStream out) {
+        var incomplete = report.keys().values().stream()
+                .filter(each -> each.missing() > 0)
+                .count();
+        out.println();
+        out.println("what can be done");
+        out.println("  1. Copy " + directory + " as it is, before anything else. Casty has changed nothing in it.");
+        out.println("  2. Restore the whole directory from a backup: what was acknowledged since is lost. A single file"
+                + " of it helps only if the journal has not written to that file since it was copied.");
+        out.println("  3. Without a backup: give the system an empty directory. All actors begin anew then; `show DIR"
+                + " PATH` reads what is left of each here, but for what is damaged"
+                + (incomplete > 0 ? " (" + Text.count(incomplete, "actor is", "actors are") + " incomplete)" : "")
+                + ".");
+        out.println("  `delete` is of no use: it removes the state of one actor from a journal that opens.");
+        out.println("  And look for the cause: a disk, a copy made while a system was writing, a program that writes"
+                + " here.");
+    }
+}

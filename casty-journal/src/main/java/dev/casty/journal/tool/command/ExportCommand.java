@@ -1,0 +1,77 @@
+package dev.casty.journal.tool.command;
+
+import dev.casty.journal.tool.console.Text;
+import dev.casty.journal.tool.console.UsageException;
+import dev.casty.journal.tool.location.JournalLocation;
+import dev.casty.journal.tool.state.ActorState;
+import dev.casty.journal.tool.state.ExportedState;
+import dev.casty.journal.tool.state.ReplayResult;
+import dev.casty.journal.tool.state.StoredActor;
+import dev.casty.journal.tool.state.StoredActors;
+import dev.casty.codec.CodecException;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFilePermissions;
+
+/** Writes the state of one actor to a text file that can be edited and then loaded by {@link ImportCommand}. */
+public record ExportCommand(JournalLocation location, String path, Path file) implements Command {
+    @Override
+    public int run(PrintStream out) throws IOException {
+        try (var view = location.inspect()) {
+            var actor = new StoredActors(view, location).get(path);
+            var state = new ActorState();
+            var result = ReplayResult.replay(view, actor, state);
+            check(actor, result);
+            write(text(actor, state));
+            out.println("wrote the state of " + Text.printable(actor.path()) + ", as of entry "
+                    + Text.number(actor.key().sequence()) + ", to " + Text.printable(file.toString())
+                    + ". If a system runs, what it changes from now on is not in there");
+            return view.reportDamage(out);
+        }
+    }
+
+    private void check(StoredActor actor, ReplayResult result) {
+        if (actor.key().isDeleted() || result.isDeleted()) {
+            throw failure("its state was deleted");
+        } else if (actor.key().missing() > 0) {
+            throw failure("entry " + Text.number(actor.key().missing())
+                    + " is missing, so its state is incomplete. `show` prints the rest");
+        } else if (!result.isComplete()) {
+            throw failure("entry " + Text.number(result.failedSequence()) + " can't be read: " + result.reason());
+        }
+    }
+
+    private UsageException failure(String reason) {
+        return new UsageException(Text.printable(path) + " was not exported: " + reason);
+    }
+
+    private String text(StoredActor actor, ActorState state) {
+        try {
+            return new ExportedState(actor.path(), state.snapshot()).text();
+        } catch (CodecException e) {
+            throw failure(Text.printable(e.getMessage()));
+        }
+    }
+
+    /** Restricts the file to its owner, because a state may hold sensitive data. */
+    private void write(String text) throws IOException {
+        try {
+            if (Files.getFileAttributeView(file, PosixFileAttributeView.class) == null) {
+                Files.createFile(file);
+            } else {
+                Files.createFile(
+                        file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            }
+        } catch (FileAlreadyExistsException e) {
+            throw failure(Text.printable(file.toString()) + " already exists. Specify a new file");
+        } catch (IOException e) {
+            throw failure(Text.printable(file.toString()) + " can't be created: " + Text.printable(e.toString()));
+        }
+        Files.writeString(file, text, StandardOpenOption.TRUNCATE_EXISTING);
+    }
+}

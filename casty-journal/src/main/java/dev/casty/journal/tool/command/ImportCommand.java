@@ -1,0 +1,93 @@
+package dev.casty.journal.tool.command;
+
+import dev.casty.journal.tool.console.Text;
+import dev.casty.journal.tool.console.UsageException;
+import dev.casty.journal.tool.location.JournalLocation;
+import dev.casty.journal.tool.location.JournalView;
+import dev.casty.journal.tool.location.PlainForm;
+import dev.casty.journal.tool.state.ActorState;
+import dev.casty.journal.tool.state.ExportedState;
+import dev.casty.journal.tool.state.ReplayResult;
+import dev.casty.journal.tool.state.StoredActor;
+import dev.casty.journal.tool.state.StoredActors;
+import dev.casty.journal.Entry;
+import dev.casty.journal.tool.command.JournalEditor.Edit;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+
+/** Sets an actor's state from a file that {@link ExportCommand} wrote. */
+public record ImportCommand(JournalLocation location, Path file, boolean confirmed) implements Command {
+    private static final Pattern LOCAL_PATH = Pattern.compile("(/[^/]+)+");
+
+    @Override
+    public int run(PrintStream out) throws IOException {
+        var exported = read();
+        return new JournalEditor(location, "nothing was imported", "Nothing was imported.")
+                .run(location.inspectForWriting(), view -> plan(actor(view, exported), exported), out);
+    }
+
+    private Edit plan(StoredActor actor, ExportedState exported) {
+        var message = Text.printable(actor.path()) + " has the state of " + Text.printable(file.toString()) + " now";
+        return new Edit(actor, new Entry(Entry.Kind.SNAPSHOT, exported.payload()), message);
+    }
+
+    private ExportedState read() throws IOException {
+        try {
+            return ExportedState.parse(Files.readString(file));
+        } catch (NoSuchFileException e) {
+            throw failure(Text.printable(file.toString()) + " does not exist");
+        } catch (CharacterCodingException e) {
+            throw failure(Text.printable(file.toString()) + " is not valid UTF-8");
+        } catch (UsageException e) {
+            throw failure(Text.printable(file.toString()) + ", " + e.getMessage());
+        }
+    }
+
+    private static UsageException failure(String reason) {
+        return new UsageException("nothing was imported: " + reason);
+    }
+
+    /** Returns the actor to import into, after checking that the import is compatible and confirmed. */
+    private StoredActor actor(JournalView view, ExportedState exported) throws IOException {
+        var path = exported.path();
+        var actors = new StoredActors(view, location);
+        if (actors.has(path)) {
+            var actor = actors.get(path);
+            var before = new ActorState();
+            var result = ReplayResult.replay(view, actor, before);
+            if (!actor.key().isDeleted() && !result.isDeleted()) {
+                check(actor, before, exported);
+                return actor;
+            }
+            if (actor.form() == PlainForm.INSTANCE) {
+                return actor;
+            }
+        } else if (LOCAL_PATH.matcher(path).matches()) {
+            return StoredActor.empty(path);
+        }
+        throw failure(
+                path.contains(":/")
+                        ? "the journal has no state for " + Text.printable(path)
+                                + ", so the actor's spec is unknown. Send it a message that changes its state, stop"
+                                + " the nodes, and import again"
+                        : "\"" + Text.printable(path) + "\" is not an actor path such as /carts/ada");
+    }
+
+    private void check(StoredActor actor, ActorState before, ExportedState exported) {
+        var after = new ActorState();
+        after.add(exported.snapshot());
+        var mismatch = new ImportCheck(before, after).mismatch();
+        if (!mismatch.isEmpty()) {
+            throw failure(Text.printable(actor.path()) + " " + mismatch);
+        } else if (!confirmed) {
+            throw failure("this would permanently replace the state of " + Text.printable(actor.path()) + " ("
+                    + Text.count(actor.key().state().size(), "entry", "entries") + ", "
+                    + Text.bytes(actor.key().bytes()) + "). Export it first if you may need it, then add --yes");
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package dev.casty.journal.tool.command;
+
+import dev.casty.journal.tool.console.Text;
+import dev.casty.journal.tool.location.JournalLocation;
+import dev.casty.journal.tool.state.ActorState;
+import dev.casty.journal.tool.state.ReplayResult;
+import dev.casty.journal.tool.state.StoredActor;
+import dev.casty.journal.tool.state.StoredActors;
+import dev.casty.codec.CodecException;
+import dev.casty.runtime.inspection.StoredDeliveries.Message;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.List;
+
+/** Lists dead letters: deliveries that their receivers repeatedly failed to handle, kept in their senders' states. */
+public record ListDeadLettersCommand(JournalLocation location) implements Command {
+    @Override
+    public int run(PrintStream out) throws IOException {
+        try (var view = location.inspect()) {
+            boolean hasLetters = false;
+            for (var actor : new StoredActors(view, location).all()) {
+                var state = new ActorState();
+                ReplayResult.replay(view, actor, state);
+                var letters = letters(actor, state, out);
+                letters.forEach(each -> print(actor, each, out));
+                hasLetters |= !letters.isEmpty();
+            }
+            if (!hasLetters) {
+                out.println("there are no dead letters here");
+            }
+            return view.reportDamage(out);
+        }
+    }
+
+    private static List<Message> letters(StoredActor actor, ActorState state, PrintStream out) {
+        try {
+            return state.deliveries().deadLetters();
+        } catch (CodecException e) {
+            out.println("what " + Text.printable(actor.path()) + " has delivered can't be read: "
+                    + Text.printable(e.getMessage()));
+            return List.of();
+        }
+    }
+
+    private static void print(StoredActor actor, Message letter, PrintStream out) {
+        out.println(Text.printable(actor.path()) + " " + letter.id() + ": " + Text.printable(letter.type()) + " for "
+                + Text.printable(letter.receiver()));
+        out.println("  " + Text.printable(letter.reason()));
+    }
+}

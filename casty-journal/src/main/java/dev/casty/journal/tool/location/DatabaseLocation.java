@@ -1,0 +1,62 @@
+package dev.casty.journal.tool.location;
+
+import dev.casty.journal.tool.console.Text;
+import dev.casty.journal.Journal;
+import dev.casty.postgres.journal.StateTables;
+import dev.casty.runtime.journal.StateForm;
+import dev.casty.runtime.journal.StoredStates;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * The location of a journal in PostgreSQL.
+ *
+ * @param url the URL as it was typed
+ * @param forms the formats in which other modules store states
+ */
+public record DatabaseLocation(String url, StateTables tables, List<StateForm> forms) implements JournalLocation {
+    @Override
+    public DatabaseView inspect() {
+        return new DatabaseView(tables.read(), this);
+    }
+
+    @Override
+    public DatabaseView inspectForWriting() {
+        return inspect();
+    }
+
+    @Override
+    public Journal journal(JournalView view) {
+        return tables.journal();
+    }
+
+    @Override
+    public StoredStates states() {
+        return new DatabaseStates(tables.read(), tables.toString());
+    }
+
+    @Override
+    public CopyTarget target() {
+        return new DatabaseTarget(tables.fill(), this);
+    }
+
+    @Override
+    public String firstOccupant() {
+        if (!tables.exist()) {
+            return "";
+        }
+        try (var reading = tables.read()) {
+            return Objects.requireNonNullElse(reading.find(this::isActorKey), "");
+        }
+    }
+
+    @Override
+    public boolean isShared() {
+        return true;
+    }
+
+    @Override
+    public String toString() {
+        return Text.printable(url);
+    }
+}

@@ -1,0 +1,137 @@
+package dev.casty.journal.tool.location;
+
+import dev.casty.journal.tool.console.ExitStatus;
+import dev.casty.journal.tool.console.Text;
+import dev.casty.journal.Entry;
+import dev.casty.journal.JournalException;
+import dev.casty.journal.Stored;
+import dev.casty.postgres.journal.TableSnapshot;
+import dev.casty.runtime.journal.offline.JournalReport.EntryReport;
+import dev.casty.runtime.journal.offline.JournalReport.KeyReport;
+import dev.casty.runtime.journal.offline.JournalReport.RecordLocation;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** A read-only view of a journal in PostgreSQL. */
+public final class DatabaseView implements JournalView {
+    /** States are fetched in pages, because commands usually read them in key order. */
+    private static final int PAGE_SIZE = 256;
+
+    private final TableSnapshot reading;
+    private final DatabaseLocation location;
+    private final SortedMap<String, KeyReport> keys = new TreeMap<>();
+    /** The error of each unreadable state, by key. */
+    private final SortedMap<String, String> errors = new TreeMap<>();
+
+    private final Map<String, Stored> page = new HashMap<>();
+
+    DatabaseView(TableSnapshot reading, DatabaseLocation location) {
+        this.reading = reading;
+        this.location = location;
+        for (var next = reading.keysAfter(""); !next.isEmpty(); next = reading.keysAfter(next.getLast())) {
+            read(next);
+            next.forEach(each -> keys.put(each, report(each, page.getOrDefault(each, new Stored(0, List.of())))));
+        }
+        reading.deleted().forEach((key, number) -> keys.put(key, deleted(key, number)));
+    }
+
+    private static KeyReport report(String key, Stored stored) {
+        var entries = new ArrayList<EntryReport>();
+        long number = stored.sequence() - stored.entries().size();
+        for (var each : stored.entries()) {
+            entries.add(new EntryReport(
+                    key, each.kind(), ++number, List.of(new RecordLocation(0, entries.size(), each.payload().length))));
+        }
+        return new KeyReport(key, stored.sequence(), entries, 0);
+    }
+
+    private static KeyReport deleted(String key, long number) {
+        var entry = new EntryReport(key, Entry.Kind.DELETION, number, List.of(new RecordLocation(0, 0, 0)));
+        return new KeyReport(key, number, List.of(entry), 0);
+    }
+
+    private void read(List<String> wanted) {
+        page.clear();
+        try {
+            var states = reading.read(wanted);
+            for (int i = 0; i < wanted.size(); i++) {
+                cache(wanted.get(i), states.get(i));
+            }
+        } catch (JournalException e) {
+            wanted.forEach(this::readAlone); // find out which one is damaged
+        }
+    }
+
+    private void readAlone(String key) {
+        try {
+            cache(key, reading.read(List.of(key)).getFirst());
+        } catch (JournalException e) {
+            errors.put(key, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void cache(String key, Stored stored) {
+        page.put(key, stored);
+        if (stored.entries().isEmpty()) {
+            errors.put(key, "it has a row, and no entries");
+        }
+    }
+
+    public SortedMap<String, String> errors() {
+        return errors;
+    }
+
+    /** Returns the number of entry rows that belong to no actor. */
+    public long orphanedRows() {
+        return reading.countOrphanedEntries();
+    }
+
+    @Override
+    public Collection<KeyReport> keys() {
+        return keys.values();
+    }
+
+    @Override
+    public byte[] payload(EntryReport entry) {
+        if (!page.containsKey(entry.key())) {
+            read(keys.tailMap(entry.key()).values().stream()
+                    .filter(each -> !each.state().isEmpty())
+                    .limit(PAGE_SIZE)
+                    .map(KeyReport::key)
+                    .toList());
+        }
+        var stored = page.get(entry.key());
+        if (stored == null) {
+            throw new JournalException(
+                    errors.getOrDefault(entry.key(), "the state of " + entry.key() + " was deleted meanwhile"));
+        }
+        return stored.entries().get(entry.offset()).payload();
+    }
+
+    @Override
+    public String describeLocation(EntryReport entry) {
+        return "in the database";
+    }
+
+    @Override
+    public int reportDamage(PrintStream out) {
+        if (errors.isEmpty()) {
+            return ExitStatus.OK;
+        }
+        out.println();
+        out.println("The states of " + Text.count(errors.size(), "actor", "actors")
+                + " are damaged. See `casty-journal" + " explain " + location + "`.");
+        return ExitStatus.DAMAGED;
+    }
+
+    @Override
+    public void close() {
+        reading.close();
+    }
+}

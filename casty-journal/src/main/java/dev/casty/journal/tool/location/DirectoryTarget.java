@@ -1,0 +1,64 @@
+package dev.casty.journal.tool.location;
+
+import dev.casty.journal.JournalException;
+import dev.casty.journal.Receipt;
+import dev.casty.runtime.journal.offline.StagedJournal;
+import dev.casty.runtime.journal.ConvertedState;
+import dev.casty.runtime.journal.StoredStates;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/** Writes copied states into a new file journal. */
+final class DirectoryTarget implements CopyTarget {
+    private final StagedJournal staged;
+    private volatile @Nullable JournalException failure;
+
+    DirectoryTarget(StagedJournal staged) {
+        this.staged = staged;
+    }
+
+    private final Receipt receipt = new Receipt() {
+        @Override
+        public void safe() {
+            // Closing the journal waits until all entries are durable.
+        }
+
+        @Override
+        public void failed(JournalException cause) {
+            failure = failure == null ? cause : failure;
+        }
+    };
+
+    @Override
+    public void put(ConvertedState state) {
+        throwIfFailed();
+        long number = 0;
+        for (var each : state.entries()) {
+            staged.journal().append(state.key(), ++number, each.kind(), each.payload(), receipt);
+        }
+    }
+
+    private void throwIfFailed() {
+        var cause = failure;
+        if (cause != null) {
+            throw cause;
+        }
+    }
+
+    @Override
+    public StoredStates readBack() {
+        var written = staged.readBack();
+        throwIfFailed();
+        return written;
+    }
+
+    @Override
+    public void commit() throws IOException {
+        staged.commit();
+    }
+
+    @Override
+    public void close() throws IOException {
+        staged.close();
+    }
+}

@@ -1,0 +1,23 @@
+package dev.casty.journal.tool.location;
+
+import dev.casty.runtime.journal.offline.JournalReport.EntryReport;
+import dev.casty.runtime.journal.offline.JournalReport.KeyReport;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.Collection;
+
+/** A read-only view of the keys and entries of a journal, whether in a directory or in a database. */
+public interface JournalView extends Closeable {
+    /** Returns all keys, sorted. */
+    Collection<KeyReport> keys();
+
+    /** Reads the payload of an entry. */
+    byte[] payload(EntryReport entry) throws IOException;
+
+    /** Returns a phrase that says where an entry is stored, such as "in the database". */
+    String describeLocation(EntryReport entry);
+
+    /** Prints a warning if the journal is damaged, and returns the {@code ExitStatus}. */
+    int reportDamage(PrintStream out);
+}

@@ -1,0 +1,144 @@
+package dev.casty.lint;
+
+import com.sun.source.tree.LambdaExpressionTree;
+import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.Tree;
+import com.sun.source.util.TreePath;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.DeclaredType;
+import javax.lang.model.type.TypeMirror;
+
+/**
+ * Warns about blocking asks that deadlock: an actor that asks itself, and handlers that ask each other in a cycle. Asks
+ * are collected from all classes of a compilation, and the ask that closes a cycle is reported.
+ */
+final class AskCycleCheck implements Check {
+    private static final String CODE = "CASTY-0601";
+    private static final String PIPE = "make the ask asynchronous with ctx.pipeToSelf(ref.askAsync(...), ...),";
+
+    /** The asks in each actor's handlers, by the name of the actor's ref. */
+    private final Map<String, List<Ask>> asks = new LinkedHashMap<>();
+
+    /**
+     * A blocking ask in a handler.
+     *
+     * @param handled the message class of the handler
+     * @param ref the ref class of the receiver
+     * @param request the class of the message that is sent, and its supertypes
+     */
+    private record Ask(String handled, String ref, Set<String> request) {}
+
+    @Override
+    public void check(ClassIndex index, TreePath actor, Warnings warnings) {
+        checkSelfAsks(index, actor, warnings);
+        ActorClasses.enclosingActor(index.trees(), actor)
+                .map(ActorRefs::refOf)
+                .ifPresent(own -> Handler.in(index, actor).forEach(each -> checkCycles(index, own, each, warnings)));
+    }
+
+    private static void checkSelfAsks(ClassIndex index, TreePath actor, Warnings warnings) {
+        var reported = new HashSet<Tree>();
+        ActorClasses.ownCode(index.trees(), actor).stream()
+                .filter(each -> isPipeCallback(index, each)
+                        || (each.getLeaf() instanceof MethodTree
+                                && index.element(each)
+                                        .filter(Handler::isCalledByRuntime)
+                                        .isPresent()))
+                .flatMap(code -> BlockingAsks.in(index, code).stream()
+                        .filter(ask -> isSelf(index, Syntax.receiver(ask.tree()).orElseThrow(), code)))
+                .filter(ask -> reported.add(ask.site().getLeaf()))
+                .forEach(ask -> warnings.print(
+                        CODE,
+                        ask.site(),
+                        "the actor waits for a reply from itself, which it can't send while it is waiting",
+                        List.of(PIPE, "or call the handler's method directly")));
+    }
+
+    private static boolean isPipeCallback(ClassIndex index, TreePath code) {
+        return code.getLeaf() instanceof LambdaExpressionTree
+                && Syntax.methodName(Syntax.parent(code)).equals("pipeToSelf")
+                && index.isMemberOf(Syntax.parent(code), Names.CONTEXT);
+    }
+
+    /** The first parameter of a {@code pipeToSelf} callback is the actor's own ref. */
+    private static boolean isSelf(ClassIndex index, TreePath ref, TreePath code) {
+        var value = index.resolve(ref);
+        if (Syntax.methodName(value).equals("self")) {
+            return index.isMemberOf(value, Names.CONTEXT);
+        }
+        return code.getLeaf() instanceof LambdaExpressionTree lambda
+                && lambda.getParameters().stream()
+                        .limit(1)
+                        .flatMap(self -> index.element(new TreePath(code, self)).stream())
+                        .anyMatch(self -> self.equals(index.trees().getElement(value)));
+    }
+
+    private void checkCycles(ClassIndex index, String own, Handler handler, Warnings warnings) {
+        for (var call : BlockingAsks.in(index, handler.method())) {
+            var ref = Syntax.receiver(call.tree()).flatMap(index::type).map(AskCycleCheck::name);
+            var request = index.type(Syntax.arguments(call.tree()).getFirst()).map(Names::supertypes);
+            // An ask to the actor's own class usually goes to another instance.
+            if (ref.isPresent() && request.isPresent() && !ref.get().equals(own)) {
+                var ask = new Ask(name(handler.message()), ref.get(), request.get());
+                asks.computeIfAbsent(own, any -> new ArrayList<>()).add(ask);
+                cycleThrough(ask)
+                        .ifPresent(cycle -> warnings.print(
+                                CODE,
+                                call.site(),
+                                "blocking asks form a cycle and can deadlock: " + String.join(" -> ", cycle),
+                                List.of(PIPE, "or use send(...) instead")));
+            }
+        }
+    }
+
+    /** Returns the actors of a cycle that contains an ask, with the first actor repeated at the end. */
+    private Optional<List<String>> cycleThrough(Ask last) {
+        for (var each : asks.entrySet()) {
+            for (var first : each.getValue()) {
+                var chain = new ArrayList<Ask>();
+                if (leadsTo(each.getKey(), first, chain, new HashSet<>()) && chain.contains(last)) {
+                    return Optional.of(Stream.concat(
+                                    Stream.of(each.getKey()), chain.stream().map(Ask::ref))
+                            .map(AskCycleCheck::label)
+                            .toList());
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns whether an ask leads to an ask of {@code target}. If so, the chain holds the asks in between. */
+    private boolean leadsTo(String target, Ask ask, List<Ask> chain, Set<Ask> seen) {
+        chain.add(ask);
+        if (ask.ref().equals(target)) {
+            return true;
+        }
+        if (seen.add(ask)) {
+            for (var each : asks.getOrDefault(ask.ref(), List.of())) {
+                if (ask.request().contains(each.handled()) && leadsTo(target, each, chain, seen)) {
+                    return true;
+                }
+            }
+        }
+        chain.removeLast();
+        return false;
+    }
+
+    private static String name(TypeMirror type) {
+        return type instanceof DeclaredType declared && declared.asElement() instanceof TypeElement element
+                ? element.getQualifiedName().toString()
+                : "";
+    }
+
+    private static String label(String ref) {
+        return ref.substring(ref.lastIndexOf('.') + 1).replaceFirst("Ref$", "");
+    }
+}

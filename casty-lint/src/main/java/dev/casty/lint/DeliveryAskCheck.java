@@ -1,0 +1,37 @@
+package dev.casty.lint;
+
+import com.sun.source.tree.MethodInvocationTree;
+import com.sun.source.util.TreePath;
+import java.util.List;
+import java.util.Set;
+
+/** Warns about {@code ask} and {@code askAsync} on a ref from {@code deliverTo}, where they always throw. */
+final class DeliveryAskCheck implements Check {
+    private static final String CODE = "CASTY-0606";
+    private static final Set<String> ASKS = Set.of("ask", "askAsync");
+
+    @Override
+    public void check(ClassIndex index, TreePath actor, Warnings warnings) {
+        for (var call : ActorClasses.ownCode(index.trees(), actor)) {
+            var method = Syntax.methodName(call);
+            if (ASKS.contains(method)
+                    && Syntax.receiver(call)
+                            .filter(ref -> isDeliveryRef(index, ref))
+                            .isPresent()) {
+                warnings.print(
+                        CODE,
+                        call,
+                        method + "(...) always throws on a ref from deliverTo, which only supports send",
+                        List.of(
+                                "use send(...) and handle the reply as a message,",
+                                "or call " + method + "(...) without deliverTo if the request may be lost"));
+            }
+        }
+    }
+
+    private static boolean isDeliveryRef(ClassIndex index, TreePath ref) {
+        var value = index.resolve(ref);
+        return value.getLeaf() instanceof MethodInvocationTree
+                && Names.isDeliverTo(index.trees().getElement(value));
+    }
+}

@@ -1,0 +1,55 @@
+package dev.casty.lint;
+
+import com.sun.source.util.TreePath;
+import java.util.List;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.element.VariableElement;
+
+/**
+ * Warns about {@code deliverTo} on the context of an actor that is not {@code @Durable}, where it always throws. A
+ * helper method that takes a plain {@code ActorContext} is not reported, because a durable actor may be its caller.
+ */
+final class NonDurableDeliveryCheck implements Check {
+    private static final String CODE = "CASTY-0607";
+
+    @Override
+    public void check(ClassIndex index, TreePath actor, Warnings warnings) {
+        var actorClass = ActorClasses.enclosingActor(index.trees(), actor)
+                .filter(each -> !Names.hasAny(each, List.of("Durable")));
+        if (actorClass.isEmpty()) {
+            return;
+        }
+        var name = actorClass.get().getSimpleName();
+        for (var call : ActorClasses.ownCode(index.trees(), actor)) {
+            if (Syntax.receiver(call)
+                    .filter(any -> Names.isDeliverTo(index.trees().getElement(call)))
+                    .filter(context -> isOwnContext(index, context, actorClass.get(), actor))
+                    .isPresent()) {
+                warnings.print(
+                        CODE,
+                        call,
+                        "deliverTo(...) always throws in " + name + ", which is not @Durable",
+                        List.of(
+                                "annotate " + name + " with @Durable so that pending deliveries are persisted,",
+                                "or send without deliverTo if the message may be lost"));
+            }
+        }
+    }
+
+    /** An abstract behavior is excluded, because it may be the base class of a durable actor's behavior. */
+    private static boolean isOwnContext(ClassIndex index, TreePath context, TypeElement actorClass, TreePath code) {
+        if (index.hasType(context, ActorRefs.contextOf(actorClass))) {
+            return true;
+        }
+        return index.trees().getElement(context) instanceof VariableElement variable
+                && variable.getEnclosingElement() instanceof ExecutableElement method
+                && method.getParameters().contains(variable)
+                && Handler.isCalledByRuntime(method)
+                && index.element(code)
+                        .filter(owner -> owner.equals(method.getEnclosingElement())
+                                && !owner.getModifiers().contains(Modifier.ABSTRACT))
+                        .isPresent();
+    }
+}

@@ -1,0 +1,171 @@
+package dev.casty.postgres.journal;
+
+import dev.casty.postgres.journal.batch.EntryRun;
+import dev.casty.postgres.journal.batch.PendingEntry;
+import dev.casty.postgres.journal.query.DueQuery;
+import dev.casty.postgres.journal.query.Query;
+import dev.casty.postgres.journal.query.ReaderPool;
+import dev.casty.postgres.journal.query.StateQuery;
+import dev.casty.postgres.journal.queue.QueuedTask;
+import dev.casty.postgres.journal.queue.TaskQueue;
+import dev.casty.postgres.journal.queue.Threads;
+import dev.casty.journal.JournalException;
+import dev.casty.postgres.database.SqlErrorKind;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * The thread that group-commits entries: the longer a commit takes, the more entries share the next one. It also sends
+ * the heartbeats, and holds queries back until the entries before them have a known outcome.
+ */
+final class GroupCommitWriter implements AutoCloseable {
+    private static final int MAX_BATCH_ENTRIES = 1024;
+    private static final long MAX_BATCH_BYTES = 4 << 20;
+    private static final long RECONNECT_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final Committer committer;
+    private final ReaderPool readers;
+    private final JournalMetrics metrics;
+    private final WriterHealth health;
+    private final long heartbeatNanos;
+    private final TaskQueue<QueuedTask> queue = new TaskQueue<>(MAX_BATCH_ENTRIES, MAX_BATCH_BYTES);
+    private final AtomicLong pendingReceipts = new AtomicLong();
+
+    /** Reads of keys that a batch in doubt may still change. */
+    private final List<Query<?>> heldBack = new ArrayList<>();
+
+    private final Thread thread =
+            Thread.ofPlatform().name("casty-postgres-writer").daemon().unstarted(this::run);
+    private long lastHeartbeat = System.nanoTime();
+
+    GroupCommitWriter(Committer committer, ReaderPool readers, JournalMetrics metrics, WriterHealth health, Duration heartbeat) {
+        this.committer = committer;
+        this.readers = readers;
+        this.metrics = metrics;
+        this.health = health;
+        heartbeatNanos = heartbeat.toNanos();
+        thread.start();
+    }
+
+    void append(PendingEntry entry) {
+        pendingReceipts.incrementAndGet();
+        if (!queue.submit(entry)) {
+            entry.refuse(TaskQueue.closed());
+            complete(entry);
+        }
+    }
+
+    private void complete(PendingEntry entry) {
+        pendingReceipts.decrementAndGet();
+        entry.complete();
+    }
+
+    /** Passes a query to the readers once all earlier entries have a known outcome. */
+    void read(Query<?> query) {
+        if (pendingReceipts.get() == 0 && committer.isAvailable()) {
+            readers.submit(query);
+        } else {
+            enqueue(query);
+        }
+    }
+
+    /** Queues a query behind the earlier entries. */
+    void enqueue(Query<?> query) {
+        if (!queue.submit(query)) {
+            query.fail(TaskQueue.closed());
+        }
+    }
+
+    // ---- the writer thread
+
+    private void run() {
+        while (!queue.isDrained()) {
+            var tasks = queue.take(nanosUntilHeartbeat());
+            health.busy();
+            process(tasks);
+            health.idle();
+        }
+        heldBack.forEach(each -> each.fail(TaskQueue.closed()));
+        committer.close();
+    }
+
+    private long nanosUntilHeartbeat() {
+        boolean isRecovering = !heldBack.isEmpty() || !committer.isAvailable() && committer.terminalFailure() == null;
+        return lastHeartbeat + (isRecovering ? RECONNECT_INTERVAL_NANOS : heartbeatNanos) - System.nanoTime();
+    }
+
+    private void process(List<QueuedTask> tasks) {
+        var entries = new ArrayList<PendingEntry>(tasks.size());
+        var queries = new ArrayList<>(heldBack);
+        heldBack.clear();
+        for (var task : tasks) {
+            switch (task) {
+                case PendingEntry entry -> entries.add(entry);
+                case Query<?> query -> queries.add(query);
+                default -> throw new AssertionError(task);
+            }
+        }
+        if (!entries.isEmpty()) {
+            write(entries);
+        }
+        queries.forEach(this::dispatch);
+        if (nanosUntilHeartbeat() <= 0) {
+            committer.heartbeat();
+            lastHeartbeat = System.nanoTime();
+        }
+    }
+
+    private void write(List<PendingEntry> entries) {
+        long startNanos = System.nanoTime();
+        try {
+            var runs = EntryRun.of(entries);
+            committer.write(runs);
+            metrics.written(runs, System.nanoTime() - startNanos);
+        } catch (RuntimeException | Error e) {
+            // Even after a bug or an OutOfMemoryError, every receipt must be completed.
+            var cause = new JournalException("the journal could not write: " + e, e);
+            entries.forEach(each -> each.refuse(cause));
+        }
+        entries.forEach(this::complete);
+    }
+
+    private void dispatch(Query<?> query) {
+        var failure = committer.terminalFailure();
+        if (failure != null) {
+            query.fail(failure);
+        } else if (query instanceof DueQuery due) {
+            execute(due);
+        } else if (!(query instanceof StateQuery state) || !committer.isInDoubt(state.key())) {
+            readers.submit(query);
+        } else if (query.hasExpired()) {
+            query.failAsUnavailable(new SQLException("the outcome of the last change is still unknown", "08007"));
+        } else {
+            heldBack.add(query);
+        }
+    }
+
+    private void execute(DueQuery query) {
+        try {
+            query.complete(committer.perform(query::execute));
+        } catch (SQLException e) {
+            if (SqlErrorKind.of(e) == SqlErrorKind.UNAVAILABLE) {
+                query.failAsUnavailable(e);
+            } else {
+                query.fail(e);
+            }
+        } catch (RuntimeException | Error e) {
+            query.fail(e);
+        }
+    }
+
+    /** Writes the queued entries, and stops. */
+    @Override
+    public void close() {
+        queue.close();
+        Threads.join(thread);
+    }
+}

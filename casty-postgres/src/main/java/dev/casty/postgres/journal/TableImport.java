@@ -1,0 +1,188 @@
+package dev.casty.postgres.journal;
+
+import dev.casty.postgres.journal.batch.BatchStatement;
+import dev.casty.postgres.journal.batch.EntryRun;
+import dev.casty.postgres.journal.batch.PendingEntry;
+import dev.casty.postgres.journal.batch.RunColumns;
+import dev.casty.postgres.journal.lease.WriterLease;
+import dev.casty.postgres.journal.lease.WriterSession;
+import dev.casty.journal.Claim;
+import dev.casty.journal.Entry;
+import dev.casty.journal.JournalException;
+import dev.casty.journal.Receipt;
+import dev.casty.postgres.database.Database;
+import dev.casty.postgres.database.DatabaseConnection;
+import dev.casty.postgres.database.Migrator;
+import dev.casty.postgres.database.Schema;
+import dev.casty.postgres.database.SqlErrorKind;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Imports actor states into the tables in one transaction, so that an interrupted copy leaves nothing behind. The
+ * transaction locks the writer lease: a system that starts meanwhile waits, and fails to start if the copy takes too
+ * long. Not thread-safe.
+ */
+public final class TableImport implements AutoCloseable {
+    private static final int MAX_RUNS = 1_000;
+    private static final long MAX_BYTES = 4 << 20;
+    private static final String DUPLICATE = "23505";
+
+    private static final String WRITE = """
+        WITH given AS MATERIALIZED (SELECT * FROM %s), actor AS (
+            INSERT INTO {actor} (key, range, sequence, changed_at, wake_at)
+            SELECT key, nullif(range, -1), sequence, now(),
+                timestamptz 'epoch' + nullif(wake, 0) * interval '1 millisecond'
+            FROM given RETURNING 1
+        )
+        INSERT INTO {entry} (key, sequence, piece, pieces, snapshot, entries, payload)
+        SELECT key, sequence, 0, pieces, snapshot, entries, payload FROM (SELECT count(*) FROM actor) AS first, given
+        """.formatted(BatchStatement.RUNS);
+
+    private final DatabaseConnection connection;
+    private final WriterSession session;
+    private final List<EntryRun> pending = new ArrayList<>();
+    private long pendingBytes;
+    private boolean isFinished;
+
+    private TableImport(DatabaseConnection connection, WriterSession session) {
+        this.connection = connection;
+        this.session = session;
+    }
+
+    static TableImport begin(Database database, Duration lease) {
+        DatabaseConnection connection = null;
+        try {
+            connection = database.connect();
+            new Migrator(connection).require(Schema.ACTORS, true);
+            var session = WriterLease.acquireExclusive(connection, lease);
+            connection.beginUnlimited("ISOLATION LEVEL READ COMMITTED");
+            if (!session.lease().hold(connection)) {
+                throw new JournalException("another process opened the tables at the same time. Try again");
+            }
+            connection.update("DELETE FROM {actor} WHERE deleted_at IS NOT NULL");
+            return new TableImport(connection, session);
+        } catch (SQLException e) {
+            abandon(connection);
+            throw new JournalException(
+                    "the tables " + database.describe() + " can't be filled: " + SqlErrorKind.describe(e), e);
+        } catch (RuntimeException | Error e) {
+            abandon(connection);
+            throw e;
+        }
+    }
+
+    private static void abandon(@Nullable DatabaseConnection connection) {
+        if (connection != null) {
+            connection.abandon();
+        }
+    }
+
+    /**
+     * Adds a state.
+     *
+     * @param range the range of the key, or -1 if it has none
+     * @throws JournalException if the key already has a state, or the database refuses it
+     */
+    public void put(String key, int range, List<Entry> entries) {
+        var run = run(key, range, entries);
+        pending.add(run);
+        pendingBytes += run.bytes();
+        if (pending.size() == MAX_RUNS || pendingBytes >= MAX_BYTES) {
+            flush();
+        }
+    }
+
+    private static EntryRun run(String key, int range, List<Entry> entries) {
+        var refusal = new AtomicReference<JournalException>();
+        var receipt = new Receipt() {
+            @Override
+            public void safe() {
+                // The entry is durable only when the transaction commits.
+            }
+
+            @Override
+            public void failed(JournalException cause) {
+                refusal.set(cause);
+            }
+        };
+        var claim = range < 0 ? null : new Claim(range, 0);
+        var appended = new ArrayList<PendingEntry>();
+        for (var each : entries) {
+            appended.add(new PendingEntry(claim, key, appended.size() + 1, each.kind(), each.payload(), receipt));
+        }
+        var runs = EntryRun.of(appended);
+        appended.forEach(PendingEntry::complete);
+        var cause = refusal.get();
+        if (cause != null) {
+            throw cause;
+        }
+        return runs.getFirst();
+    }
+
+    private void flush() {
+        if (pending.isEmpty()) {
+            return;
+        }
+        try {
+            write();
+        } catch (SQLException e) {
+            throw DUPLICATE.equals(e.getSQLState())
+                    ? new JournalException(
+                            "two actors have the same key: "
+                                    + String.valueOf(e.getMessage()).replaceAll("(?s).*Detail: ", ""),
+                            e)
+                    : new JournalException("the database rejected the states: " + SqlErrorKind.describe(e), e);
+        }
+        pending.clear();
+        pendingBytes = 0;
+    }
+
+    private void write() throws SQLException {
+        var columns = new RunColumns(pending);
+        connection.update(WRITE, columns.parameters().toArray());
+        columns.writeRemainingPieces(connection);
+    }
+
+    /** Returns a view of the states added so far. */
+    public TableSnapshot written() {
+        flush();
+        return TableSnapshot.within(connection);
+    }
+
+    /** Commits the states and releases the lease atomically, so that a waiting system never sees a live competitor. */
+    public void commit() {
+        flush();
+        isFinished = true;
+        try {
+            session.lease().releaseInTransaction(connection);
+            connection.commit();
+            connection.close();
+        } catch (SQLException e) {
+            connection.abandon();
+            throw new JournalException(
+                    "it is unknown whether the database has committed the copy: " + SqlErrorKind.describe(e)
+                            + ". Check the tables, and try again if they are empty",
+                    e);
+        }
+    }
+
+    /** Rolls back, unless {@link #commit} was called. */
+    @Override
+    public void close() {
+        if (!isFinished) {
+            isFinished = true;
+            try {
+                connection.rollback();
+                session.releaseLease();
+                connection.close();
+            } catch (SQLException e) {
+                connection.abandon();
+            }
+        }
+    }
+}

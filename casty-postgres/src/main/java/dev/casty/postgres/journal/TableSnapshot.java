@@ -1,0 +1,138 @@
+package dev.casty.postgres.journal;
+
+import dev.casty.postgres.journal.query.BatchStateRead;
+import dev.casty.journal.JournalException;
+import dev.casty.journal.Stored;
+import dev.casty.postgres.database.Database;
+import dev.casty.postgres.database.DatabaseConnection;
+import dev.casty.postgres.database.Migrator;
+import dev.casty.postgres.database.SqlErrorKind;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the tables in one transaction, and so sees a consistent snapshot. Not thread-safe. */
+public final class TableSnapshot implements AutoCloseable {
+    /** The number of small states that are in memory at once. */
+    private static final int PAGE = 256;
+
+    private static final String NEXT_KEYS =
+            "SELECT key FROM {actor} WHERE deleted_at IS NULL AND key > ? ORDER BY key LIMIT " + PAGE;
+    private static final String DELETED = "SELECT key, sequence FROM {actor} WHERE deleted_at IS NOT NULL";
+    private static final String ORPHANED_ENTRIES = """
+        SELECT count(*) FROM {entry} e
+        WHERE NOT EXISTS (SELECT FROM {actor} a WHERE a.key = e.key AND a.deleted_at IS NULL)
+        """;
+
+    private final DatabaseConnection connection;
+    private final boolean ownsConnection;
+
+    private TableSnapshot(DatabaseConnection connection, boolean ownsConnection) {
+        this.connection = connection;
+        this.ownsConnection = ownsConnection;
+    }
+
+    static TableSnapshot open(Database database, String location) {
+        DatabaseConnection connection = null;
+        try {
+            connection = database.connect();
+            boolean exists = new Migrator(connection).version() > 0;
+            if (!exists) {
+                throw new JournalException("there are no tables " + location
+                        + ". A journal creates them when it is first opened. If they have other names, add schema= or"
+                        + " prefix= to the URL");
+            }
+            connection.beginUnlimited("ISOLATION LEVEL REPEATABLE READ, READ ONLY");
+            return new TableSnapshot(connection, true);
+        } catch (SQLException e) {
+            abandon(connection);
+            throw new JournalException("the tables " + location + " can't be read: " + SqlErrorKind.describe(e), e);
+        } catch (RuntimeException | Error e) {
+            abandon(connection);
+            throw e;
+        }
+    }
+
+    static boolean exist(Database database, String location) {
+        try (var connection = database.connect()) {
+            return new Migrator(connection).version() > 0;
+        } catch (SQLException e) {
+            throw new JournalException("the tables " + location + " can't be read: " + SqlErrorKind.describe(e), e);
+        }
+    }
+
+    private static void abandon(@Nullable DatabaseConnection connection) {
+        if (connection != null) {
+            connection.abandon();
+        }
+    }
+
+    /** Reads within an open transaction, including its uncommitted rows. */
+    static TableSnapshot within(DatabaseConnection connection) {
+        return new TableSnapshot(connection, false);
+    }
+
+    /** Visits all states in key order. */
+    public void forEach(BiConsumer<String, Stored> state) {
+        for (var keys = keysAfter(""); !keys.isEmpty(); keys = keysAfter(keys.getLast())) {
+            var states = read(keys);
+            for (int i = 0; i < keys.size(); i++) {
+                state.accept(keys.get(i), states.get(i));
+            }
+        }
+    }
+
+    /** Returns the first matching key, or null if there is none. */
+    public @Nullable String find(Predicate<String> filter) {
+        for (var keys = keysAfter(""); !keys.isEmpty(); keys = keysAfter(keys.getLast())) {
+            for (var each : keys) {
+                if (filter.test(each)) {
+                    return each;
+                }
+            }
+        }
+        return null;
+    }
+
+    /** Returns the next page of keys that have a state, which is empty after the last key. */
+    public List<String> keysAfter(String last) {
+        return query(() -> connection.query(NEXT_KEYS, row -> row.getString(1), last));
+    }
+
+    /** Returns the states of these keys. */
+    public List<Stored> read(List<String> keys) {
+        return query(() -> new BatchStateRead(connection, keys).execute());
+    }
+
+    /** Returns the recently deleted keys with their last sequence numbers. */
+    public Map<String, Long> deleted() {
+        var deleted = new TreeMap<String, Long>();
+        query(() -> connection.query(DELETED, row -> Map.entry(row.getString(1), row.getLong(2))))
+                .forEach(each -> deleted.put(each.getKey(), each.getValue()));
+        return deleted;
+    }
+
+    /** Returns the number of entry rows that belong to no actor. */
+    public long countOrphanedEntries() {
+        return query(() -> connection.queryLong(ORPHANED_ENTRIES));
+    }
+
+    private static <T> T query(DatabaseConnection.Work<T> query) {
+        try {
+            return query.run();
+        } catch (SQLException e) {
+            throw new JournalException("the tables can't be read: " + SqlErrorKind.describe(e), e);
+        }
+    }
+
+    @Override
+    public void close() {
+        if (ownsConnection) {
+            connection.close();
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package dev.casty.postgres.journal.lease;
+
+import dev.casty.postgres.journal.batch.BatchWrite;
+import dev.casty.postgres.journal.batch.EntryRun;
+import dev.casty.postgres.journal.batch.SingleWrite;
+import dev.casty.postgres.journal.batch.StateTable;
+import dev.casty.postgres.database.ConnectionHolder;
+import dev.casty.postgres.database.DatabaseConnection;
+import java.sql.SQLException;
+import java.util.List;
+
+/** The connection that currently holds a {@link WriterLease}. */
+public final class WriterSession implements ConnectionHolder {
+    private static final String SKIP = """
+        UPDATE {actor} a SET sequence = a.sequence + 1
+        FROM unnest(?::text[], ?::bigint[], ?::integer[], ?::bigint[]) AS g (key, sequence, range, token)
+        WHERE a.key = g.key AND a.sequence = g.sequence AND (g.range = -1 OR g.token = (
+            SELECT token FROM {fence} f WHERE f.range = g.range FOR SHARE))
+        """;
+
+    private final DatabaseConnection connection;
+    private final WriterLease lease;
+    private final long initialBatches;
+    private final long generation;
+    private final StateTable states = new StateTable();
+
+    WriterSession(DatabaseConnection connection, WriterLease lease, long initialBatches, long generation) {
+        this.connection = connection;
+        this.lease = lease;
+        this.initialBatches = initialBatches;
+        this.generation = generation;
+    }
+
+    public DatabaseConnection connection() {
+        return connection;
+    }
+
+    public WriterLease lease() {
+        return lease;
+    }
+
+    /** Returns the number of batches that earlier sessions have committed. */
+    public long initialBatches() {
+        return initialBatches;
+    }
+
+    /** Returns the only generation in which this session can write. */
+    public long generation() {
+        return generation;
+    }
+
+    /** Writes the next batch: all of these runs, or none. */
+    public BatchWrite.Outcome write(List<EntryRun> runs) throws SQLException {
+        boolean withStates = states.changesWith(runs, connection);
+        if (runs.size() == 1
+                && SingleWrite.canWrite(runs.getFirst())
+                && SingleWrite.execute(connection, runs.getFirst(), withStates, lease.nextBatch())) {
+            return BatchWrite.Outcome.WRITTEN;
+        }
+        return new BatchWrite(connection, runs, withStates, lease.nextBatch()).execute();
+    }
+
+    /** Skips one sequence number after each run, so that entries that were queued behind it are refused. */
+    public void skip(List<EntryRun> runs) throws SQLException {
+        connection.update(
+                SKIP,
+                runs.stream().map(EntryRun::key).toArray(String[]::new),
+                runs.stream().mapToLong(EntryRun::sequence).toArray(),
+                runs.stream().mapToInt(EntryRun::range).toArray(),
+                runs.stream().mapToLong(EntryRun::token).toArray());
+    }
+
+    /** See {@link WriterLease#heartbeat}. */
+    public boolean heartbeat() throws SQLException {
+        return lease.heartbeat(connection);
+    }
+
+    public void releaseLease() throws SQLException {
+        lease.release(connection);
+    }
+
+    @Override
+    public void close() {
+        connection.close();
+    }
+
+    @Override
+    public void abandon() {
+        connection.abandon();
+    }
+}

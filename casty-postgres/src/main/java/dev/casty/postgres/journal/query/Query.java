@@ -1,0 +1,78 @@
+package dev.casty.postgres.journal.query;
+
+import dev.casty.postgres.journal.lease.Generations;
+import dev.casty.postgres.journal.queue.QueuedTask;
+import dev.casty.journal.JournalException;
+import dev.casty.journal.JournalUnavailableException;
+import dev.casty.postgres.database.DatabaseConnection;
+import dev.casty.postgres.database.SqlErrorKind;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * An idempotent database request, such as a read, that is retried until its deadline.
+ *
+ * @param <T> the result type
+ */
+public abstract class Query<T> implements QueuedTask {
+    private final CompletableFuture<T> result = new CompletableFuture<>();
+    private final long deadline;
+    private final Generations generations;
+    private final long generation;
+
+    /** The settings that all queries of a journal share. */
+    public record Context(Duration timeout, Generations generations) {}
+
+    public Query(Context context) {
+        deadline = System.nanoTime() + context.timeout().toNanos();
+        generations = context.generations();
+        generation = generations.current();
+    }
+
+    public abstract T execute(DatabaseConnection connection) throws SQLException;
+
+    @Override
+    public long bytes() {
+        return 0;
+    }
+
+    public CompletableFuture<T> result() {
+        return result;
+    }
+
+    /** Returns the deadline in {@link System#nanoTime}. */
+    long deadline() {
+        return deadline;
+    }
+
+    public boolean hasExpired() {
+        return System.nanoTime() - deadline >= 0;
+    }
+
+    /** Executes the query and completes it with the result. */
+    void run(DatabaseConnection connection) throws SQLException {
+        complete(execute(connection));
+    }
+
+    /** The caller couldn't tell which generation a result is from if that has changed meanwhile, so the query fails. */
+    public void complete(T value) {
+        if (generations.current() == generation) {
+            result.complete(value);
+        } else {
+            failAsUnavailable(new SQLException("the database was restarted, replaced or restored", "08006"));
+        }
+    }
+
+    public void fail(Throwable cause) {
+        result.completeExceptionally(
+                cause instanceof JournalException
+                        ? cause
+                        : new JournalException("the journal can't be read: " + cause.getMessage(), cause));
+    }
+
+    public void failAsUnavailable(SQLException cause) {
+        result.completeExceptionally(new JournalUnavailableException(
+                "the database of the journal can't be read: " + SqlErrorKind.describe(cause), cause));
+    }
+}

@@ -1,0 +1,112 @@
+package dev.casty.postgres.journal.query;
+
+import dev.casty.postgres.database.DatabaseConnection;
+import dev.casty.postgres.database.Reconnecting;
+import dev.casty.postgres.database.SqlErrorKind;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs queries on one connection, and combines those of the same kind into one statement. If the database refuses that
+ * statement, the queries run one by one, so that only the one at fault fails. Not thread-safe.
+ */
+public final class QueryBatcher implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(QueryBatcher.class);
+
+    /** Well below the idle limits of common firewalls and load balancers. */
+    private static final Duration MAX_KEEPALIVE_INTERVAL = Duration.ofSeconds(30);
+
+    private final Reconnecting<DatabaseConnection> connections;
+    private final long timeoutNanos;
+
+    private interface Statement {
+        void run(DatabaseConnection connection) throws SQLException;
+    }
+
+    public QueryBatcher(Reconnecting<DatabaseConnection> connections, Duration timeout) {
+        this.connections = connections;
+        timeoutNanos = timeout.toNanos();
+    }
+
+    /** Completes the queries, and returns those that must be retried because the connection has failed. */
+    public List<Query<?>> run(List<? extends Query<?>> queries) {
+        var fences = new ArrayList<FenceQuery>();
+        var states = new ArrayList<StateQuery>();
+        var others = new ArrayList<Query<?>>();
+        for (var each : queries) {
+            switch (each) {
+                case FenceQuery fence -> fences.add(fence);
+                case StateQuery state -> states.add(state);
+                default -> others.add(each);
+            }
+        }
+        var retries = new ArrayList<Query<?>>();
+        run(fences, connection -> FenceQuery.runAll(connection, fences), retries);
+        run(states, connection -> StateQuery.runAll(connection, states), retries);
+        others.forEach(each -> run(List.of(each), each::run, retries));
+        return retries;
+    }
+
+    private void run(List<? extends Query<?>> queries, Statement statement, List<Query<?>> retries) {
+        if (queries.isEmpty()) {
+            return;
+        }
+        try {
+            statement.run(connections.get(queries.getFirst().deadline()));
+            connections.succeeded();
+        } catch (SQLException e) {
+            if (SqlErrorKind.of(e) != SqlErrorKind.UNAVAILABLE) {
+                isolate(queries, e, retries);
+                return;
+            }
+            connections.drop(e);
+            for (var each : queries) {
+                if (each.hasExpired()) {
+                    each.failAsUnavailable(e);
+                } else {
+                    retries.add(each);
+                }
+            }
+        } catch (RuntimeException | Error e) {
+            isolate(queries, e, retries);
+        }
+    }
+
+    private void isolate(List<? extends Query<?>> queries, Throwable failure, List<Query<?>> retries) {
+        if (queries.size() == 1) {
+            queries.getFirst().fail(failure);
+        } else {
+            queries.forEach(each -> run(List.of(each), each::run, retries));
+        }
+    }
+
+    /** Returns how long the connection may be idle before {@link #keepAlive} is due. */
+    public long keepAliveNanos() {
+        return Math.min(timeoutNanos, MAX_KEEPALIVE_INTERVAL.toNanos());
+    }
+
+    /** Keeps an idle connection from being dropped by a firewall, and replaces a broken one before it is needed. */
+    public void keepAlive() {
+        try {
+            if (connections.isConnected()) {
+                connections.get(System.nanoTime()).queryLong("SELECT 1");
+            }
+        } catch (SQLException e) {
+            connections.drop(e);
+        } catch (RuntimeException | Error e) {
+            // The thread must survive even an OutOfMemoryError, or its queries would wait forever.
+            LOG.warn("The keepalive query of the journal failed unexpectedly, so its connection is replaced", e);
+            connections.drop(new SQLException("unexpected failure: " + e, "08003", e));
+        }
+        connections.connectInBackground();
+    }
+
+    @Override
+    public void close() {
+        connections.close();
+    }
+}

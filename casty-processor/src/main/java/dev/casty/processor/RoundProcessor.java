@@ -1,0 +1,243 @@
+package dev.casty.processor;
+
+import dev.casty.processor.generate.DiagramWriter;
+import dev.casty.processor.generate.output.GeneratedFile;
+import dev.casty.processor.generate.Generator;
+import dev.casty.processor.model.ActorModel;
+import dev.casty.processor.model.declaration.Declaration;
+import dev.casty.processor.model.UnionModel;
+import dev.casty.processor.read.ActorReader;
+import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.GeneratedNames;
+import dev.casty.processor.read.source.SourceFiles;
+import dev.casty.processor.read.element.LombokChanges;
+import dev.casty.processor.read.MigrationReader;
+import dev.casty.processor.read.MisplacedAnnotationReader;
+import dev.casty.processor.read.UnionReader;
+import dev.casty.processor.report.Reporter;
+import dev.casty.processor.report.Violation;
+import dev.casty.processor.validate.ActorValidator;
+import dev.casty.processor.validate.KotlinWarnings;
+import dev.casty.processor.validate.state.MigrationMethodRule;
+import dev.casty.processor.validate.NameCollisionCheck;
+import dev.casty.processor.validate.PlacementValidator;
+import dev.casty.processor.validate.union.UnionValidator;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import javax.annotation.processing.ProcessingEnvironment;
+import javax.annotation.processing.RoundEnvironment;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.util.ElementFilter;
+import javax.tools.Diagnostic.Kind;
+
+/**
+ * Reads, validates and generates the actors and unions in each annotation processing round.
+ *
+ * <p>A class that refers to an unresolved type is deferred by one round, because another processor may generate the
+ * type. If none does, the compiler reports the error and the parts that don't depend on the type are still generated. A
+ * class that Lombok is about to modify is deferred too.
+ */
+final class RoundProcessor {
+    /**
+     * The option that prints a report: {@code state} shows how changes to each durable actor are detected, and
+     * {@code diagram} prints a Mermaid diagram of all actors.
+     */
+    static final String PRINT = "casty.print";
+
+    private final ProcessingEnvironment environment;
+    private final GeneratedNames names;
+    private final Reporter reporter;
+    private final ActorValidator actorValidator = new ActorValidator();
+    private final UnionValidator unionValidator = new UnionValidator();
+    private final PlacementValidator placementValidator = new PlacementValidator();
+    private final NameCollisionCheck nameCollisions = new NameCollisionCheck();
+    private final SchemaGate schemaGate;
+
+    /** The top-level classes of all rounds. They are kept by name because elements are recreated in each round. */
+    private final Set<String> sources = new LinkedHashSet<>();
+
+    /** The actors to include in the diagram, by name. */
+    private final Map<String, ActorModel> diagramActors = new LinkedHashMap<>();
+
+    private final Map<String, UnionModel> diagramUnions = new LinkedHashMap<>();
+
+    /** The names of the classes that were deferred to this round. */
+    private Set<String> deferred = new LinkedHashSet<>();
+
+    RoundProcessor(ProcessingEnvironment environment) {
+        this.environment = environment;
+        this.names = new GeneratedNames(new SourceFiles(environment.getElementUtils()));
+        this.reporter = new Reporter(environment.getMessager());
+        this.schemaGate = new SchemaGate(environment);
+    }
+
+    /** The outcome for one actor or union. An incomplete result may improve in the next round. */
+    private record Result(
+            Declaration declaration, boolean complete, List<Violation> violations, List<GeneratedFile> files) {}
+
+    /**
+     * Processes one round.
+     *
+     * @param present the annotations that occur in the round
+     */
+    void processRound(Set<? extends TypeElement> present, RoundEnvironment round) {
+        ElementFilter.typesIn(round.getRootElements())
+                .forEach(each -> sources.add(each.getQualifiedName().toString()));
+        var actors = annotated(round, "dev.casty.annotation.Actor");
+        var unions = annotated(round, "dev.casty.annotation.Union");
+        actors.forEach(names::addActor);
+        unions.forEach(names::addUnion);
+
+        var compilation = new Compilation(environment.getElementUtils(), environment.getTypeUtils(), names, sources);
+        var misplaced = placementValidator.validate(Stream.of(
+                        MisplacedAnnotationReader.read(round.getRootElements()),
+                        MisplacedAnnotationReader.readProvided(annotated(present, round, "dev.casty.annotation.Provided")),
+                        MisplacedAnnotationReader.readRetries(
+                                compilation.elements(), annotated(present, round, "dev.casty.annotation.Retry")))
+                .flatMap(List::stream)
+                .toList());
+        var migrations = misplacedMigrations(present, round);
+        var results = Stream.of(deferred.stream().flatMap(this::find), actors.stream(), unions.stream())
+                .flatMap(each -> each)
+                .distinct()
+                .map(each -> process(each, compilation))
+                .toList();
+        reporter.print(misplaced);
+        reporter.print(migrations);
+        boolean hasErrors = !misplaced.isEmpty()
+                || !migrations.isEmpty()
+                || results.stream().anyMatch(each -> !each.violations().isEmpty());
+        finish(results, hasErrors);
+        if (round.processingOver()) {
+            schemaGate.finish(round.errorRaised() || hasErrors, sources);
+            if (prints("diagram")) {
+                note(DiagramWriter.write(diagramActors.values(), diagramUnions.values()));
+            }
+        }
+    }
+
+    private static List<Violation> misplacedMigrations(Set<? extends TypeElement> present, RoundEnvironment round) {
+        var methods = MigrationReader.misplaced(annotated(present, round, "dev.casty.annotation.Migrate"));
+        var versions =
+                MigrationReader.misplacedVersions(annotated(present, round, "dev.casty.annotation.StateVersion"));
+        return Stream.concat(
+                        methods.stream().map(MigrationMethodRule::misplaced),
+                        versions.stream().map(MigrationMethodRule::misplacedVersion))
+                .toList();
+    }
+
+    private boolean prints(String what) {
+        return what.equals(environment.getOptions().get(PRINT));
+    }
+
+    /** Skips the costly search if the annotation doesn't occur in this round. */
+    private static Set<? extends Element> annotated(
+            Set<? extends TypeElement> present, RoundEnvironment round, String annotation) {
+        return present.stream()
+                .filter(each -> each.getQualifiedName().contentEquals(annotation))
+                .findFirst()
+                .map(round::getElementsAnnotatedWith)
+                .orElse(Set.of());
+    }
+
+    private List<TypeElement> annotated(RoundEnvironment round, String annotation) {
+        return find(annotation)
+                .flatMap(each -> round.getElementsAnnotatedWith(each).stream())
+                .filter(TypeElement.class::isInstance)
+                .map(TypeElement.class::cast)
+                .toList();
+    }
+
+    private Stream<TypeElement> find(String name) {
+        return Stream.ofNullable(environment.getElementUtils().getTypeElement(name));
+    }
+
+    private Result process(TypeElement type, Compilation compilation) {
+        if (ActorReader.isActor(type)) {
+            var actor = ActorReader.read(compilation, type);
+            if (awaitsLombok(type)) {
+                // Lombok may fix whatever looks wrong now, so report nothing yet.
+                return new Result(actor.declaration(), false, List.of(), Generator.generate(actor, false));
+            }
+            var violations = Stream.of(actorValidator.validate(actor), nameCollisions.add(actor))
+                    .flatMap(List::stream)
+                    .toList();
+            if (actor.resolved()) {
+                ActorWarnings.report(compilation, type, actor, reporter);
+            }
+            var isValid = actor.resolved() && violations.isEmpty();
+            if (isValid) {
+                reportNotes(actor);
+                reporter.warn(actorValidator.warnings(actor));
+            }
+            // Schema violations don't affect code generation.
+            var errors = isValid ? schemaGate.check(actor, compilation) : violations;
+            return new Result(actor.declaration(), actor.resolved(), errors, Generator.generate(actor, isValid));
+        }
+        var union = UnionReader.read(compilation, type);
+        diagramUnions.put(union.declaration().name().canonicalName(), union);
+        return new Result(
+                union.declaration(), union.resolved(), unionValidator.validate(union), Generator.generate(union));
+    }
+
+    private boolean awaitsLombok(TypeElement actor) {
+        return !deferred.contains(actor.getQualifiedName().toString())
+                && LombokChanges.arePendingFor(actor, environment.getElementUtils());
+    }
+
+    /** The notes have no position, because tools would show a positioned note as a problem in the class. */
+    private void reportNotes(ActorModel actor) {
+        reporter.warn(KotlinWarnings.of(actor));
+        Generator.hint(actor).ifPresent(this::note);
+        diagramActors.put(actor.declaration().name().canonicalName(), actor);
+        if (prints("state")) {
+            Generator.state(actor).ifPresent(this::note);
+        }
+    }
+
+    private void note(String text) {
+        environment.getMessager().printMessage(Kind.NOTE, text);
+    }
+
+    /** After an error the compiler runs no further round, so nothing may be deferred. */
+    private void finish(List<Result> results, boolean isLast) {
+        var before = deferred;
+        deferred = new LinkedHashSet<>();
+        for (var each : results) {
+            if (each.complete() || isLast || before.contains(name(each))) {
+                reporter.print(each.violations());
+                each.files().forEach(file -> write(file, each.declaration()));
+            } else {
+                deferred.add(name(each));
+            }
+        }
+        if (deferred.size() == results.size()) {
+            results.stream()
+                    .findFirst()
+                    .ifPresent(each -> write(Generator.pending(each.declaration()), each.declaration()));
+        }
+    }
+
+    private static String name(Result result) {
+        return result.declaration().name().canonicalName();
+    }
+
+    private void write(GeneratedFile file, Declaration owner) {
+        try {
+            file.writeTo(environment);
+        } catch (IOException failure) {
+            environment
+                    .getMessager()
+                    .printMessage(
+                            Kind.ERROR,
+                            "cannot write a generated file: " + failure,
+                            owner.origin().element());
+        }
+    }
+}

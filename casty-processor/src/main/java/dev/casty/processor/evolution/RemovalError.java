@@ -1,0 +1,52 @@
+package dev.casty.processor.evolution;
+
+import dev.casty.processor.model.declaration.Origin;
+import dev.casty.processor.report.Code;
+import dev.casty.processor.report.Violation;
+import dev.casty.processor.schema.Fact;
+import dev.casty.processor.schema.Verb;
+import dev.casty.processor.schema.SchemaType;
+import java.util.List;
+
+/**
+ * Creates the error for a removed element that stored data may still contain. If exactly one element was added, the
+ * help suggests that it may be a rename.
+ */
+final class RemovalError {
+    private RemovalError() {}
+
+    /** Reports a removed part of a type. */
+    static Violation of(Evolution evolution, Fact removed, String type) {
+        var added = evolution.added(removed.subject(), type, removed.verb());
+        var origin = added.size() == 1 ? evolution.origin(added.get(0)) : evolution.origin(type);
+        var label = SchemaType.parse(type).label();
+        var fact = removed.name() + " was removed from " + label + ", but stored data may still contain it";
+        return removed.verb() == Verb.HAS
+                ? of(
+                        evolution,
+                        removed,
+                        added,
+                        origin,
+                        fact,
+                        label
+                                + " is a set element or map key, so values that differ only in this component would"
+                                + " collide")
+                : of(evolution, removed, added, origin, fact);
+    }
+
+    static Violation of(
+            Evolution evolution, Fact removed, List<Fact> added, Origin origin, String fact, String... reasons) {
+        var renameAdvice = added.size() == 1
+                ? "if it was renamed to "
+                        + SchemaType.parse(added.get(0).name()).label() + ", add @StableName(\"" + removed.name()
+                        + "\") to it;"
+                : "if it was renamed, add @StableName(\"" + removed.name() + "\") to it;";
+        return Violation.of(Code.REMOVED, origin, fact)
+                .because(reasons)
+                .because(evolution.quoted(removed))
+                .help(
+                        renameAdvice,
+                        "otherwise keep it until no data contains it, and then delete the line from "
+                                + evolution.file());
+    }
+}

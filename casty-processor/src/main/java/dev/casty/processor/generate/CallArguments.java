@@ -1,0 +1,33 @@
+package dev.casty.processor.generate;
+
+import com.palantir.javapoet.CodeBlock;
+import dev.casty.processor.model.ActorModel;
+import dev.casty.processor.model.declaration.Method;
+import dev.casty.processor.model.declaration.Parameter;
+
+/** Generates the argument list for a call to a handler or hook. */
+final class CallArguments {
+    private final ActorModel actor;
+
+    CallArguments(ActorModel actor) {
+        this.actor = actor;
+    }
+
+    // (Add) body, (CartContext) context, replyTo(context)
+    CodeBlock of(Method method) {
+        return method.parameters().stream().map(this::argument).collect(CodeBlock.joining(", "));
+    }
+
+    private CodeBlock argument(Parameter parameter) {
+        return switch (parameter.role()) {
+            case MESSAGE -> CodeBlock.of("($T) body", parameter.type());
+            case CONTEXT -> CodeBlock.of("($T) context", actor.context().name());
+            case REPLY_TO -> CodeBlock.of("replyTo(context)");
+            case CAUSE -> CodeBlock.of("cause");
+            case FAILED_MESSAGE -> CodeBlock.of("message");
+            case CHILD -> CodeBlock.of("child");
+            case FOREIGN_CONTEXT, ARGUMENT, PROVIDED, UNKNOWN ->
+                throw new IllegalStateException("no argument is available for " + parameter);
+        };
+    }
+}

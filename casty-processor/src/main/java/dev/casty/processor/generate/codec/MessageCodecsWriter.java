@@ -1,0 +1,83 @@
+package dev.casty.processor.generate.codec;
+
+import dev.casty.processor.generate.output.RuntimeTypes;
+import dev.casty.processor.generate.output.SourceFile;
+import com.palantir.javapoet.CodeBlock;
+import com.palantir.javapoet.TypeName;
+import com.palantir.javapoet.TypeSpec;
+import dev.casty.processor.model.ActorModel;
+import dev.casty.processor.model.type.SerializabilityCheck;
+import dev.casty.processor.model.Message;
+
+/**
+ * Generates the class {@code Wire}, which holds the codecs for an actor's messages, replies and exceptions and is
+ * loaded on first use. An unserializable type fails only when it is serialized, because local messages need no codec.
+ */
+public final class MessageCodecsWriter {
+    private final ActorModel actor;
+    private final CodecTable codecs;
+    private final SerializabilityCheck serializability;
+
+    private MessageCodecsWriter(ActorModel actor, CodecTable codecs) {
+        this.actor = actor;
+        this.codecs = codecs;
+        serializability = actor.serializability();
+    }
+
+    // private static final class Wire {
+    //     private static final MessageCodecs CODECS = MessageCodecs.builder()
+    //             .message("demo.CartMessage$AddItem", Encoding.CART_MESSAGE_ADD_ITEM, "(sku:T)",
+    // MessageCodecs.ACKNOWLEDGEMENT, ".")
+    //             .message("demo.CartMessage$GetTotal", Encoding.CART_MESSAGE_GET_TOTAL, "()", Codecs.DOUBLE, "D")
+    //             .exception(OutOfStock.class, "demo.OutOfStock", ExceptionCodec.of(...))
+    //             .build();
+    //
+    //     private record OutOfStockParts(String item) {}
+    // }
+    public static void emit(ActorModel actor, ExceptionsWriter exceptions, CodecTable codecs, TypeSpec.Builder dispatch) {
+        var all = new MessageCodecsWriter(actor, codecs).all(exceptions.all(codecs));
+        dispatch.addType(SourceFile.nestedClass("Wire")
+                .addField(SourceFile.constant(RuntimeTypes.MESSAGE_CODECS, "CODECS")
+                        .initializer(all)
+                        .build())
+                .addTypes(exceptions.records())
+                .build());
+    }
+
+    private CodeBlock all(CodeBlock exceptions) {
+        var code = CodeBlock.builder().add("$T.builder()$>$>", RuntimeTypes.MESSAGE_CODECS);
+        for (var each : actor.protocol().messages()) {
+            code.add(
+                    "\n.message($S, $L, $S, $L, $S)",
+                    each.stableName(),
+                    codec(each.label(), each.type()),
+                    signature(each.type()),
+                    reply(each),
+                    replySignature(each));
+        }
+        return code.add(exceptions).add("\n.build()$<$<").build();
+    }
+
+    private CodeBlock reply(Message message) {
+        return message.reply().equals(TypeName.VOID)
+                ? CodeBlock.of("$T.ACKNOWLEDGEMENT", RuntimeTypes.MESSAGE_CODECS)
+                : codec("the reply to " + message.label(), message.reply());
+    }
+
+    private String replySignature(Message message) {
+        return message.reply().equals(TypeName.VOID) ? SignatureWriter.UNKNOWN : signature(message.reply());
+    }
+
+    private String signature(TypeName type) {
+        return serializability.isSerializable(type) ? SignatureWriter.of(actor.types(), type) : SignatureWriter.UNKNOWN;
+    }
+
+    // MessageCodecs.unencodable("Add", "Add.sink -> OutputStream", "OutputStream has no encoding")
+    private CodeBlock codec(String what, TypeName type) {
+        return serializability.problems(what, type).stream()
+                .findFirst()
+                .map(each -> CodeBlock.of(
+                        "$T.unencodable($S, $S, $S)", RuntimeTypes.MESSAGE_CODECS, what, each.path(), each.reason()))
+                .orElseGet(() -> codecs.codec(type));
+    }
+}

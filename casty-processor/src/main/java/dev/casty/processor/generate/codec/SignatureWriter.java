@@ -1,0 +1,221 @@
+package dev.casty.processor.generate.codec;
+
+import static java.util.Map.entry;
+
+import com.palantir.javapoet.ArrayTypeName;
+import com.palantir.javapoet.TypeName;
+import com.palantir.javapoet.WildcardTypeName;
+import dev.casty.processor.model.Durability.BehaviorState;
+import dev.casty.processor.model.type.JdkTypes;
+import dev.casty.processor.model.declaration.Parameter;
+import dev.casty.processor.model.type.TypeShape;
+import dev.casty.processor.model.type.TypeShape.TypedRecipient;
+import dev.casty.processor.model.type.TypeShape.AnyReference;
+import dev.casty.processor.model.type.TypeShape.Array;
+import dev.casty.processor.model.type.TypeShape.Custom;
+import dev.casty.processor.model.type.TypeShape.Enumeration;
+import dev.casty.processor.model.type.TypeShape.Plain;
+import dev.casty.processor.model.type.TypeShape.Primitive;
+import dev.casty.processor.model.type.TypeShape.Product;
+import dev.casty.processor.model.type.TypeShape.Reference;
+import dev.casty.processor.model.type.TypeShape.Singleton;
+import dev.casty.processor.model.type.TypeShape.Sum;
+import dev.casty.processor.model.type.TypeTable;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Generates the signature of a type: a compact string that records how its values are serialized, so that a later
+ * version doesn't misread an {@code Instant} as a {@code Duration}. The runtime's {@code signature} package documents
+ * and parses the syntax.
+ */
+public final class SignatureWriter {
+    /** The signature of an unknown type. */
+    static final String UNKNOWN = ".";
+
+    /** A signature must fit into a string constant of a class file. */
+    private static final int MAX_CHARS = 16_000;
+
+    private static final Map<String, String> VALUES = Map.ofEntries(
+            entry("boolean", "Z"),
+            entry("byte", "B"),
+            entry("short", "S"),
+            entry("char", "C"),
+            entry("int", "I"),
+            entry("long", "J"),
+            entry("float", "F"),
+            entry("double", "D"),
+            entry("java.lang.String", "T"),
+            entry("java.math.BigInteger", "N"),
+            entry("java.math.BigDecimal", "E"),
+            entry("java.net.URI", "A"),
+            entry("java.util.UUID", "U"),
+            entry("java.util.OptionalInt", "?I"),
+            entry("java.util.OptionalLong", "?J"),
+            entry("java.util.OptionalDouble", "?D"),
+            entry("java.time.Duration", "u"),
+            entry("java.time.Instant", "i"),
+            entry("java.time.LocalDate", "d"),
+            entry("java.time.LocalDateTime", "l"),
+            entry("java.time.LocalTime", "t"),
+            entry("java.time.MonthDay", "n"),
+            entry("java.time.OffsetDateTime", "o"),
+            entry("java.time.OffsetTime", "f"),
+            entry("java.time.Period", "p"),
+            entry("java.time.Year", "y"),
+            entry("java.time.YearMonth", "m"),
+            entry("java.time.ZoneId", "r"),
+            entry("java.time.ZoneOffset", "s"),
+            entry("java.time.ZonedDateTime", "z"));
+
+    private final TypeTable types;
+    private final StringBuilder text = new StringBuilder();
+    /** The numbers of the records and sealed types seen so far. A repeated type is written as a back reference. */
+    private final Map<TypeName, Integer> backReferences = new HashMap<>();
+
+    private int groups;
+
+    private SignatureWriter(TypeTable types) {
+        this.types = types;
+    }
+
+    public static String of(TypeTable types, TypeName type) {
+        var writer = new SignatureWriter(types);
+        writer.write(type);
+        return writer.text();
+    }
+
+    /**
+     * Returns the signature of a constructor's arguments, in the form of a record. It is empty if all of them have
+     * simple types, which the parameter list already identifies.
+     */
+    public static Optional<String> ofArguments(TypeTable types, List<Parameter> parameters) {
+        var writer = new SignatureWriter(types);
+        writer.begin('(');
+        for (var each : parameters) {
+            writer.name(each.name());
+            writer.write(each.type());
+        }
+        writer.end(')');
+        boolean hasParts =
+                parameters.stream().anyMatch(each -> of(types, each.type()).length() > 1);
+        return hasParts ? Optional.of(writer.text()) : Optional.empty();
+    }
+
+    /** Returns the signature of the behaviors that have persisted fields, in the form of a sealed type. */
+    public static String ofBehaviors(TypeTable types, List<BehaviorState> behaviors) {
+        var writer = new SignatureWriter(types);
+        writer.begin('<');
+        for (var each : behaviors) {
+            if (!each.restoredFields().isEmpty()) {
+                writer.write(each);
+            }
+        }
+        writer.end('>');
+        return writer.text();
+    }
+
+    private void write(BehaviorState behavior) {
+        name(behavior.stableName());
+        begin('(');
+        for (var each : behavior.restoredFields()) {
+            name(each.stableName());
+            write(each.type());
+        }
+        end(')');
+    }
+
+    private String text() {
+        return text.length() > MAX_CHARS ? UNKNOWN : text.toString();
+    }
+
+    private void write(TypeName annotated) {
+        var type = annotated.withoutAnnotations();
+        if (type instanceof WildcardTypeName wildcard) {
+            write(wildcard.upperBounds().get(0));
+            return;
+        }
+        var number = backReferences.get(type);
+        if (number != null) {
+            text.append('#').append(number).append(';');
+        } else if (text.length() <= MAX_CHARS) {
+            write(type, types.shape(type));
+        }
+    }
+
+    private void write(TypeName type, TypeShape shape) {
+        switch (shape) {
+            case Primitive primitive -> value(type);
+            case Enumeration enumeration -> text.append('e');
+            case Reference reference -> text.append('R');
+            case AnyReference reference -> text.append('R');
+            case TypedRecipient addressee -> text.append('R');
+            case Custom custom ->
+                text.append('"').append(escaped(custom.stableName(), '"')).append('"');
+            case Array(var component) -> {
+                if (ArrayTypeName.of(TypeName.BYTE).equals(type)) {
+                    text.append('X');
+                } else {
+                    text.append('[');
+                    write(component);
+                }
+            }
+            case Singleton singleton -> {
+                begin(type, '(');
+                end(')');
+            }
+            case Product(var components) -> {
+                begin(type, '(');
+                for (var each : components) {
+                    name(each.stableName());
+                    write(each.type());
+                }
+                end(')');
+            }
+            case Sum(var alternatives, var isAbstract) -> {
+                begin(type, '<');
+                for (var each : alternatives) {
+                    name(each.stableName());
+                    write(each.type());
+                }
+                end('>');
+            }
+            case Plain plain when !JdkTypes.isContainer(plain.name()) -> value(type);
+            case Plain container -> {
+                text.append(JdkTypes.isMap(container.name()) ? '{' : JdkTypes.isOptional(container.name()) ? '?' : '[');
+                container.arguments().forEach(this::write);
+            }
+            default -> text.append(UNKNOWN);
+        }
+    }
+
+    private void value(TypeName type) {
+        var plain = type.isBoxedPrimitive() ? type.unbox() : type;
+        text.append(VALUES.getOrDefault(plain.toString(), UNKNOWN));
+    }
+
+    private void begin(TypeName type, char bracket) {
+        backReferences.put(type, groups);
+        begin(bracket);
+    }
+
+    private void begin(char bracket) {
+        groups++;
+        text.append(bracket);
+    }
+
+    private void end(char bracket) {
+        text.append(bracket);
+    }
+
+    private void name(String name) {
+        text.append(escaped(name, ':')).append(':');
+    }
+
+    /** Escapes the delimiter that ends a name. */
+    private static String escaped(String name, char mark) {
+        return name.replace("\\", "\\\\").replace("" + mark, "\\" + mark);
+    }
+}

@@ -1,0 +1,83 @@
+package dev.casty.processor.generate.output;
+
+import com.palantir.javapoet.ArrayTypeName;
+import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.ParameterizedTypeName;
+import com.palantir.javapoet.TypeName;
+import com.palantir.javapoet.WildcardTypeName;
+import dev.casty.processor.model.type.JdkTypes;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/** Derives the identifiers and type arguments of generated codecs from the types that they serialize. */
+public final class CodecNames {
+    private CodecNames() {}
+
+    /** Returns a class name such as {@code MapOfStringToListOfPoint}, {@code IntArray} or {@code Cart_Item}. */
+    public static String of(TypeName type) {
+        if (type instanceof ClassName name) {
+            return String.join("_", name.simpleNames());
+        }
+        if (type instanceof ParameterizedTypeName generic) {
+            return generic.typeArguments().stream()
+                    .map(CodecNames::of)
+                    .collect(Collectors.joining("To", of(generic.rawType()) + "Of", ""));
+        }
+        if (type instanceof ArrayTypeName array) {
+            return of(array.componentType()) + "Array";
+        }
+        if (type instanceof WildcardTypeName wildcard) {
+            return of(wildcard.upperBounds().get(0));
+        }
+        var text = type.toString();
+        return Character.toUpperCase(text.charAt(0)) + text.substring(1);
+    }
+
+    /** {@code LinkedHashMap} becomes {@code LINKED_HASH_MAP}. */
+    public static String constant(String name) {
+        return name.replaceAll("(?<=\\p{Ll}|\\d)(?=\\p{Lu})", "_").toUpperCase(Locale.ROOT);
+    }
+
+    /** Returns a component's variable name. A capitalized name could shadow a class such as {@code BackgroundSnapshot}. */
+    public static String variable(String component) {
+        return Character.isUpperCase(component.codePointAt(0)) ? component + "_" : component;
+    }
+
+    /**
+     * Returns the type argument of a type's codec: boxed, without annotations, and with wildcards replaced by their
+     * upper bounds. User-defined types keep their wildcards, because their parameters may be bounded:
+     * {@code Amount<Object>} is invalid given {@code Amount<T extends Number>}.
+     */
+    public static TypeName plain(TypeName annotated) {
+        var type = annotated.withoutAnnotations();
+        if (type instanceof WildcardTypeName wildcard) {
+            return plain(wildcard.upperBounds().get(0));
+        }
+        if (type instanceof ParameterizedTypeName generic) {
+            return ParameterizedTypeName.get(
+                    generic.rawType(),
+                    generic.typeArguments().stream()
+                            .map(each -> isWithoutBounds(generic.rawType()) ? plain(each) : argument(each))
+                            .toArray(TypeName[]::new));
+        }
+        if (type instanceof ArrayTypeName array) {
+            var component = array.componentType().withoutAnnotations();
+            return ArrayTypeName.of(component.isPrimitive() ? component : plain(component));
+        }
+        return type.isPrimitive() ? type.box() : type;
+    }
+
+    private static boolean isWithoutBounds(ClassName type) {
+        return JdkTypes.isContainer(type) || type.equals(RuntimeTypes.RECIPIENT) || type.equals(RuntimeTypes.REPLY_TO);
+    }
+
+    private static TypeName argument(TypeName annotated) {
+        var type = annotated.withoutAnnotations();
+        if (!(type instanceof WildcardTypeName wildcard)) {
+            return plain(type);
+        }
+        return wildcard.lowerBounds().isEmpty()
+                ? WildcardTypeName.subtypeOf(plain(wildcard.upperBounds().get(0)))
+                : wildcard;
+    }
+}

@@ -1,0 +1,96 @@
+package dev.casty.processor.generate.output;
+
+import com.palantir.javapoet.AnnotationSpec;
+import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.CodeBlock;
+import com.palantir.javapoet.FieldSpec;
+import com.palantir.javapoet.JavaFile;
+import com.palantir.javapoet.MethodSpec;
+import com.palantir.javapoet.TypeName;
+import com.palantir.javapoet.TypeSpec;
+import dev.casty.processor.model.declaration.Declaration;
+import dev.casty.processor.model.declaration.Visibility;
+import java.util.Set;
+import java.util.TreeSet;
+import javax.lang.model.element.Modifier;
+
+/** Creates the boilerplate that all generated source files share, such as the class header and its annotations. */
+public final class SourceFile {
+    private final Declaration owner;
+    private final Set<String> javaLangNames;
+    private final Set<String> warnings;
+
+    /**
+     * Creates a file for one declaration.
+     *
+     * @param owner the file's originating element
+     * @param javaLangNames the {@code java.lang} names that must be imported explicitly
+     * @param warnings the warnings to suppress
+     */
+    public SourceFile(Declaration owner, Set<String> javaLangNames, Set<String> warnings) {
+        this.owner = owner;
+        this.javaLangNames = javaLangNames;
+        this.warnings = warnings;
+    }
+
+    // @Generated("dev.casty.processor")
+    // @SuppressWarnings("deprecation")
+    // final class CartRef {
+    public TypeSpec.Builder classBuilder(ClassName name) {
+        var type = TypeSpec.classBuilder(name)
+                .addOriginatingElement(owner.origin().element())
+                .addAnnotation(AnnotationSpec.builder(RuntimeTypes.GENERATED)
+                        .addMember("value", "$S", "dev.casty.processor")
+                        .build())
+                .addModifiers(Modifier.FINAL);
+        if (!warnings.isEmpty()) {
+            type.addAnnotation(suppress(warnings));
+        }
+        return type;
+    }
+
+    /** Starts a class that is public if its owner is. */
+    public TypeSpec.Builder visibleClassBuilder(ClassName name) {
+        var type = classBuilder(name);
+        if (owner.effectiveVisibility() == Visibility.PUBLIC) {
+            type.addModifiers(Modifier.PUBLIC);
+        }
+        return type;
+    }
+
+    /** Starts a private static final class. */
+    public static TypeSpec.Builder nestedClass(String name) {
+        return TypeSpec.classBuilder(name).addModifiers(Modifier.PRIVATE, Modifier.STATIC, Modifier.FINAL);
+    }
+
+    /** Starts a private static final field. */
+    public static FieldSpec.Builder constant(TypeName type, String name) {
+        return FieldSpec.builder(type, name, Modifier.PRIVATE, Modifier.STATIC, Modifier.FINAL);
+    }
+
+    public static FieldSpec constant(TypeName type, String name, CodeBlock value) {
+        return constant(type, name).initializer(value).build();
+    }
+
+    /** Starts a public void method with {@code @Override}. */
+    public static MethodSpec.Builder overriding(String name) {
+        return MethodSpec.methodBuilder(name).addAnnotation(Override.class).addModifiers(Modifier.PUBLIC);
+    }
+
+    public static MethodSpec.Builder overriding(String name, TypeName returnType) {
+        return overriding(name).returns(returnType);
+    }
+
+    public static AnnotationSpec suppress(Set<String> warnings) {
+        var annotation = AnnotationSpec.builder(SuppressWarnings.class);
+        new TreeSet<>(warnings).forEach(each -> annotation.addMember("value", "$S", each));
+        return annotation.build();
+    }
+
+    public JavaFile build(TypeSpec.Builder type) {
+        return JavaFile.builder(owner.name().packageName(), type.build())
+                .indent("    ")
+                .skipJavaLangImports(javaLangNames.isEmpty())
+                .build();
+    }
+}

@@ -1,0 +1,183 @@
+package dev.casty.processor.generate.state;
+
+import dev.casty.processor.generate.codec.CodecTable;
+import dev.casty.processor.generate.codec.SignatureWriter;
+import dev.casty.processor.generate.codec.ValueCode;
+import dev.casty.processor.generate.output.BehaviorNames;
+import dev.casty.processor.generate.output.CodecNames;
+import dev.casty.processor.generate.output.RuntimeTypes;
+import dev.casty.processor.generate.output.SourceFile;
+import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.CodeBlock;
+import com.palantir.javapoet.MethodSpec;
+import com.palantir.javapoet.NameAllocator;
+import com.palantir.javapoet.ParameterizedTypeName;
+import com.palantir.javapoet.TypeSpec;
+import dev.casty.processor.model.ActorModel;
+import dev.casty.processor.model.declaration.Declaration;
+import dev.casty.processor.model.Durability.Durable;
+import dev.casty.processor.model.Durability.Field;
+import java.util.List;
+
+/**
+ * Generates the code that persists and restores the behaviors of a durable actor. A behavior is stored as a
+ * single-entry map from its name to a map of its constructor arguments.
+ */
+final class BehaviorStateWriter {
+    private final ActorModel actor;
+    private final List<PersistedBehavior> persisted;
+    private final ValueCode values;
+    private final String signature;
+
+    /** A behavior with its stable name, its persisted fields and the constant that holds its handlers. */
+    private record PersistedBehavior(Declaration declaration, String label, List<Field> fields, String handlers) {}
+
+    BehaviorStateWriter(ActorModel actor, Durable durable, CodecTable codecs) {
+        this.actor = actor;
+        values = new ValueCode(codecs);
+        signature = SignatureWriter.ofBehaviors(codecs.types(), durable.behaviors());
+        persisted = BehaviorNames.of(actor).stream().map(each -> persisted(each, durable)).toList();
+    }
+
+    private static PersistedBehavior persisted(BehaviorNames names, Durable durable) {
+        var declaration = names.model().declaration();
+        var state = durable.behaviors().stream()
+                .filter(each -> each.declaration().name().equals(declaration.name()))
+                .findFirst()
+                .orElseThrow();
+        return new PersistedBehavior(declaration, state.stableName(), state.restoredFields(), names.constant());
+    }
+
+    void emit(TypeSpec.Builder state) {
+        if (!persisted.isEmpty()) {
+            state.addMethod(write()).addMethod(read());
+        }
+        if (persisted.stream().anyMatch(each -> !each.fields().isEmpty())) {
+            state.addMethod(signature());
+        }
+    }
+
+    // @Override
+    // public String behaviorSignature() {
+    //     return "<CheckedOut:(at:i)>";
+    // }
+    private MethodSpec signature() {
+        return SourceFile.overriding("behaviorSignature", ClassName.get(String.class))
+                .addStatement("return $S", signature)
+                .build();
+    }
+
+    // @Override
+    // public void writeBehavior(Behavior behavior, Packer out) {
+    //     if (behavior instanceof Cart.CheckedOut) {
+    //         out.packMapHeader(1);
+    //         out.packString("CheckedOut");
+    //         out.packMapHeader(0);
+    //     } else ...
+    private MethodSpec write() {
+        var method = SourceFile.overriding("writeBehavior")
+                .addParameter(RuntimeTypes.BEHAVIOR, "behavior")
+                .addParameter(RuntimeTypes.PACKER, "out");
+        ValueCode.suppressCasts(
+                method, persisted.stream().flatMap(each -> each.fields().stream()).map(Field::type));
+        for (int number = 0; number < persisted.size(); number++) {
+            var each = persisted.get(number);
+            var fields = each.fields();
+            var condition = fields.isEmpty()
+                    ? CodeBlock.of(
+                            "if (behavior instanceof $T)", each.declaration().name())
+                    : CodeBlock.of(
+                            "if (behavior instanceof $T each)",
+                            each.declaration().name());
+            if (number == 0) {
+                method.beginControlFlow("$L", condition);
+            } else {
+                method.nextControlFlow("else $L", condition);
+            }
+            method.addStatement("out.packMapHeader(1)")
+                    .addStatement("out.packString($S)", each.label())
+                    .addStatement("out.packMapHeader($L)", fields.size());
+            for (var field : fields) {
+                method.addStatement("out.packString($S)", field.stableName())
+                        .addStatement(values.write(field.type(), field(each, field.name())));
+            }
+        }
+        return method.nextControlFlow("else")
+                .addStatement("super.writeBehavior(behavior, out)")
+                .endControlFlow()
+                .build();
+    }
+
+    /** The private fields of a record are read through its accessors. */
+    private static CodeBlock field(PersistedBehavior behavior, String name) {
+        return behavior.declaration().kind() == Declaration.Kind.RECORD
+                ? CodeBlock.of("each.$L()", name)
+                : CodeBlock.of("each.$L", name);
+    }
+
+    // @Override
+    // public Restored<?> readBehavior(Cart actor, Unpacker in) {
+    //     in.unpackSingleEntry("a behaviour of Cart");
+    //     return switch (in.unpackKey()) {
+    //         case "CheckedOut" -> readCheckedOut(actor, in);
+    //         default -> throw in.unknownType("a behaviour of Cart", name, "CheckedOut");
+    //     };
+    private MethodSpec read() {
+        var label = "a behaviour of " + actor.declaration().label();
+        var known = String.join(", ", persisted.stream().map(PersistedBehavior::label).toList());
+        var method = SourceFile.overriding("readBehavior", ParameterizedTypeName.get(RuntimeTypes.RESTORED, RuntimeTypes.any()))
+                .addParameter(actor.declaration().name(), "actor")
+                .addParameter(RuntimeTypes.UNPACKER, "in")
+                .addStatement("in.unpackSingleEntry($S)", label)
+                .addStatement("var name = in.unpackKey()")
+                .beginControlFlow("switch (name)");
+        for (var each : persisted) {
+            method.beginControlFlow("case $S ->", each.label());
+            addRead(each, method);
+            method.endControlFlow();
+        }
+        return method.addStatement("default -> throw in.unknownType($S, name, $S)", label, known)
+                .endControlFlow()
+                .build();
+    }
+
+    private void addRead(PersistedBehavior behavior, MethodSpec.Builder method) {
+        var names = new NameAllocator();
+        List.of("actor", "in", "name", "left").forEach(names::newName);
+        names.newName(behavior.handlers()); // a variable of that name would shadow the constant
+        var fields = behavior.fields();
+        for (var each : fields) {
+            method.addStatement(
+                    "$T $L = $L",
+                    each.type().withoutAnnotations(),
+                    names.newName(CodecNames.variable(each.name()), each.name()),
+                    values.missing(each.type()));
+        }
+        method.beginControlFlow("for (int left = in.unpackMapHeader(); left > 0; left--)");
+        if (fields.isEmpty()) {
+            method.addStatement("in.unpackKey()").addStatement("in.skip()");
+        } else {
+            method.beginControlFlow("switch (in.unpackKey())");
+            for (var each : fields) {
+                method.addStatement(
+                        "case $S -> $L = $L", each.stableName(), names.get(each.name()), values.read(each.type()));
+            }
+            method.addStatement("default -> in.skip()").endControlFlow();
+        }
+        method.endControlFlow()
+                .addStatement(
+                        "return new $T<>($L, $L)", RuntimeTypes.RESTORED, instance(behavior, names), behavior.handlers());
+    }
+
+    // new Cart.Paying(amount)
+    // actor.new CheckedOut()
+    private static CodeBlock instance(PersistedBehavior behavior, NameAllocator names) {
+        var arguments = behavior.fields().stream()
+                .map(each -> CodeBlock.of("$L", names.get(each.name())))
+                .collect(CodeBlock.joining(", "));
+        var declaration = behavior.declaration();
+        return declaration.inner()
+                ? CodeBlock.of("actor.new $L($L)", declaration.name().simpleName(), arguments)
+                : CodeBlock.of("new $T($L)", declaration.name(), arguments);
+    }
+}

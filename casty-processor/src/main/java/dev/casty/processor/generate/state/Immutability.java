@@ -1,0 +1,80 @@
+package dev.casty.processor.generate.state;
+
+import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.TypeName;
+import dev.casty.processor.model.type.JdkTypes;
+import dev.casty.processor.model.type.KotlinType.DataClass;
+import dev.casty.processor.model.type.KotlinType.Property;
+import dev.casty.processor.model.type.TypeShape.TypedRecipient;
+import dev.casty.processor.model.type.TypeShape.AnyReference;
+import dev.casty.processor.model.type.TypeShape.Enumeration;
+import dev.casty.processor.model.type.TypeShape.Plain;
+import dev.casty.processor.model.type.TypeShape.Primitive;
+import dev.casty.processor.model.type.TypeShape.Product;
+import dev.casty.processor.model.type.TypeShape.Reference;
+import dev.casty.processor.model.type.TypeShape.Singleton;
+import dev.casty.processor.model.type.TypeShape.Sum;
+import dev.casty.processor.model.type.TypeTable;
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * Decides whether a type is deeply immutable, so that a field of that type changes only by assignment. Immutable types
+ * are primitives, JDK value types, enums, refs, {@code Recipient} and {@code ReplyTo}, and records, sealed types and
+ * {@code Optional}s of these.
+ *
+ * <p>Refs don't qualify as keys of tracked collections. A ref is serialized as an address, which a stopped actor shares
+ * with its successor at the same path, so replaying the removal of one would remove the other.
+ */
+final class Immutability {
+    private final TypeTable types;
+    private final boolean withRefs;
+    private final Set<TypeName> seen = new HashSet<>();
+
+    private Immutability(TypeTable types, boolean withRefs) {
+        this.types = types;
+        this.withRefs = withRefs;
+    }
+
+    static boolean isImmutable(TypeTable types, TypeName type) {
+        return new Immutability(types, true).holds(type);
+    }
+
+    /** Returns whether values are immutable and distinct values have distinct encodings. */
+    static boolean isKey(TypeTable types, TypeName type) {
+        return new Immutability(types, false).holds(type);
+    }
+
+    /** A recursive type is immutable if the rest of it is. */
+    private boolean holds(TypeName annotated) {
+        var type = annotated.withoutAnnotations();
+        if (!seen.add(type)) {
+            return true;
+        }
+        return switch (types.shape(type)) {
+            case Primitive primitive -> true;
+            case Enumeration enumeration -> true;
+            case Singleton singleton -> true;
+            case Product(var components) ->
+                components.stream().allMatch(each -> holds(each.type()))
+                        && types.dataClass(type).map(this::holds).orElse(true);
+            case Sum(var alternatives, var isAbstract) -> alternatives.stream().allMatch(each -> holds(each.type()));
+            case Plain plain ->
+                isValue(plain.name()) && plain.arguments().stream().allMatch(this::holds);
+            case Reference reference -> withRefs;
+            case AnyReference any -> withRefs;
+            case TypedRecipient addressee -> withRefs;
+            default -> false;
+        };
+    }
+
+    /** A verified property is not serialized, but a change to it must still cause the write that verifies it. */
+    private boolean holds(DataClass data) {
+        return data.properties().stream().noneMatch(Property::isMutable)
+                && data.derived().stream().allMatch(each -> !each.isVerified(types) || holds(each.type()));
+    }
+
+    private static boolean isValue(ClassName name) {
+        return JdkTypes.isValue(name) || JdkTypes.isOptional(name);
+    }
+}

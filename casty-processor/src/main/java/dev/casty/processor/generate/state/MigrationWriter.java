@@ -1,0 +1,175 @@
+package dev.casty.processor.generate.state;
+
+import dev.casty.processor.generate.codec.CodecTable;
+import dev.casty.processor.generate.codec.SignatureWriter;
+import dev.casty.processor.generate.codec.ValueCode;
+import dev.casty.processor.generate.output.CodecNames;
+import dev.casty.processor.generate.output.Erasure;
+import dev.casty.processor.generate.output.RuntimeTypes;
+import dev.casty.processor.generate.output.SourceFile;
+import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.CodeBlock;
+import com.palantir.javapoet.MethodSpec;
+import com.palantir.javapoet.NameAllocator;
+import com.palantir.javapoet.ParameterizedTypeName;
+import com.palantir.javapoet.TypeName;
+import com.palantir.javapoet.TypeSpec;
+import dev.casty.processor.model.ActorModel;
+import dev.casty.processor.model.Durability.Durable;
+import dev.casty.processor.model.type.JdkTypes;
+import dev.casty.processor.model.type.KotlinType.Property;
+import dev.casty.processor.model.Migration;
+import dev.casty.processor.model.type.TypeShape.Component;
+import dev.casty.processor.model.type.TypeShape.Plain;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import javax.lang.model.element.Modifier;
+
+/** Generates the version of an actor's state and the code that calls its {@code @Migrate} methods. */
+final class MigrationWriter {
+    private static final ClassName STORED_FIELDS = RuntimeTypes.STATE_TYPE.peerClass("StoredFields");
+
+    private final ActorModel actor;
+    private final Durable durable;
+    private final CodecTable codecs;
+    private final ValueCode values;
+
+    MigrationWriter(ActorModel actor, Durable durable, CodecTable codecs) {
+        this.actor = actor;
+        this.durable = durable;
+        this.codecs = codecs;
+        values = new ValueCode(codecs);
+    }
+
+    void emit(TypeSpec.Builder state) {
+        if (durable.version() > 1) {
+            state.addMethod(SourceFile.overriding("version", TypeName.INT)
+                    .addStatement("return $L", durable.version())
+                    .build());
+        }
+        if (!durable.migrations().isEmpty()) {
+            state.addMethod(dispatch());
+            durable.migrations().forEach(each -> state.addMethod(step(each)));
+        }
+    }
+
+    // @Override
+    // public boolean migrate(int from, StoredFields fields) throws Exception {
+    //     switch (from) {
+    //         case 1 -> migrateFrom1(fields);
+    //         default -> {
+    //             return false;
+    //         }
+    //     }
+    //     return true;
+    private MethodSpec dispatch() {
+        var method = SourceFile.overriding("migrate", TypeName.BOOLEAN)
+                .addParameter(TypeName.INT, "from")
+                .addParameter(STORED_FIELDS, "fields")
+                .addException(Exception.class)
+                .beginControlFlow("switch (from)");
+        durable.migrations().forEach(each -> method.addStatement("case $1L -> migrateFrom$1L(fields)", each.from()));
+        return method.beginControlFlow("default ->")
+                .addStatement("return false")
+                .endControlFlow()
+                .endControlFlow()
+                .addStatement("return true")
+                .build();
+    }
+
+    // private static void migrateFrom1(StoredFields fields) throws Exception {
+    //     if (!fields.has("total")) {
+    //         return;
+    //     }
+    //     ...
+    //     var migrated = Cart.toCents(new Cart.V1(total));
+    //     fields.put("total", "J", out -> out.packLong(migrated.total()));
+    private MethodSpec step(Migration migration) {
+        var inputs = migration.inputs(actor.types());
+        var outputs = migration.outputs(actor.types());
+        var method = MethodSpec.methodBuilder("migrateFrom" + migration.from())
+                .addModifiers(Modifier.PRIVATE, Modifier.STATIC)
+                .addParameter(STORED_FIELDS, "fields")
+                .addException(Exception.class);
+        ValueCode.suppressCasts(
+                method, Stream.concat(inputs.stream(), outputs.stream()).map(Component::type));
+        var names = new NameAllocator();
+        List.of("fields", "in", "out", "recorder", "migrated").forEach(names::newName);
+        if (!inputs.isEmpty()) {
+            var absent = inputs.stream().map(each -> CodeBlock.of("!fields.has($S)", each.stableName()));
+            returnIf(absent.collect(CodeBlock.joining(" && ")), method);
+        }
+        inputs.forEach(each -> read(each, names.newName(CodecNames.variable(each.name()), each), method));
+        var arguments =
+                inputs.stream().map(each -> CodeBlock.of("$L", names.get(each))).collect(CodeBlock.joining(", "));
+        if (migration.isOfSavedState() && !migration.parameterType().isPrimitive()) {
+            returnIf(CodeBlock.of("$L == null", arguments), method);
+        }
+        method.addStatement(
+                "$L$T.$L($L)",
+                outputs.isEmpty() ? "" : "var migrated = ",
+                actor.declaration().name(),
+                migration.method().name(),
+                migration.isOfSavedState() ? arguments : construct(migration.parameterType(), arguments));
+        for (var each : outputs) {
+            var value = migration.isOfSavedState()
+                    ? CodeBlock.of("migrated")
+                    : CodeBlock.of("migrated.$L", accessor(migration, each));
+            method.addStatement(
+                    "fields.put($S, $S, out -> $L)",
+                    each.stableName(),
+                    signature(each),
+                    values.write(each.type(), value));
+        }
+        return method.build();
+    }
+
+    private String accessor(Migration migration, Component output) {
+        return actor.types().dataClass(migration.method().returnType()).stream()
+                .flatMap(data -> data.properties().stream())
+                .filter(property -> property.component().equals(output))
+                .map(Property::read)
+                .findFirst()
+                .orElse(output.name() + "()");
+    }
+
+    private static void returnIf(CodeBlock condition, MethodSpec.Builder method) {
+        method.beginControlFlow("if ($L)", condition).addStatement("return").endControlFlow();
+    }
+
+    private static CodeBlock construct(TypeName record, CodeBlock arguments) {
+        return CodeBlock.of(
+                record instanceof ParameterizedTypeName ? "new $T<>($L)" : "new $T($L)", Erasure.of(record), arguments);
+    }
+
+    // List<String> items = null;
+    // if (fields.has("items")) {
+    //     var in = fields.take("items", "[T", recorder -> recorder.list(null, Codecs.STRING));
+    //     items = in.unpackNullable(Encoding.LIST_OF_STRING);
+    // }
+    private void read(Component field, String variable, MethodSpec.Builder method) {
+        var type = field.type();
+        method.addStatement("$T $L = $L", type.withoutAnnotations(), variable, values.missing(type))
+                .beginControlFlow("if (fields.has($S))", field.stableName())
+                .addStatement("var in = fields.take($S, $S$L)", field.stableName(), signature(field), replay(type))
+                .addStatement("$L = $L", variable, values.read(type))
+                .endControlFlow();
+    }
+
+    private CodeBlock replay(TypeName type) {
+        if (!(actor.types().shape(type) instanceof Plain plain)) {
+            return CodeBlock.of("");
+        }
+        return JdkTypes.trackedAs(plain.name())
+                .map(kind -> CodeBlock.of(
+                        ", recorder -> recorder.$L(null, $L)",
+                        kind.simpleName().toLowerCase(Locale.ROOT),
+                        plain.arguments().stream().map(codecs::codec).collect(CodeBlock.joining(", "))))
+                .orElse(CodeBlock.of(""));
+    }
+
+    private String signature(Component field) {
+        return SignatureWriter.of(actor.types(), field.type());
+    }
+}

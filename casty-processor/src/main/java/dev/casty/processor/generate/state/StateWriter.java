@@ -1,0 +1,166 @@
+package dev.casty.processor.generate.state;
+
+import dev.casty.processor.generate.codec.CodecTable;
+import dev.casty.processor.generate.codec.SignatureWriter;
+import dev.casty.processor.generate.codec.ValueCode;
+import dev.casty.processor.generate.output.Erasure;
+import dev.casty.processor.generate.output.RuntimeTypes;
+import dev.casty.processor.generate.output.SourceFile;
+import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.CodeBlock;
+import com.palantir.javapoet.MethodSpec;
+import com.palantir.javapoet.ParameterizedTypeName;
+import com.palantir.javapoet.TypeName;
+import com.palantir.javapoet.TypeSpec;
+import dev.casty.processor.model.ActorModel;
+import dev.casty.processor.model.Durability.Durable;
+import dev.casty.processor.model.Durability.Field;
+import dev.casty.processor.model.declaration.Method;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Generates the class {@code State}, through which the runtime persists and restores a durable actor. */
+public final class StateWriter {
+    private final ActorModel actor;
+    private final Durable durable;
+    private final CodecTable codecs;
+    private final ValueCode values;
+
+    private StateWriter(ActorModel actor, Durable durable, CodecTable codecs) {
+        this.actor = actor;
+        this.durable = durable;
+        this.codecs = codecs;
+        values = new ValueCode(codecs);
+    }
+
+    /** Adds the class {@code State} to the dispatch class, and the codecs that it needs to the table. */
+    public static void emit(ActorModel actor, Durable durable, CodecTable codecs, ClassName name, TypeSpec.Builder dispatch) {
+        new StateWriter(actor, durable, codecs).emit(name, dispatch);
+    }
+
+    // private static final class State extends StateType<Cart> {
+    //     State() {
+    //         super("items", "checkouts");
+    //     }
+    //
+    //     @Override
+    //     public String name() {
+    //         return "demo.Cart";
+    //     }
+    private void emit(ClassName name, TypeSpec.Builder dispatch) {
+        var state = SourceFile.nestedClass(name.simpleName())
+                .superclass(ParameterizedTypeName.get(
+                        RuntimeTypes.STATE_TYPE, actor.declaration().name()))
+                .addMethod(MethodSpec.constructorBuilder()
+                        .addStatement("super($L)", fieldNames())
+                        .build())
+                .addMethod(SourceFile.overriding("name", ClassName.get(String.class))
+                        .addStatement("return $S", durable.stableName())
+                        .build());
+        if (durable.isCustom() || !durable.persisted().isEmpty()) {
+            state.addMethod(signatures());
+        }
+        if (durable.isCustom()) {
+            addCustom(durable.saves().get(0), durable.loads().get(0), state);
+        } else {
+            new FieldStateWriter(actor, durable.persisted(), codecs).emit(state);
+        }
+        new BehaviorStateWriter(actor, durable, codecs).emit(state);
+        new MigrationWriter(actor, durable, codecs).emit(state);
+        if (durable.isQueryable() || durable.persisted().stream().anyMatch(Field::isQueryable)) {
+            state.addMethod(queryable());
+        }
+        dispatch.addType(state.build());
+    }
+
+    private CodeBlock fieldNames() {
+        return durable.isCustom()
+                ? CodeBlock.of("CUSTOM")
+                : durable.persisted().stream()
+                        .map(each -> CodeBlock.of("$S", each.stableName()))
+                        .collect(CodeBlock.joining(", "));
+    }
+
+    // @Override
+    // public String signature(int field) {
+    //     return switch (field) {
+    //         case 0 -> "{T(quantity:Inote:T)";
+    //         case 1 -> "i";
+    //         default -> super.signature(field);
+    //     };
+    private MethodSpec signatures() {
+        var types = durable.isCustom()
+                ? List.of(durable.saves().get(0).returnType())
+                : durable.persisted().stream().map(Field::type).toList();
+        var method =
+                SourceFile.overriding("signature", ClassName.get(String.class)).addParameter(TypeName.INT, "field");
+        method.addCode("return switch (field) {\n$>");
+        for (int field = 0; field < types.size(); field++) {
+            method.addStatement("case $L -> $S", field, SignatureWriter.of(codecs.types(), types.get(field)));
+        }
+        return method.addStatement("default -> super.signature(field)")
+                .addCode("$<};\n")
+                .build();
+    }
+
+    // @Override
+    // public Detection detection(int field) {
+    //     return Detection.ENCODING;
+    // }
+    //
+    // @Override
+    // public void write(Cart actor, int field, Packer out) {
+    //     out.packNullable(saved(actor::save), Encoding.SAVED);
+    // }
+    //
+    // @Override
+    // public void read(Cart actor, int field, Unpacker in) {
+    //     load(in.unpackNullable(Encoding.SAVED), actor::load);
+    // }
+    private void addCustom(Method save, Method load, TypeSpec.Builder state) {
+        var type = Erasure.boxed(save.returnType());
+        state.addMethod(SourceFile.overriding("detection", RuntimeTypes.DETECTION)
+                .addParameter(TypeName.INT, "field")
+                .addStatement("return $T.ENCODING", RuntimeTypes.DETECTION)
+                .build());
+        var write = perField("write")
+                .addParameter(RuntimeTypes.PACKER, "out")
+                .addStatement(values.write(type, CodeBlock.of("saved(actor::$L)", save.name())));
+        ValueCode.suppressCasts(write, Stream.of(type));
+        state.addMethod(write.build());
+        state.addMethod(perField("read")
+                .addParameter(RuntimeTypes.UNPACKER, "in")
+                .addStatement("load($L, actor::$L)", values.read(type), load.name())
+                .build());
+    }
+
+    // @Override
+    // public QueryableFields queryable() {
+    //     return QueryableFields.of(Set.of("paid"), Set.of("cardNumber"));
+    // }
+    private MethodSpec queryable() {
+        var hidden = setOf(actor.types().sensitive().stream());
+        var names = durable.persisted().stream().filter(Field::isQueryable).map(Field::stableName);
+        return SourceFile.overriding("queryable", RuntimeTypes.QUERYABLE_FIELDS)
+                .addStatement(
+                        durable.isQueryable()
+                                ? CodeBlock.of("return $T.all($L)", RuntimeTypes.QUERYABLE_FIELDS, hidden)
+                                : CodeBlock.of("return $T.of($L, $L)", RuntimeTypes.QUERYABLE_FIELDS, setOf(names), hidden))
+                .build();
+    }
+
+    /** {@code Set.of("a", "b")}. */
+    public static CodeBlock setOf(Stream<String> names) {
+        return CodeBlock.of(
+                "$T.of($L)",
+                Set.class,
+                names.map(each -> CodeBlock.of("$S", each)).collect(CodeBlock.joining(", ")));
+    }
+
+    private MethodSpec.Builder perField(String name) {
+        return SourceFile.overriding(name)
+                .addParameter(actor.declaration().name(), "actor")
+                .addParameter(TypeName.INT, "field");
+    }
+}

@@ -1,0 +1,54 @@
+package dev.casty.processor.model;
+
+import dev.casty.processor.model.declaration.Declaration;
+import dev.casty.processor.model.declaration.Origin;
+
+/** An annotation or behavior class that is in a place where it has no effect. */
+public sealed interface MisplacedAnnotation {
+    Origin origin();
+
+    /**
+     * A handler or hook in a final class that is neither an actor nor a behavior, so no actor can inherit it.
+     *
+     * @param annotation the simple name of its annotation
+     * @param inActor whether the class is nested in an actor
+     */
+    record MethodOutsideActor(String annotation, String method, Declaration holder, boolean inActor, Origin origin)
+            implements MisplacedAnnotation {}
+
+    /** A hook in a behavior. Hooks belong to the actor. */
+    record HookInBehavior(String annotation, String method, Declaration holder, Origin origin) implements MisplacedAnnotation {}
+
+    /** A {@code @SaveState} or {@code @LoadState} method in an actor that is not durable. */
+    record UnusedStateMethod(String annotation, String method, Declaration holder, Origin origin) implements MisplacedAnnotation {}
+
+    /**
+     * A {@code @Queryable} annotation outside a durable actor.
+     *
+     * @param name the annotated class or field
+     * @param holder that class, or the class that declares the field
+     * @param isActor whether the holder is a non-durable actor
+     */
+    record MisplacedQueryable(String name, Declaration holder, boolean isActor, Origin origin) implements MisplacedAnnotation {}
+
+    /** An annotation that requires {@code @Actor} on the same class. */
+    record AnnotationWithoutActor(String annotation, Declaration holder, Origin origin) implements MisplacedAnnotation {}
+
+    /** A {@code @Retry} annotation on a method that neither has {@code @On} nor overrides a handler. */
+    record MisplacedRetry(String method, Declaration holder, Origin origin) implements MisplacedAnnotation {}
+
+    /** A behavior that is not nested in an actor. */
+    record BehaviorOutsideActor(Declaration holder, Origin origin) implements MisplacedAnnotation {}
+
+    /** A class in {@code @EncodedBy} that doesn't implement {@code Codec}. */
+    record NotACodec(String type, Origin origin) implements MisplacedAnnotation {}
+
+    /**
+     * A {@code @Provided} parameter outside an actor's constructor.
+     *
+     * @param method the name of the method; empty for a constructor
+     */
+    record MisplacedProvided(
+            String parameter, String method, Declaration holder, boolean isActor, boolean isBehavior, Origin origin)
+            implements MisplacedAnnotation {}
+}

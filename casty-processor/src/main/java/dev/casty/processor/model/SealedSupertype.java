@@ -1,0 +1,13 @@
+package dev.casty.processor.model;
+
+import dev.casty.processor.model.declaration.Visibility;
+import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.TypeName;
+
+/**
+ * A sealed type whose instances are all messages of an actor.
+ *
+ * @param type the type with wildcard arguments, as {@code send} takes it
+ * @param visibility its effective visibility
+ */
+public record SealedSupertype(ClassName name, TypeName type, Visibility visibility) {}

@@ -1,0 +1,230 @@
+package dev.casty.processor.read;
+
+import dev.casty.processor.read.element.Annotations;
+import dev.casty.processor.read.element.Declarations;
+import dev.casty.processor.read.element.KnownTypes;
+import dev.casty.processor.read.element.Members;
+import dev.casty.processor.read.element.NestedBehaviors;
+import dev.casty.processor.read.element.TypeHierarchy;
+import com.palantir.javapoet.ClassName;
+import dev.casty.processor.model.Hook;
+import dev.casty.processor.model.declaration.Origin;
+import dev.casty.processor.model.MisplacedAnnotation;
+import dev.casty.processor.model.MisplacedAnnotation.HookInBehavior;
+import dev.casty.processor.model.MisplacedAnnotation.AnnotationWithoutActor;
+import dev.casty.processor.model.MisplacedAnnotation.BehaviorOutsideActor;
+import dev.casty.processor.model.MisplacedAnnotation.MethodOutsideActor;
+import dev.casty.processor.model.MisplacedAnnotation.MisplacedProvided;
+import dev.casty.processor.model.MisplacedAnnotation.MisplacedQueryable;
+import dev.casty.processor.model.MisplacedAnnotation.MisplacedRetry;
+import dev.casty.processor.model.MisplacedAnnotation.NotACodec;
+import dev.casty.processor.model.MisplacedAnnotation.UnusedStateMethod;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.DeclaredType;
+import javax.lang.model.type.TypeKind;
+import javax.lang.model.util.ElementFilter;
+import javax.lang.model.util.Elements;
+
+/**
+ * Finds annotations and behaviors in places where no other reader looks, such as handlers outside an actor. Methods of
+ * a non-final class are not reported, because an actor elsewhere may inherit them.
+ */
+public final class MisplacedAnnotationReader {
+    private static final List<ClassName> HOOKS = Arrays.stream(Hook.Kind.values())
+            .map(kind -> KnownTypes.annotation(kind.annotation()))
+            .toList();
+
+    private static final List<ClassName> STATE_METHODS = List.of(KnownTypes.SAVE_STATE, KnownTypes.LOAD_STATE);
+
+    /** The annotations that take effect only in an actor, not in its behaviors. */
+    private static final List<ClassName> ACTOR_ONLY =
+            Stream.of(HOOKS, STATE_METHODS).flatMap(List::stream).toList();
+
+    private static final List<ClassName> REQUIRE_ACTOR = List.of(KnownTypes.DURABLE, KnownTypes.SUPERVISED, KnownTypes.QUERYABLE);
+
+    private MisplacedAnnotationReader() {}
+
+    /** Searches these elements and their nested classes, in source order. */
+    public static List<MisplacedAnnotation> read(Collection<? extends Element> roots) {
+        var all = List.copyOf(roots);
+        return Stream.concat(
+                        ElementFilter.packagesIn(all).stream().flatMap(MisplacedAnnotationReader::codecs),
+                        ElementFilter.typesIn(all).stream().flatMap(MisplacedAnnotationReader::misplacedIn))
+                .toList();
+    }
+
+    /** Returns the misplaced annotations among the parameters with {@code @Provided}. */
+    public static List<MisplacedAnnotation> readProvided(Collection<? extends Element> parameters) {
+        return parameters.stream().flatMap(MisplacedAnnotationReader::provided).toList();
+    }
+
+    /** Returns the misplaced annotations among the methods with {@code @Retry}. */
+    public static List<MisplacedAnnotation> readRetries(Elements elements, Collection<? extends Element> methods) {
+        return methods.stream().flatMap(each -> retry(elements, each)).toList();
+    }
+
+    private static Stream<MisplacedAnnotation> retry(Elements elements, Element method) {
+        if (method.getKind() != ElementKind.METHOD
+                || !(method.getEnclosingElement() instanceof TypeElement holder)
+                || mayBeHandler(elements, holder, method)) {
+            return Stream.empty();
+        }
+        return Annotations.find(method, KnownTypes.RETRY).stream()
+                .map(each -> new MisplacedRetry(
+                        method.getSimpleName().toString(), Declarations.read(holder), Origin.of(method, each)));
+    }
+
+    /** An unresolved annotation may be a misspelled {@code @On}, and an unresolved supertype may have a handler. */
+    private static boolean mayBeHandler(Elements elements, TypeElement holder, Element method) {
+        if (Annotations.has(method, KnownTypes.ON) || Annotations.anyUnknown(method)) {
+            return true;
+        }
+        var hierarchy = TypeHierarchy.of(holder);
+        return !hierarchy.isResolved()
+                || Members.of(elements, holder, hierarchy).stream()
+                        .anyMatch(each -> each.method().equals(method)
+                                && each.annotations().contains(KnownTypes.ON));
+    }
+
+    private static Stream<MisplacedAnnotation> provided(Element parameter) {
+        if (!(parameter.getEnclosingElement() instanceof ExecutableElement method
+                && method.getEnclosingElement() instanceof TypeElement holder)) {
+            return Stream.empty();
+        }
+        boolean isActor = Annotations.has(holder, KnownTypes.ACTOR);
+        boolean isConstructor = method.getKind() == ElementKind.CONSTRUCTOR;
+        // Other rules report the unsupported parameters of handlers and hooks.
+        boolean isCalled = annotated(method, Stream.concat(Stream.of(KnownTypes.ON), ACTOR_ONLY.stream()))
+                .findAny()
+                .isPresent();
+        return (isActor && isConstructor) || isCalled || Annotations.anyUnknown(holder)
+                ? Stream.empty()
+                : Stream.of(new MisplacedProvided(
+                        parameter.getSimpleName().toString(),
+                        isConstructor ? "" : method.getSimpleName().toString(),
+                        Declarations.read(holder),
+                        isActor,
+                        NestedBehaviors.isBehavior(holder),
+                        Origin.of(parameter)));
+    }
+
+    private static Stream<MisplacedAnnotation> misplacedIn(TypeElement type) {
+        var nested = Stream.concat(
+                codecTargets(type).flatMap(MisplacedAnnotationReader::codecs),
+                ElementFilter.typesIn(type.getEnclosedElements()).stream().flatMap(MisplacedAnnotationReader::misplacedIn));
+        if (Annotations.anyUnknown(type)) {
+            return nested;
+        }
+        return Annotations.has(type, KnownTypes.ACTOR)
+                ? Stream.of(unsaved(type), queries(type, Stream.of(type)), nested)
+                        .flatMap(each -> each)
+                : Stream.of(annotations(type), methods(type), queries(type, Stream.empty()), behavior(type), nested)
+                        .flatMap(each -> each);
+    }
+
+    /** Checks only declared methods, because inherited ones may be meant for another, durable subclass. */
+    private static Stream<MisplacedAnnotation> unsaved(TypeElement actor) {
+        return Annotations.has(actor, KnownTypes.DURABLE)
+                ? Stream.empty()
+                : ElementFilter.methodsIn(actor.getEnclosedElements()).stream()
+                        .flatMap(method -> annotated(method, STATE_METHODS.stream())
+                                .map(name -> new UnusedStateMethod(
+                                        name.simpleName(),
+                                        method.getSimpleName().toString(),
+                                        Declarations.read(actor),
+                                        Origin.of(method))));
+    }
+
+    /** Checks the class and its declared fields. An actor may inherit the fields of a non-final class. */
+    private static Stream<MisplacedAnnotation> queries(TypeElement type, Stream<TypeElement> itself) {
+        boolean isActor = Annotations.has(type, KnownTypes.ACTOR);
+        if (isActor
+                ? Annotations.has(type, KnownTypes.DURABLE)
+                : !type.getModifiers().contains(Modifier.FINAL)) {
+            return Stream.empty();
+        }
+        return Stream.concat(itself, ElementFilter.fieldsIn(type.getEnclosedElements()).stream())
+                .flatMap(each -> Annotations.find(each, KnownTypes.QUERYABLE).stream()
+                        .map(annotation -> new MisplacedQueryable(
+                                each.getSimpleName().toString(),
+                                Declarations.read(type),
+                                isActor,
+                                Origin.of(each, annotation))));
+    }
+
+    /** Returns the elements that may have {@code @EncodedBy}: the class, and its fields or components. */
+    private static Stream<Element> codecTargets(TypeElement type) {
+        return Stream.concat(
+                Stream.of(type),
+                type.getKind() == ElementKind.RECORD
+                        ? type.getRecordComponents().stream()
+                        : ElementFilter.fieldsIn(type.getEnclosedElements()).stream());
+    }
+
+    private static Stream<MisplacedAnnotation> codecs(Element user) {
+        return Annotations.find(user, KnownTypes.ENCODED_BY).stream()
+                .flatMap(annotation -> Annotations.values(annotation, "value").stream()
+                        .filter(each -> each.getValue() instanceof DeclaredType type
+                                && type.getKind() == TypeKind.DECLARED
+                                && !TypeHierarchy.of((TypeElement) type.asElement()).contains(KnownTypes.CODEC))
+                        .map(each -> new NotACodec(each.getValue().toString(), Origin.of(user, annotation, each))));
+    }
+
+    private static Stream<MisplacedAnnotation> annotations(TypeElement type) {
+        return REQUIRE_ACTOR.stream()
+                .flatMap(name -> Annotations.find(type, name).stream()
+                        .map(each ->
+                                new AnnotationWithoutActor(name.simpleName(), Declarations.read(type), Origin.of(type, each))));
+    }
+
+    private static Stream<MisplacedAnnotation> methods(TypeElement type) {
+        if (!type.getModifiers().contains(Modifier.FINAL) || !TypeHierarchy.of(type).isResolved()) {
+            return Stream.empty();
+        }
+        boolean behavior = NestedBehaviors.isBehavior(type);
+        return ElementFilter.methodsIn(type.getEnclosedElements()).stream()
+                .flatMap(method -> behavior ? hooks(type, method) : outsideActor(type, method));
+    }
+
+    private static Stream<MisplacedAnnotation> hooks(TypeElement type, ExecutableElement method) {
+        return annotated(method, ACTOR_ONLY.stream())
+                .map(name -> new HookInBehavior(
+                        name.simpleName(),
+                        method.getSimpleName().toString(),
+                        Declarations.read(type),
+                        Origin.of(method)));
+    }
+
+    private static Stream<MisplacedAnnotation> outsideActor(TypeElement type, ExecutableElement method) {
+        return annotated(method, Stream.concat(Stream.of(KnownTypes.ON), ACTOR_ONLY.stream()))
+                .map(name -> new MethodOutsideActor(
+                        name.simpleName(),
+                        method.getSimpleName().toString(),
+                        Declarations.read(type),
+                        isInActor(type),
+                        Origin.of(method)));
+    }
+
+    private static Stream<ClassName> annotated(ExecutableElement method, Stream<ClassName> annotations) {
+        return annotations.filter(each -> Annotations.has(method, each));
+    }
+
+    private static Stream<MisplacedAnnotation> behavior(TypeElement type) {
+        return NestedBehaviors.isBehavior(type) && !isInActor(type)
+                ? Stream.of(new BehaviorOutsideActor(Declarations.read(type), Origin.of(type)))
+                : Stream.empty();
+    }
+
+    private static boolean isInActor(TypeElement type) {
+        return type.getEnclosingElement() instanceof TypeElement around
+                && (Annotations.has(around, KnownTypes.ACTOR) || isInActor(around));
+    }
+}

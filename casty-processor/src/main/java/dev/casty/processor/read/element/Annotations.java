@@ -1,0 +1,86 @@
+package dev.casty.processor.read.element;
+
+import com.palantir.javapoet.ClassName;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.lang.model.AnnotatedConstruct;
+import javax.lang.model.element.AnnotationMirror;
+import javax.lang.model.element.AnnotationValue;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.TypeKind;
+
+/** Looks up annotations and their values by name. A value of the wrong type, as in erroneous code, counts as absent. */
+public final class Annotations {
+    private Annotations() {}
+
+    public static boolean has(AnnotatedConstruct element, ClassName annotation) {
+        return find(element, annotation).isPresent();
+    }
+
+    public static Optional<AnnotationMirror> find(AnnotatedConstruct element, ClassName annotation) {
+        for (AnnotationMirror each : element.getAnnotationMirrors()) {
+            if (isOf(each, annotation)) {
+                return Optional.of(each);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isOf(AnnotationMirror mirror, ClassName annotation) {
+        return mirror.getAnnotationType().asElement() instanceof TypeElement type
+                && type.getQualifiedName().contentEquals(annotation.canonicalName());
+    }
+
+    /** Returns whether an element has an unresolved annotation, which could be a misspelling of any other. */
+    public static boolean anyUnknown(AnnotatedConstruct element) {
+        return element.getAnnotationMirrors().stream()
+                .anyMatch(each -> each.getAnnotationType().getKind() == TypeKind.ERROR);
+    }
+
+    /** Returns whether an element's own {@code @SuppressWarnings} lists a warning. */
+    public static boolean suppresses(AnnotatedConstruct element, String warning) {
+        return find(element, ClassName.get(SuppressWarnings.class)).stream()
+                .flatMap(each -> values(each, "value").stream())
+                .anyMatch(each -> warning.equals(each.getValue()));
+    }
+
+    /** Returns whether a variable or its type has any annotation named {@code Nullable}. */
+    public static boolean isNullable(Element variable) {
+        return Stream.concat(
+                        variable.getAnnotationMirrors().stream(), variable.asType().getAnnotationMirrors().stream())
+                .anyMatch(each ->
+                        each.getAnnotationType().asElement().getSimpleName().contentEquals("Nullable"));
+    }
+
+    /** Returns a string value; empty for other types and for the compiler's error placeholder. */
+    public static Optional<String> text(Object value) {
+        return value instanceof String text && !text.equals("<error>") ? Optional.of(text) : Optional.empty();
+    }
+
+    /** Returns an element's explicit value; empty if the default applies. */
+    public static Optional<AnnotationValue> value(AnnotationMirror annotation, String member) {
+        for (var each : annotation.getElementValues().entrySet()) {
+            if (each.getKey().getSimpleName().contentEquals(member)) {
+                return Optional.of(each.getValue());
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the values of an array element, which may be a single value without braces. */
+    public static List<AnnotationValue> values(AnnotationMirror annotation, String member) {
+        return value(annotation, member).map(Annotations::elements).orElse(List.of());
+    }
+
+    private static List<AnnotationValue> elements(AnnotationValue value) {
+        if (!(value.getValue() instanceof List<?> elements)) {
+            return List.of(value);
+        }
+        return elements.stream()
+                .filter(AnnotationValue.class::isInstance)
+                .map(AnnotationValue.class::cast)
+                .toList();
+    }
+}

@@ -1,0 +1,82 @@
+package dev.casty.processor.read.element;
+
+import com.palantir.javapoet.ClassName;
+import dev.casty.processor.model.declaration.Declaration;
+import dev.casty.processor.model.declaration.Declaration.Kind;
+import dev.casty.processor.model.declaration.Origin;
+import dev.casty.processor.model.declaration.Visibility;
+import java.util.Set;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.element.TypeElement;
+
+/** Reads the kind, visibility and modifiers of declarations. */
+public final class Declarations {
+    private Declarations() {}
+
+    public static Declaration read(TypeElement type) {
+        return read(type, Origin.of(type));
+    }
+
+    public static Declaration read(TypeElement type, Origin origin) {
+        return new Declaration(
+                ClassName.get(type),
+                kind(type),
+                visibility(type),
+                effectiveVisibility(type),
+                type.getKind().isInterface() || type.getModifiers().contains(Modifier.ABSTRACT),
+                isInner(type),
+                type.getTypeParameters().stream()
+                        .map(each -> each.getSimpleName().toString())
+                        .toList(),
+                origin);
+    }
+
+    private static Kind kind(TypeElement type) {
+        return switch (type.getKind()) {
+            case RECORD -> Kind.RECORD;
+            case ENUM -> Kind.ENUM;
+            case INTERFACE -> Kind.INTERFACE;
+            case ANNOTATION_TYPE -> Kind.ANNOTATION;
+            default -> Kind.CLASS;
+        };
+    }
+
+    public static boolean isInner(TypeElement type) {
+        return type.getKind() == ElementKind.CLASS
+                && type.getEnclosingElement() instanceof TypeElement enclosing
+                && !enclosing.getKind().isInterface()
+                && !type.getModifiers().contains(Modifier.STATIC);
+    }
+
+    public static Visibility visibility(Element element) {
+        if (element.getEnclosingElement() instanceof TypeElement enclosing
+                && enclosing.getKind().isInterface()
+                && !element.getModifiers().contains(Modifier.PRIVATE)) {
+            return Visibility.PUBLIC;
+        }
+        return visibility(element.getModifiers());
+    }
+
+    private static Visibility visibility(Set<Modifier> modifiers) {
+        if (modifiers.contains(Modifier.PUBLIC)) {
+            return Visibility.PUBLIC;
+        }
+        if (modifiers.contains(Modifier.PROTECTED)) {
+            return Visibility.PROTECTED;
+        }
+        return modifiers.contains(Modifier.PRIVATE) ? Visibility.PRIVATE : Visibility.PACKAGE;
+    }
+
+    /** Returns the narrowest visibility of a class and its enclosing classes. */
+    public static Visibility effectiveVisibility(TypeElement type) {
+        var effectiveVisibility = visibility(type);
+        for (var each = type.getEnclosingElement();
+                each instanceof TypeElement enclosing;
+                each = each.getEnclosingElement()) {
+            effectiveVisibility = effectiveVisibility.narrower(visibility(enclosing));
+        }
+        return effectiveVisibility;
+    }
+}

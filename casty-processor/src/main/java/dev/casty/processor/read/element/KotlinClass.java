@@ -1,0 +1,144 @@
+package dev.casty.processor.read.element;
+
+import com.palantir.javapoet.ClassName;
+import dev.casty.processor.read.metadata.ClassMetadata;
+import dev.casty.processor.read.metadata.ClassMetadata.Kind;
+import dev.casty.processor.read.metadata.ClassMetadata.Property;
+import dev.casty.processor.read.metadata.MetadataDecoder;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import javax.lang.model.element.AnnotationMirror;
+import javax.lang.model.element.AnnotationValue;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.element.PackageElement;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.element.VariableElement;
+import javax.lang.model.util.ElementFilter;
+
+/**
+ * A Kotlin class: its Java view, which is a kapt stub or a class file, together with its metadata. A stub silently
+ * omits every member that Java can't name, so only the metadata says which members exist.
+ */
+public record KotlinClass(TypeElement element, ClassMetadata metadata) {
+    private static final ClassName METADATA = ClassName.get("kotlin", "Metadata");
+
+    /** Returns empty for a Java class, and for a class whose metadata has a {@link #failure}. */
+    public static Optional<KotlinClass> of(TypeElement type) {
+        try {
+            return decode(type);
+        } catch (RuntimeException reportedByFailure) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns why the metadata of a Kotlin class can't be decoded; empty if it can, or if the class is Java. */
+    public static Optional<String> failure(TypeElement type) {
+        try {
+            decode(type);
+            return Optional.empty();
+        } catch (RuntimeException failure) {
+            return Optional.of(String.valueOf(failure.getMessage()));
+        }
+    }
+
+    public static boolean isKotlin(TypeElement type) {
+        return Annotations.has(type, METADATA);
+    }
+
+    /** Metadata of another kind than 1 describes a file or a lambda, and shrinkers strip its data. */
+    private static Optional<KotlinClass> decode(TypeElement type) {
+        return Annotations.find(type, METADATA)
+                .filter(each -> values(each, "k", Integer.class).allMatch(kind -> kind == 1))
+                .filter(each -> !Annotations.values(each, "d1").isEmpty())
+                .map(each -> MetadataDecoder.bundled()
+                        .decode(
+                                values(each, "mv", Integer.class)
+                                        .mapToInt(Integer::intValue)
+                                        .toArray(),
+                                values(each, "d1", String.class).toArray(String[]::new),
+                                values(each, "d2", String.class).toArray(String[]::new),
+                                values(each, "xi", Integer.class).findFirst().orElse(0)))
+                .map(each -> new KotlinClass(type, each));
+    }
+
+    private static <T> Stream<T> values(AnnotationMirror annotation, String member, Class<T> type) {
+        return Annotations.values(annotation, member).stream()
+                .map(AnnotationValue::getValue)
+                .filter(type::isInstance)
+                .map(type::cast);
+    }
+
+    public boolean is(Kind kind) {
+        return metadata.kind() == kind;
+    }
+
+    boolean isSealed() {
+        return is(Kind.SEALED);
+    }
+
+    /** Returns the direct subclasses of a sealed class, which Kotlin requires to be in the same package. */
+    List<TypeElement> permitted() {
+        return classesIn(packageOf(element))
+                .filter(each -> metadata.sealedSubclasses().contains(Compilation.qualifiedName(each)))
+                .toList();
+    }
+
+    public static Element packageOf(Element type) {
+        var around = type;
+        while (!(around instanceof PackageElement) && around.getEnclosingElement() != null) {
+            around = around.getEnclosingElement();
+        }
+        return around;
+    }
+
+    /** Returns the classes in a package or class, at any depth. */
+    public static Stream<TypeElement> classesIn(Element around) {
+        return ElementFilter.typesIn(around.getEnclosedElements()).stream()
+                .flatMap(each -> Stream.concat(Stream.of(each), classesIn(each)));
+    }
+
+    /** Returns the properties that have a field and are not {@code @Transient}. */
+    public List<Property> stored() {
+        return metadata.properties().stream()
+                .filter(each -> !each.field().isEmpty() && !isTransient(each))
+                .toList();
+    }
+
+    /** The metadata doesn't record {@code @Transient}, so it has no effect on a field that the stub omits. */
+    private boolean isTransient(Property property) {
+        return field(property)
+                .filter(each -> each.getModifiers().contains(Modifier.TRANSIENT))
+                .isPresent();
+    }
+
+    /** Returns the field of a property; empty if it has none or the stub omits it. */
+    public Optional<VariableElement> field(Property property) {
+        return ElementFilter.fieldsIn(element.getEnclosedElements()).stream()
+                .filter(each -> each.getSimpleName().contentEquals(property.field()))
+                .findFirst();
+    }
+
+    public Optional<ExecutableElement> method(String jvmName, int parameters) {
+        return ElementFilter.methodsIn(element.getEnclosedElements()).stream()
+                .filter(each -> each.getSimpleName().contentEquals(jvmName)
+                        && each.getParameters().size() == parameters)
+                .findFirst();
+    }
+
+    /** Returns whether one of these annotation names belongs to Casty. */
+    public static boolean anyOfCasty(Set<String> annotations) {
+        return annotations.stream().anyMatch(each -> each.startsWith(KnownTypes.ON.packageName() + "."));
+    }
+
+    public static boolean isValueClass(Compilation compilation, ClassMetadata.Type type) {
+        return !type.className().isEmpty()
+                && Optional.ofNullable(compilation.elements().getTypeElement(type.className()))
+                        .flatMap(KotlinClass::of)
+                        .filter(each -> each.is(Kind.VALUE_CLASS))
+                        .isPresent();
+    }
+}

@@ -1,0 +1,72 @@
+package dev.casty.processor.read.element;
+
+import com.palantir.javapoet.ClassName;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.util.ElementFilter;
+import javax.lang.model.util.Elements;
+
+/**
+ * Collects the declared and inherited methods of a class with their Casty annotations. An override replaces the
+ * overridden method and inherits its annotations, so an overridden handler remains a handler.
+ */
+public final class Members {
+    private final Elements elements;
+    private final TypeElement type;
+    private final List<Member> members = new ArrayList<>();
+    private final Map<String, List<Member>> byName = new HashMap<>();
+
+    private Members(Elements elements, TypeElement type) {
+        this.elements = elements;
+        this.type = type;
+    }
+
+    /**
+     * A method with the Casty annotations on it and on the methods it overrides.
+     *
+     * @param declarations the method itself, followed by the methods it overrides, nearest first
+     */
+    public record Member(ExecutableElement method, Set<ClassName> annotations, List<ExecutableElement> declarations) {}
+
+    /** Returns all methods in source order, declared ones before inherited ones. */
+    public static List<Member> of(Elements elements, TypeElement type, TypeHierarchy hierarchy) {
+        var reader = new Members(elements, type);
+        for (var each : hierarchy.classes()) {
+            if (!each.getQualifiedName().contentEquals("java.lang.Object")) {
+                ElementFilter.methodsIn(each.getEnclosedElements()).forEach(reader::add);
+            }
+        }
+        return reader.members;
+    }
+
+    private void add(ExecutableElement method) {
+        var sameName = byName.computeIfAbsent(method.getSimpleName().toString(), any -> new ArrayList<>());
+        for (var each : sameName) {
+            if (elements.overrides(each.method(), method, type)) {
+                each.annotations().addAll(annotations(method));
+                each.declarations().add(method);
+                return;
+            }
+        }
+        var member = new Member(method, annotations(method), new ArrayList<>(List.of(method)));
+        members.add(member);
+        sameName.add(member);
+    }
+
+    private static Set<ClassName> annotations(ExecutableElement method) {
+        var found = new LinkedHashSet<ClassName>();
+        for (var each : method.getAnnotationMirrors()) {
+            if (each.getAnnotationType().asElement() instanceof TypeElement annotation
+                    && annotation.getQualifiedName().toString().startsWith(KnownTypes.ON.packageName() + ".")) {
+                found.add(ClassName.get(annotation));
+            }
+        }
+        return found;
+    }
+}

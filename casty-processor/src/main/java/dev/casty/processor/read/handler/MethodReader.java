@@ -1,0 +1,128 @@
+package dev.casty.processor.read.handler;
+
+import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.Declarations;
+import dev.casty.processor.read.element.GeneratedNames;
+import dev.casty.processor.read.element.KnownTypes;
+import dev.casty.processor.read.element.TypeHierarchy;
+import dev.casty.processor.read.type.TypeReader;
+import dev.casty.processor.read.type.TypeUse;
+import static java.util.Objects.requireNonNull;
+
+import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.TypeName;
+import dev.casty.processor.model.declaration.TypeNames;
+import dev.casty.processor.model.declaration.MessageKind;
+import dev.casty.processor.model.declaration.Method;
+import dev.casty.processor.model.declaration.Parameter;
+import dev.casty.processor.model.declaration.Parameter.Role;
+import java.util.ArrayList;
+import java.util.function.BiFunction;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.element.VariableElement;
+import javax.lang.model.type.DeclaredType;
+import javax.lang.model.type.ExecutableType;
+import javax.lang.model.type.TypeMirror;
+
+/** Reads methods as members of one class, substituting the type arguments that it gives its supertypes. */
+public final class MethodReader {
+    private final Compilation compilation;
+    private final TypeReader types;
+    private final TypeElement type;
+    private final ClassName context;
+
+    /** {@code context} is the generated context class of the actor that {@code type} belongs to. */
+    public MethodReader(Compilation compilation, TypeReader types, TypeElement type, ClassName context) {
+        this.compilation = compilation;
+        this.types = types;
+        this.type = type;
+        this.context = context;
+    }
+
+    public ExecutableType typeOf(ExecutableElement method) {
+        var member = compilation.types().asMemberOf((DeclaredType) type.asType(), method);
+        return (ExecutableType) member;
+    }
+
+    /** Reads a method. {@code role} classifies each parameter that is not a context. */
+    public Method read(ExecutableElement method, BiFunction<TypeMirror, TypeName, Role> role) {
+        var seen = typeOf(method);
+        var parameters = new ArrayList<Parameter>();
+        var resolved = true;
+        for (int i = 0; i < method.getParameters().size(); i++) {
+            var declared = method.getParameters().get(i);
+            var mirror = seen.getParameterTypes().get(i);
+            var use = types.read(mirror, declared);
+            parameters.add(parameter(declared, mirror, use, role));
+            resolved &= use.resolved();
+        }
+        var returned = types.read(seen.getReturnType(), method);
+        var declaredIn = (TypeElement) requireNonNull(method.getEnclosingElement(), "the class of a method");
+        types.recordUse(method);
+        return new Method(
+                method.getSimpleName().toString(),
+                ClassName.get(declaredIn),
+                !declaredIn.equals(type),
+                Declarations.visibility(method),
+                compilation.isMemberVisible(method, type),
+                method.getModifiers().contains(Modifier.STATIC),
+                method.getModifiers().contains(Modifier.ABSTRACT),
+                method.getTypeParameters().stream()
+                        .map(each -> each.getSimpleName().toString())
+                        .toList(),
+                parameters,
+                returned.name(),
+                resolved && returned.resolved(),
+                types.origin(method));
+    }
+
+    private Parameter parameter(
+            VariableElement declared, TypeMirror mirror, TypeUse use, BiFunction<TypeMirror, TypeName, Role> role) {
+        var erased = TypeNames.erased(use.name());
+        var isContext = erased.equals(context) || erased.equals(KnownTypes.ACTOR_CONTEXT);
+        return new Parameter(
+                declared.getSimpleName().toString(),
+                use.name(),
+                isContext
+                        ? Role.CONTEXT
+                        : isForeignContext(mirror, use) ? Role.FOREIGN_CONTEXT : role.apply(mirror, erased),
+                kind(mirror, use),
+                types.origin(declared));
+    }
+
+    private boolean isForeignContext(TypeMirror mirror, TypeUse use) {
+        var known = compilation.classOf(mirror);
+        if (known.isPresent()) {
+            return TypeHierarchy.of(known.get()).contains(KnownTypes.GENERATED_CONTEXT);
+        }
+        return use.name() instanceof ClassName name
+                && compilation.names().entries(name).stream()
+                        .anyMatch(each -> each.role() == GeneratedNames.Role.CONTEXT);
+    }
+
+    /** Classifies a type as a message. A ref that is yet to be generated can't be one. */
+    public MessageKind kind(TypeMirror type, TypeUse use) {
+        if (!use.resolved()) {
+            return MessageKind.UNRESOLVED;
+        }
+        if (type.getKind().isPrimitive()) {
+            return MessageKind.PRIMITIVE;
+        }
+        return switch (type.getKind()) {
+            case ARRAY -> MessageKind.ARRAY;
+            default -> compilation.classOf(type).map(MethodReader::kind).orElse(MessageKind.OTHER);
+        };
+    }
+
+    private static MessageKind kind(TypeElement type) {
+        if (type.getQualifiedName().contentEquals("java.lang.Object")) {
+            return MessageKind.OBJECT;
+        }
+        if (TypeHierarchy.isSealed(type)) {
+            return MessageKind.SEALED;
+        }
+        return type.getKind().isInterface() ? MessageKind.INTERFACE : MessageKind.CLASS;
+    }
+}

@@ -1,0 +1,92 @@
+package dev.casty.processor.read.source;
+
+import java.util.regex.Pattern;
+
+/**
+ * Recognizes how source code uses one field. Only the field's own type is known, so in doubt the code counts as not
+ * modifying it.
+ */
+public record FieldUses(String name, Shape shape) {
+    /** The kind of object in the field, which determines the calls that modify it. */
+    public enum Shape {
+        /** An array, a collection, a map, a string builder or an atomic variable. */
+        CONTAINER,
+        RECORD,
+        OBJECT
+    }
+
+    private static final Pattern MUTATOR = Pattern.compile("(add|offer|poll|put|remove)(All|First|Last|If|IfAbsent)?"
+            + "|compute(IfAbsent|IfPresent)?|poll(First|Last)Entry|replace(All)?|retainAll|\\w+AndGet|getAnd\\w+"
+            + "|append|clear|compareAndSet|decrement|delete|flip|increment|insert|merge|pop|push|set|setLength|sort");
+
+    private static final Pattern ASSIGNMENT = Pattern.compile("[-+*/%&|^]?=|\\+\\+|--");
+
+    /** Returns whether code declares a field, variable or parameter with the same name. */
+    public boolean isDeclaredIn(Tokens code) {
+        return code.indexesOf(name).anyMatch(each -> {
+            boolean followsType = code.is(each - 1, ">", "]")
+                    || (code.isWord(each - 1) && !code.is(each - 1, "return", "yield", "else", "assert"));
+            return (followsType && code.is(each + 1, "=", ";", ":", ",", ")", "&"))
+                    || code.is(each + 1, "->")
+                    || (code.is(each + 1, ")") && code.is(each + 2, "->"))
+                    || (code.is(each + 1, ",") && code.is(each + 3, ")") && code.is(each + 4, "->"));
+        });
+    }
+
+    /** Returns whether code assigns a newly created object to the field. */
+    public boolean isCreatedIn(Tokens code) {
+        return code.indexesOf(name).filter(each -> code.is(each + 1, "=")).anyMatch(each -> {
+            for (int i = each + 2; i < code.size() && !code.is(i, ";"); i = code.after(i)) {
+                if (code.is(i, "clone", "copyOf", "collect") || (code.is(i, "new") && i == each + 2)) {
+                    return true;
+                }
+            }
+            return false;
+        });
+    }
+
+    /** Returns whether a method modifies the object in the field. */
+    public boolean isModifiedIn(Tokens method) {
+        boolean isShadowed = isDeclaredIn(method);
+        return method.indexesOf(name)
+                .filter(each -> method.is(each - 1, ".", "::") ? method.is(each - 2, "this") : !isShadowed)
+                .anyMatch(each -> isModifiedAt(method, each));
+    }
+
+    private boolean isModifiedAt(Tokens code, int field) {
+        int before = field - 1;
+        while (code.is(before, ".")) {
+            before -= 2;
+        }
+        if (code.is(field + 1, ".", "::") && isMutator(code.at(field + 2))) {
+            return true;
+        }
+        if (code.is(before, "(") && code.is(before - 3, "Collections", "Arrays") && code.is(field + 1, ",", ")")) {
+            return code.is(before - 1, "addAll", "fill", "reverse", "rotate", "setAll", "shuffle", "sort", "swap");
+        }
+        int end = field + 1;
+        var lastCall = "";
+        while (code.is(end, ".", "[")) {
+            lastCall = code.is(end, ".") && code.is(end + 2, "(") ? code.at(end + 1) : "";
+            end = code.is(end, "[") ? code.after(end) : lastCall.isEmpty() ? end + 2 : code.after(end + 2);
+        }
+        if (lastCall.isEmpty()) {
+            return end > field + 1
+                    && (code.is(before, "++", "--")
+                            || ASSIGNMENT.matcher(code.at(end)).matches());
+        }
+        // In items.get(key).add(x), add may be BigDecimal's. It counts only if the result is discarded.
+        return shape != Shape.OBJECT
+                && MUTATOR.matcher(lastCall).matches()
+                && code.is(before, ";", "{", "}", ")", "else")
+                && code.is(end, ";");
+    }
+
+    private boolean isMutator(String method) {
+        return switch (shape) {
+            case CONTAINER -> MUTATOR.matcher(method).matches();
+            case OBJECT -> method.matches("set[A-Z]\\w*");
+            case RECORD -> false;
+        };
+    }
+}

@@ -1,0 +1,82 @@
+package dev.casty.processor.read.source;
+
+import java.io.IOException;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import javax.lang.model.element.Element;
+import javax.lang.model.util.Elements;
+import javax.tools.JavaFileObject;
+
+/**
+ * Reads the text and the imports of a declaration's source file.
+ *
+ * <p>The annotation processing API doesn't expose imports, so an import of a class that is yet to be generated leaves
+ * only an unresolved simple name. javac's syntax trees have them, but are unavailable if a build tool wraps the
+ * processing environment.
+ */
+public final class SourceFiles {
+    private static final String COMMENT = "//[^\\n]*+|/\\*(?s:.*?)\\*/";
+    private static final Pattern STATEMENT =
+            Pattern.compile("\\G(?:\\s++|;|" + COMMENT + ")*+(package|import)\\b([^;]*+);");
+
+    private final Elements elements;
+
+    /** The imports by file, cached because a file may have many declarations and unresolved names. */
+    private final Map<URI, List<String>> cache = new HashMap<>();
+
+    public SourceFiles(Elements elements) {
+        this.elements = elements;
+    }
+
+    /** Returns imports such as {@code "shop.CartRef"} and {@code "shop.*"}; none if the source is unavailable. */
+    public List<String> importsOf(Element element) {
+        return source(element)
+                .map(file -> cache.computeIfAbsent(file.toUri(), any -> importsIn(text(file))))
+                .orElse(List.of());
+    }
+
+    /** Returns the text of a declaration's file; empty if the source is unavailable. */
+    public CharSequence textOf(Element element) {
+        return source(element).map(SourceFiles::text).orElse("");
+    }
+
+    /** Returns the location of a declaration's file; empty if the source is unavailable. */
+    public Optional<URI> locationOf(Element element) {
+        return source(element).map(JavaFileObject::toUri);
+    }
+
+    private Optional<JavaFileObject> source(Element element) {
+        try {
+            return Optional.ofNullable(elements.getFileObjectOf(element))
+                    .filter(file -> file.getKind() == JavaFileObject.Kind.SOURCE);
+        } catch (UnsupportedOperationException | IllegalArgumentException hidden) {
+            return Optional.empty();
+        }
+    }
+
+    private static CharSequence text(JavaFileObject file) {
+        try {
+            return file.getCharContent(true);
+        } catch (IOException unreadable) {
+            return "";
+        }
+    }
+
+    /** Returns a file's imports, except static and module imports. */
+    static List<String> importsIn(CharSequence source) {
+        var found = new ArrayList<String>();
+        var statement = STATEMENT.matcher(source);
+        while (statement.find()) {
+            var name = statement.group(2).replaceAll(COMMENT, " ").strip();
+            if (statement.group(1).equals("import") && !name.matches("(static|module)\\s(?s:.*)")) {
+                found.add(name.replaceAll("\\s", ""));
+            }
+        }
+        return found;
+    }
+}

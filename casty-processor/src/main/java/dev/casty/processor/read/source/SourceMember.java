@@ -1,0 +1,89 @@
+package dev.casty.processor.read.source;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The source of one declaration in a class or file.
+ *
+ * @param name the name of the method, constructor or type; empty for a field or an initializer
+ */
+public record SourceMember(Kind kind, String name, Tokens tokens) {
+    public enum Kind {
+        /** A method or a constructor. */
+        METHOD,
+        TYPE,
+        /** A field or an initializer. */
+        OTHER
+    }
+
+    /** Returns the members of a class in a file. {@code simpleNames} starts with the top-level class. */
+    public static List<SourceMember> ofClass(Tokens file, List<String> simpleNames) {
+        var members = split(file);
+        for (var name : simpleNames) {
+            members = members.stream()
+                    .filter(each -> each.kind == Kind.TYPE && each.name.equals(name))
+                    .flatMap(each -> each.members().stream())
+                    .toList();
+        }
+        return members;
+    }
+
+    /** Returns the members of this type. */
+    public List<SourceMember> members() {
+        int open = 0;
+        while (open < tokens.size() && !tokens.is(open, "{")) {
+            open = tokens.after(open);
+        }
+        return open < tokens.size() ? split(tokens.slice(open + 1, tokens.size() - 1)) : List.of();
+    }
+
+    public boolean hasAnnotation(String simpleName) {
+        return tokens.indexesOf(simpleName)
+                .anyMatch(each -> tokens.is(each - 1, "@") || tokens.is(each - 2, "annotation"));
+    }
+
+    /** Returns whether this member calls a method of its own object, or refers to it with {@code this::}. */
+    public boolean calls(String method) {
+        return tokens.indexesOf(method)
+                .anyMatch(each ->
+                        tokens.is(each - 1, ".", "::") ? tokens.is(each - 2, "this") : tokens.is(each + 1, "("));
+    }
+
+    private static List<SourceMember> split(Tokens body) {
+        var members = new ArrayList<SourceMember>();
+        for (int start = 0, index = 0; index < body.size(); ) {
+            boolean isLast = body.is(index, ";", "{");
+            index = body.after(index);
+            if (isLast) {
+                members.add(of(body.slice(start, index)));
+                start = index;
+            }
+        }
+        return members;
+    }
+
+    private static SourceMember of(Tokens tokens) {
+        for (int i = 0; i < tokens.size() && !tokens.is(i, "=", "{"); i = next(tokens, i)) {
+            if (tokens.is(i, "class", "interface", "enum", "record") && tokens.isWord(i + 1)) {
+                return new SourceMember(Kind.TYPE, tokens.at(i + 1), tokens);
+            }
+            if (tokens.is(i, "(")) {
+                return new SourceMember(Kind.METHOD, tokens.at(i - 1), tokens);
+            }
+        }
+        return new SourceMember(Kind.OTHER, "", tokens);
+    }
+
+    /** Advances by one token, or by a whole annotation. */
+    private static int next(Tokens tokens, int index) {
+        if (!tokens.is(index, "@") || tokens.is(index + 1, "interface")) {
+            return index + 1;
+        }
+        int end = index + 2;
+        while (tokens.is(end, ".")) {
+            end += 2;
+        }
+        return tokens.is(end, "(") ? tokens.after(end) : end;
+    }
+}

@@ -1,0 +1,102 @@
+package dev.casty.processor.read.type;
+
+import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.TypeHierarchy;
+import dev.casty.processor.read.source.SourceFiles;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.util.ElementFilter;
+import javax.lang.model.util.Elements;
+
+/**
+ * Finds the exception classes that a source file instantiates in order to throw them or to fail an ask. It scans the
+ * file's text, because the annotation processing API doesn't expose method bodies.
+ */
+final class ThrowStatements {
+    private static final String SKIPPED = "\"\"\"(?:\\\\.|[^\\\\])*?\"\"\""
+            + "|\"(?:\\\\.|[^\"\\\\\\n])*+\""
+            + "|'(?:\\\\.|[^'\\\\\\n])*+'"
+            + "|//[^\\n]*+"
+            + "|/\\*(?s:.*?)\\*/";
+
+    private static final Pattern THROWN =
+            Pattern.compile(SKIPPED + "|\\b(?:throw|(?:fail|failedFuture|completeExceptionally)\\s*+\\()\\s*+new\\s++"
+                    + "([\\p{L}\\p{N}_$.]++)\\s*+\\(");
+
+    private final Elements elements;
+    private final SourceFiles files;
+
+    ThrowStatements(Elements elements, SourceFiles files) {
+        this.elements = elements;
+        this.files = files;
+    }
+
+    /** Returns the exception classes in the file of {@code type}, skipping names that can't be resolved. */
+    List<TypeElement> in(TypeElement type) {
+        var imports = files.importsOf(type);
+        return namesIn(files.textOf(type)).stream()
+                .flatMap(each -> classOf(each, type, imports).stream())
+                .toList();
+    }
+
+    /** Returns the class names after {@code throw new}, {@code fail(new} and similar calls. */
+    static Set<String> namesIn(CharSequence source) {
+        var found = new LinkedHashSet<String>();
+        var matcher = THROWN.matcher(source);
+        while (matcher.find()) {
+            if (matcher.group(1) != null) {
+                found.add(matcher.group(1));
+            }
+        }
+        return found;
+    }
+
+    /** Follows Java's scoping rules: enclosing classes, single imports, the package, then on-demand imports. */
+    private Optional<TypeElement> classOf(String name, TypeElement user, List<String> imports) {
+        int end = name.indexOf('.');
+        var first = end < 0 ? name : name.substring(0, end);
+        var rest = end < 0 ? "" : name.substring(end);
+        for (Element each = user; each instanceof TypeElement around; each = each.getEnclosingElement()) {
+            var member = member(around, first);
+            if (member.isPresent()) {
+                return found(Compilation.qualifiedName(member.get()) + rest, user);
+            }
+        }
+        return candidates(first, user, imports).stream()
+                .flatMap(each -> found(each + rest, user).stream())
+                .findFirst();
+    }
+
+    private static Optional<TypeElement> member(TypeElement around, String name) {
+        for (var type : TypeHierarchy.of(around).classes()) {
+            for (var each : ElementFilter.typesIn(type.getEnclosedElements())) {
+                if (each.getSimpleName().contentEquals(name)) {
+                    return Optional.of(each);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private List<String> candidates(String name, TypeElement user, List<String> imports) {
+        var candidates = new ArrayList<String>();
+        imports.stream().filter(each -> each.endsWith("." + name)).forEach(candidates::add);
+        var packageName = elements.getPackageOf(user).getQualifiedName();
+        candidates.add(packageName.isEmpty() ? name : packageName + "." + name);
+        imports.stream()
+                .filter(each -> each.endsWith(".*"))
+                .map(each -> each.substring(0, each.length() - 1) + name)
+                .forEach(candidates::add);
+        return candidates;
+    }
+
+    private Optional<TypeElement> found(String qualifiedName, TypeElement user) {
+        return Optional.ofNullable(elements.getTypeElement(elements.getModuleOf(user), qualifiedName));
+    }
+}

@@ -1,0 +1,13 @@
+package dev.casty.processor.read.type;
+
+import com.palantir.javapoet.TypeName;
+import dev.casty.processor.model.declaration.Visibility;
+
+/**
+ * A type that was read from a signature.
+ *
+ * @param name the type, with generated names resolved
+ * @param resolved whether all of its parts are resolved
+ * @param visibility the narrowest visibility of its parts
+ */
+public record TypeUse(TypeName name, boolean resolved, Visibility visibility) {}

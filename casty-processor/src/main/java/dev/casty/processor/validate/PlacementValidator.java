@@ -1,0 +1,153 @@
+package dev.casty.processor.validate;
+
+import com.palantir.javapoet.ClassName;
+import dev.casty.processor.model.MisplacedAnnotation;
+import dev.casty.processor.model.MisplacedAnnotation.HookInBehavior;
+import dev.casty.processor.model.MisplacedAnnotation.AnnotationWithoutActor;
+import dev.casty.processor.model.MisplacedAnnotation.BehaviorOutsideActor;
+import dev.casty.processor.model.MisplacedAnnotation.MethodOutsideActor;
+import dev.casty.processor.model.MisplacedAnnotation.MisplacedProvided;
+import dev.casty.processor.model.MisplacedAnnotation.MisplacedQueryable;
+import dev.casty.processor.model.MisplacedAnnotation.MisplacedRetry;
+import dev.casty.processor.model.MisplacedAnnotation.NotACodec;
+import dev.casty.processor.model.MisplacedAnnotation.UnusedStateMethod;
+import dev.casty.processor.report.Code;
+import dev.casty.processor.report.Violation;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+
+/**
+ * Reports annotations and behaviors that have no effect where they are. Of several misplaced methods in a class only
+ * the first is reported, because one missing annotation on the class explains them all.
+ */
+public final class PlacementValidator {
+    public List<Violation> validate(Collection<MisplacedAnnotation> annotations) {
+        var reported = new HashSet<ClassName>();
+        return annotations.stream()
+                .filter(each -> switch (each) {
+                    case MethodOutsideActor misplaced -> reported.add(misplaced.holder().name());
+                    case UnusedStateMethod unsaved -> reported.add(unsaved.holder().name());
+                    default -> true;
+                })
+                .map(PlacementValidator::violation)
+                .toList();
+    }
+
+    private static Violation violation(MisplacedAnnotation annotation) {
+        return switch (annotation) {
+            case MethodOutsideActor misplaced -> method(misplaced);
+            case HookInBehavior hook -> hook(hook);
+            case UnusedStateMethod unsaved -> state(unsaved);
+            case MisplacedQueryable misplaced -> query(misplaced);
+            case AnnotationWithoutActor misplaced -> annotation(misplaced);
+            case BehaviorOutsideActor misplaced -> behavior(misplaced);
+            case NotACodec none -> codec(none);
+            case MisplacedProvided misplaced -> provision(misplaced);
+            case MisplacedRetry misplaced -> retry(misplaced);
+        };
+    }
+
+    private static Violation method(MethodOutsideActor misplaced) {
+        var holder = misplaced.holder().name().simpleName();
+        return Violation.of(
+                        Code.MISPLACED_ANNOTATION,
+                        misplaced.origin(),
+                        holder + "." + misplaced.method() + " has @" + misplaced.annotation() + ", but " + holder
+                                + " is neither an actor nor a behavior")
+                .because("it is never called: the class is final, so no actor can inherit the method")
+                .help(
+                        misplaced.inActor()
+                                ? "let " + holder + " implement dev.casty.Behavior, or move the method to the actor"
+                                : "annotate " + holder + " with @Actor, or remove @" + misplaced.annotation());
+    }
+
+    private static Violation hook(HookInBehavior hook) {
+        var holder = hook.holder().name().simpleName();
+        return Violation.of(
+                        Code.MISPLACED_ANNOTATION,
+                        hook.origin(),
+                        holder + "." + hook.method() + " has @" + hook.annotation()
+                                + ", but hooks in a behavior are never called")
+                .help("move it to the actor; its hooks apply in all behaviors");
+    }
+
+    private static Violation state(UnusedStateMethod unsaved) {
+        var holder = unsaved.holder().name().simpleName();
+        return Violation.of(
+                        Code.MISPLACED_ANNOTATION,
+                        unsaved.origin(),
+                        holder + "." + unsaved.method() + " has @" + unsaved.annotation() + ", but " + holder
+                                + " is not durable")
+                .because("it is never called, because the state is not persisted")
+                .help("annotate " + holder + " with @Durable, or remove @" + unsaved.annotation());
+    }
+
+    private static Violation query(MisplacedQueryable misplaced) {
+        var holder = misplaced.holder().name().simpleName();
+        return Violation.of(
+                        Code.MISPLACED_ANNOTATION,
+                        misplaced.origin(),
+                        misplaced.name() + " is @Queryable, but " + holder
+                                + (misplaced.isActor() ? " is not durable" : " is not an actor"))
+                .because("only the state of a durable actor can be queried")
+                .help(
+                        misplaced.isActor()
+                                ? "annotate " + holder + " with @Durable too, or remove @Queryable"
+                                : "annotate the field of the actor that holds a " + holder);
+    }
+
+    private static Violation annotation(AnnotationWithoutActor misplaced) {
+        var holder = misplaced.holder().label();
+        return Violation.of(
+                        Code.MISPLACED_ANNOTATION,
+                        misplaced.origin(),
+                        "@" + misplaced.annotation() + " has no effect on " + holder + ", which is not an actor")
+                .because("it applies only to the actor class itself, and is not inherited")
+                .help("annotate " + holder + " with @Actor too, or move @" + misplaced.annotation() + " to the actor");
+    }
+
+    private static Violation retry(MisplacedRetry misplaced) {
+        var method = misplaced.holder().name().simpleName() + "." + misplaced.method();
+        return Violation.of(
+                        Code.MISPLACED_ANNOTATION,
+                        misplaced.origin(),
+                        "@Retry has no effect on " + method + ", which is not a handler")
+                .because("only handlers are retried, not hooks or the methods that a handler calls")
+                .help("move @Retry to a method with @On, or remove it");
+    }
+
+    private static Violation behavior(BehaviorOutsideActor misplaced) {
+        var holder = misplaced.holder().label();
+        return Violation.of(
+                        Code.MISPLACED_BEHAVIOR,
+                        misplaced.origin(),
+                        holder + " is a behavior but is not nested in an actor, so no actor can become it")
+                .help("move it into its actor's class; to share code between behaviors, use an abstract class");
+    }
+
+    private static Violation codec(NotACodec none) {
+        return Violation.of(Code.NO_CODEC, none.origin(), none.type() + " is not a codec")
+                .help("implement dev.casty.codec.Codec for the type that it serializes");
+    }
+
+    private static Violation provision(MisplacedProvided misplaced) {
+        var holder = misplaced.holder().name().simpleName();
+        var place = misplaced.method().isEmpty() ? "the constructor of " + holder : holder + "." + misplaced.method();
+        return Violation.of(
+                        Code.MISPLACED_ANNOTATION,
+                        misplaced.origin(),
+                        misplaced.parameter() + " is @Provided in " + place + ", which is not an actor's constructor")
+                .because("Casty injects dependencies only when it creates an actor")
+                .help(provisionHelp(misplaced, holder));
+    }
+
+    private static String provisionHelp(MisplacedProvided misplaced, String holder) {
+        if (misplaced.isActor()) {
+            return "take " + misplaced.parameter() + " in the constructor of " + holder + ", and store it in a final field";
+        }
+        return misplaced.isBehavior()
+                ? "take " + misplaced.parameter() + " in the constructor of the actor, and pass it to " + holder
+                : "take " + misplaced.parameter() + " in the constructor of the actor and pass it on, or remove @Provided";
+    }
+}

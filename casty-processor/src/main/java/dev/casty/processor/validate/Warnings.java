@@ -1,0 +1,61 @@
+package dev.casty.processor.validate;
+
+import dev.casty.processor.model.IgnoredAnnotation;
+import dev.casty.processor.model.UnpersistedChange;
+import dev.casty.processor.report.Code;
+import dev.casty.processor.report.Violation;
+
+/**
+ * Creates the warnings for ignored container annotations and for changes to unpersisted fields. They are not errors,
+ * because such code can be correct: AspectJ weaving makes Spring's annotations work on any object, and a field may be a
+ * cache that is meant to be lost.
+ */
+public final class Warnings {
+    private Warnings() {}
+
+    /** Describes an annotation that has no effect, and what to use instead. */
+    public static Violation describe(IgnoredAnnotation ignored) {
+        var name = "@" + ignored.name()
+                + (ignored.name().equals(ignored.meaning()) ? "" : " (@" + ignored.meaning() + ")");
+        boolean injects = ignored.purpose().injects();
+        return Violation.of(
+                        injects ? Code.IGNORED_INJECTION : Code.IGNORED_ANNOTATION,
+                        ignored.origin(),
+                        name + " has no effect on " + ignored.target() + ", because an actor is not a bean")
+                .because(
+                        injects
+                                ? "Casty creates the actor, and injects only constructor parameters that are @Provided"
+                                : "Casty creates the actor and calls it directly, without a container or a proxy")
+                .help(alternative(ignored));
+    }
+
+    private static String alternative(IgnoredAnnotation ignored) {
+        return switch (ignored.purpose()) {
+            case TRANSACTION -> "call a @Transactional bean or a TransactionTemplate, injected with @Provided";
+            case ASYNC -> "use send(...) or askAsync(...) so that the caller doesn't wait, or return a CompletionStage";
+            case SCHEDULE ->
+                "call ctx.tick(...) in an @OnStart method, or let a @Scheduled bean send the actor a message";
+            case LISTENER -> "move the listener to a bean that sends the actor a message";
+            case AUTHORIZATION -> "check access in the controller or bean that sends the message; no check runs here";
+            case INTERCEPTOR -> "move the annotated code to a bean, and inject that bean with @Provided";
+            case START -> "use @OnStart instead";
+            case STOP -> "use @OnStop instead";
+            case COMPONENT -> "remove it, and return the actor's ref from a @Bean method instead";
+            case INJECTION ->
+                "use a constructor parameter with @Provided, and store it in a final field of the same name";
+            case PROPERTY -> "use a constructor parameter with both @Provided and @Value";
+        };
+    }
+
+    /** Describes a change that a restart would undo. */
+    public static Violation describe(UnpersistedChange change) {
+        return Violation.of(
+                        Code.UNPERSISTED_CHANGE,
+                        change.origin(),
+                        change.actor() + "." + change.field()
+                                + " is not persisted, so a restart loses the changes that " + change.method()
+                                + " makes to it")
+                .because("a final field with the name and type of a constructor parameter is set by the constructor")
+                .help("remove final to persist it, or mark it transient if it is not part of the state");
+    }
+}

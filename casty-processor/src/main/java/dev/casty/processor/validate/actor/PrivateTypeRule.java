@@ -1,0 +1,79 @@
+package dev.casty.processor.validate.actor;
+
+import dev.casty.processor.validate.rule.Rule;
+import com.palantir.javapoet.TypeName;
+import dev.casty.processor.model.ActorModel;
+import dev.casty.processor.model.BehaviorModel.Handled;
+import dev.casty.processor.model.Handler;
+import dev.casty.processor.model.Message;
+import dev.casty.processor.model.declaration.Origin;
+import dev.casty.processor.model.declaration.Visibility;
+import dev.casty.processor.report.Code;
+import dev.casty.processor.report.NameList;
+import dev.casty.processor.report.Violation;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Checks that the message, reply and constructor argument types in a generated ref are not private. */
+public final class PrivateTypeRule implements Rule<ActorModel> {
+    @Override
+    public Stream<Violation> check(ActorModel actor) {
+        return Stream.of(messages(actor), replies(actor), arguments(actor)).flatMap(each -> each);
+    }
+
+    /** Groups messages by origin, so that a private sealed type is reported once rather than for each subtype. */
+    private static Stream<Violation> messages(ActorModel actor) {
+        var formatter = actor.formatter();
+        var hidden = new LinkedHashMap<Origin, List<String>>();
+        actor.protocol().messages().stream()
+                .filter(each -> each.visibility() == Visibility.PRIVATE)
+                .forEach(each -> hidden.computeIfAbsent(each.origin(), key -> new ArrayList<>())
+                        .add(formatter.label(each.name())));
+        return hidden.entrySet().stream()
+                .map(each -> hidden(each.getKey(), message(each.getValue()), "send and ask", actor));
+    }
+
+    private static String message(List<String> names) {
+        return (names.size() == 1 ? "the message " : "each of the messages ") + NameList.format(names);
+    }
+
+    /** Reports each reply type once, even if several messages use it. */
+    private static Stream<Violation> replies(ActorModel actor) {
+        var reported = new HashSet<TypeName>();
+        return actor.protocol().messages().stream()
+                .filter(each -> each.replyVisibility() == Visibility.PRIVATE)
+                .filter(each -> reported.add(each.reply()))
+                .flatMap(each -> reply(each, actor).stream());
+    }
+
+    private static Optional<Violation> reply(Message message, ActorModel actor) {
+        var formatter = actor.formatter();
+        var what = "the reply " + formatter.label(message.reply()) + " to " + formatter.label(message.name());
+        return handler(message, actor).map(each -> hidden(each.method().origin(), what, "ask", actor));
+    }
+
+    private static Stream<Violation> arguments(ActorModel actor) {
+        return actor.constructors().stream()
+                .filter(each -> each.visibility() != Visibility.PRIVATE && each.argumentVisibility() == Visibility.PRIVATE)
+                .map(each -> hidden(each.origin(), "a type in the constructor's parameters", "spec", actor));
+    }
+
+    private static Optional<Handler> handler(Message message, ActorModel actor) {
+        return actor.allCases()
+                .filter(each -> each.message().equals(message))
+                .map(each -> each.choice())
+                .filter(Handled.class::isInstance)
+                .map(choice -> ((Handled) choice).handler())
+                .findFirst();
+    }
+
+    private static Violation hidden(Origin origin, String what, String methods, ActorModel actor) {
+        return Violation.of(Code.PRIVATE_TYPE, origin, what + " is private, so generated code cannot refer to it")
+                .because(actor.ref().name().simpleName() + " uses it in " + methods)
+                .help("remove private from the type and its enclosing classes");
+    }
+}

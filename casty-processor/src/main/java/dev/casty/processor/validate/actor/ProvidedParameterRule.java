@@ -1,0 +1,63 @@
+package dev.casty.processor.validate.actor;
+
+import dev.casty.processor.validate.rule.Rule;
+import dev.casty.processor.model.ActorModel;
+import dev.casty.processor.model.declaration.Constructor;
+import dev.casty.processor.model.declaration.ProvidedParameter;
+import dev.casty.processor.report.Code;
+import dev.casty.processor.report.Violation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Checks that {@code @Provided} parameters have concrete types, and that constructors remain distinct without them. */
+public final class ProvidedParameterRule implements Rule<ActorModel> {
+    @Override
+    public Stream<Violation> check(ActorModel actor) {
+        var usable = actor.usableConstructors();
+        return Stream.concat(
+                usable.stream()
+                        .flatMap(each -> each.providedParameters().stream())
+                        .filter(each -> !each.isProvidable())
+                        .map(each -> unprovidable(each, actor)),
+                sameSpecs(usable, actor).stream());
+    }
+
+    private static Violation unprovidable(ProvidedParameter provision, ActorModel actor) {
+        var type = actor.formatter().label(provision.type());
+        return Violation.of(
+                        Code.UNPROVIDABLE,
+                        provision.parameter().origin(),
+                        "cannot provide " + provision.parameter().name() + ": its type " + type
+                                + " depends on a type parameter")
+                .help("use a concrete type, or remove @Provided");
+    }
+
+    /** Java forbids constructors with the same erasure, so any clash is caused by omitting provided parameters. */
+    private static List<Violation> sameSpecs(List<Constructor> usable, ActorModel actor) {
+        var violations = new ArrayList<Violation>();
+        for (int i = 1; i < usable.size(); i++) {
+            var later = usable.get(i);
+            if (usable.subList(0, i).stream().anyMatch(later::hasSameSpecAs)) {
+                violations.add(sameSpec(later, actor));
+            }
+        }
+        return violations;
+    }
+
+    private static Violation sameSpec(Constructor constructor, ActorModel actor) {
+        var formatter = actor.formatter();
+        var types = constructor.arguments().stream()
+                .map(each -> formatter.label(each.type()))
+                .toList();
+        var spec = actor.ref().name().simpleName() + ".spec(" + String.join(", ", types) + ")";
+        return Violation.of(
+                        Code.SAME_SPEC,
+                        constructor.origin(),
+                        "two constructors of " + actor.declaration().label() + " would both generate " + spec)
+                .because("@Provided parameters are not part of spec(...)")
+                .help(
+                        "make one of them private;",
+                        "or merge them, and make the optional dependencies @Nullable or Optional");
+    }
+}

@@ -1,0 +1,78 @@
+package dev.casty.processor.validate.handler;
+
+import dev.casty.processor.validate.rule.Conflict;
+import dev.casty.processor.validate.rule.MethodLabel;
+import dev.casty.processor.validate.rule.Rule;
+import com.palantir.javapoet.ParameterizedTypeName;
+import com.palantir.javapoet.TypeName;
+import com.palantir.javapoet.WildcardTypeName;
+import dev.casty.processor.model.ActorModel;
+import dev.casty.processor.model.BehaviorModel;
+import dev.casty.processor.model.Handler;
+import dev.casty.processor.model.declaration.TypeNames;
+import dev.casty.processor.model.declaration.TypeFormatter;
+import dev.casty.processor.report.Code;
+import dev.casty.processor.report.Violation;
+import java.util.HashMap;
+import java.util.stream.Stream;
+
+/**
+ * Checks that all handlers of a generic message class agree on its type arguments, which are erased at run time. A
+ * wildcard in one behavior is compatible with any argument in another.
+ */
+public final class ErasureClashRule implements Rule<ActorModel> {
+    @Override
+    public Stream<Violation> check(ActorModel actor) {
+        var formatter = actor.formatter();
+        var first = new HashMap<TypeName, BehaviorHandler>();
+        var violations = Stream.<Violation>builder();
+        handlers(actor).forEach(each -> {
+            var earlier = first.putIfAbsent(TypeNames.erased(each.type()), each);
+            if (earlier != null && each.contradicts(earlier)) {
+                violations.add(differ(earlier, each, formatter));
+            }
+        });
+        return violations.build();
+    }
+
+    private static Stream<BehaviorHandler> handlers(ActorModel actor) {
+        return actor.allBehaviors()
+                .flatMap(behavior -> behavior.handlers().stream()
+                        .filter(HandledType::isValid)
+                        .map(handler -> new BehaviorHandler(behavior, handler)));
+    }
+
+    /** A handler and the behavior that it belongs to. */
+    private record BehaviorHandler(BehaviorModel behavior, Handler handler) {
+        TypeName type() {
+            return HandledType.of(handler);
+        }
+
+        boolean contradicts(BehaviorHandler earlier) {
+            boolean same = type().equals(earlier.type());
+            boolean sameBehavior = behavior.equals(earlier.behavior);
+            return !same && (sameBehavior || !hasWildcard() && !earlier.hasWildcard());
+        }
+
+        private boolean hasWildcard() {
+            return type() instanceof ParameterizedTypeName generic
+                    && generic.typeArguments().stream().anyMatch(WildcardTypeName.class::isInstance);
+        }
+    }
+
+    private static Violation differ(BehaviorHandler one, BehaviorHandler other, TypeFormatter formatter) {
+        var conflict = Conflict.of(one.handler().method(), other.handler().method());
+        var message = formatter.label(TypeNames.erased(other.type()));
+        var type = formatter.label(one.type());
+        var otherType = formatter.label(other.type());
+        return Violation.of(
+                        Code.SAME_ERASURE,
+                        conflict.second().origin(),
+                        otherType + " and " + type + " are both " + message + " at run time")
+                .because(
+                        MethodLabel.of(one.handler()) + " takes " + type,
+                        MethodLabel.of(other.handler()) + " takes " + otherType)
+                .help("wrap each in a record, or use a single handler: "
+                        + conflict.first().name() + "(" + message + "<?> msg)");
+    }
+}

@@ -1,0 +1,175 @@
+package dev.casty.runtime.durable;
+
+import dev.casty.journal.JournalException;
+import dev.casty.journal.OpenJournal;
+import dev.casty.runtime.host.DeferredEffect;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Defers a durable actor's side effects until the state changes that precede them are durable (output commit).
+ *
+ * <p>Effects wait in a queue, and are released or rejected on the actor's thread. Those that other threads produce on
+ * the actor's behalf reach the queue through {@link CrossThreadEffects}.
+ *
+ * <p>Confined to the actor's thread, except for {@link #whenDurable}.
+ */
+public final class DeferredEffects {
+    /** An actor with more deferred effects blocks until the journal has caught up, which slows down its senders too. */
+    private static final int MAX_HELD_EFFECTS = 4096;
+
+    /** A change that never becomes durable, so that effects waiting for it can only be rejected. */
+    private static final long NEVER = Long.MAX_VALUE;
+
+    private final JournalAppender appender;
+    private final SettleRequest request;
+    private final EffectQueue queue = new EffectQueue();
+    private final CrossThreadEffects crossThread;
+
+    DeferredEffects(String key, OpenJournal journal, JournalAppender appender, SettleRequest request) {
+        this.appender = appender;
+        this.request = request;
+        crossThread = new CrossThreadEffects(key, journal, appender, request);
+    }
+
+    // ---- while a handler or a hook runs
+
+    /** Called when a handler or hook starts. */
+    void begin() {
+        crossThread.nextStep();
+    }
+
+    /** Whether effects are being deferred, which is the case while a handler or hook runs. */
+    public boolean isHolding() {
+        return crossThread.isHandling();
+    }
+
+    public void hold(DeferredEffect effect) {
+        queue.add(effect);
+    }
+
+    /**
+     * Releases an effect once all changes so far are durable, including those of a running handler. May be called on
+     * any thread, except the actor's while {@link #isHolding} is true.
+     */
+    public void whenDurable(DeferredEffect effect) {
+        crossThread.whenDurable(effect);
+    }
+
+    /**
+     * Called before the handler blocks on another actor. Waits until earlier changes are durable, and then releases the
+     * messages that the handler has sent so far. Until {@link #afterBlocking}, effects from other threads are released
+     * immediately too, because the awaited reply may depend on them.
+     */
+    public void beforeBlocking() {
+        if (!isHolding()) {
+            return; // called from a constructor, which has not seen the state
+        }
+        appender.await();
+        var cause = appender.failure();
+        if (cause != null) {
+            throw cause;
+        }
+        crossThread.setBlocked(true);
+        crossThread.drainTo(queue);
+        queue.release(appender.lastChange());
+        queue.releaseBeforeBlocking();
+    }
+
+    /** Called when the awaited reply has arrived or failed. */
+    public void afterBlocking() {
+        crossThread.setBlocked(false);
+    }
+
+    // ---- when it ends
+
+    /** See {@link EffectQueue#takeSimple}. */
+    List<DeferredEffect> takeSimple() {
+        return queue.takeSimple();
+    }
+
+    /**
+     * Called when the handler has returned normally. Its effects now wait for the last change.
+     *
+     * @param isWritten whether changes are still being written. After a rejected write they are not, and no later
+     *     {@link #settle} would handle the effects
+     */
+    void end(boolean isWritten) {
+        var lost = crossThread.ownershipLoss();
+        if (lost != null) {
+            appender.onStateLost(lost);
+        }
+        crossThread.nextStep();
+        // Once another node owns the state, even effects of durable changes must not be released.
+        queue.endHandler(lost == null ? appender.lastChange() : NEVER, appender.lastDurable());
+        expectReceipts();
+        var cause = isWritten ? null : appender.failure();
+        if (cause != null) {
+            queue.reject(EffectQueue.WRITE_FAILED, cause);
+        }
+        if (queue.size() > MAX_HELD_EFFECTS) {
+            appender.await();
+        }
+    }
+
+    /** Discards the effects produced since the handler or hook started. */
+    void discard(Throwable cause) {
+        queue.discard(cause);
+        if (isHolding()) {
+            crossThread.fail(cause);
+        }
+    }
+
+    /** Called when the handler has failed, after its effects were {@linkplain #discard discarded}. */
+    void endFailed() {
+        if (isHolding()) {
+            crossThread.nextStep();
+            crossThread.drainTo(queue);
+            expectReceipts();
+        }
+    }
+
+    // ---- settling
+
+    /** Ensures that the actor is notified when a waiting effect can be released. */
+    private void expectReceipts() {
+        appender.notifyOfReceipts(!queue.isEmpty());
+        if (queue.hasReleasable(appender.lastDurable())) {
+            request.run(); // the receipt arrived before notifications were enabled
+        }
+    }
+
+    /** Releases the effects of durable changes, and rejects those of failed ones. Returns the failure, or null. */
+    @Nullable
+    JournalException settle() {
+        request.reset();
+        // Read the failure first, so that every change that became durable before it is seen as durable.
+        var cause = appender.failure();
+        crossThread.drainTo(queue);
+        queue.release(appender.lastDurable());
+        expectReceipts();
+        if (cause != null) {
+            queue.reject(EffectQueue.WRITE_FAILED, cause);
+        }
+        return cause;
+    }
+
+    /** Must be called before entry numbers are reset, so that a thread that is comparing them sees its step is over. */
+    void invalidateRejected() {
+        var cause = appender.failure();
+        if (cause != null) {
+            crossThread.onWriteRejected(cause);
+        }
+    }
+
+    /** Called when the actor has stopped or been passivated. */
+    void stop() {
+        crossThread.end();
+    }
+
+    /** Whether nothing is waiting for the journal. If something is, the actor is notified of each receipt. */
+    boolean isSettled() {
+        appender.notifyOfReceipts(true);
+        return queue.isEmpty() && appender.hasAllReceipts();
+    }
+}

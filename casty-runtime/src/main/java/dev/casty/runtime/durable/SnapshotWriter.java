@@ -1,0 +1,194 @@
+package dev.casty.runtime.durable;
+
+import dev.casty.journal.Entry;
+import dev.casty.journal.OpenJournal;
+import dev.casty.journal.WakeTime;
+import dev.casty.runtime.dispatch.Dispatcher;
+import dev.casty.runtime.dispatch.Task;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides when to snapshot a durable actor's state, and writes the snapshot, which supersedes all earlier entries.
+ *
+ * <p>A snapshot is due when the changes since the last one are larger than it. Recovery therefore reads a small
+ * multiple of the state's size, and write amplification is at most two.
+ *
+ * <p>A large state is encoded on another worker while the actor keeps running. Changes made in the meantime are written
+ * as usual, and repeated after the snapshot in the same entry. Confined to the actor's thread.
+ */
+final class SnapshotWriter {
+    private static final long MAX_SMALL_STATE_BYTES = 4096;
+    /** The approximate overhead of a journal entry in addition to its key and payload. */
+    private static final int ENTRY_OVERHEAD_BYTES = 32;
+    /**
+     * Up to this many bytes of changes, a snapshot is encoded on the actor's thread. The changes are larger than the
+     * previous snapshot, so the state is at most twice this size and takes about 100 us to encode.
+     */
+    private static final int MAX_INLINE_BYTES = 32 << 10;
+
+    private static final byte[] FAILED = {};
+
+    private final String key;
+    private final OpenJournal journal;
+    private final JournalAppender appender;
+    private final Dispatcher dispatcher;
+    private final Runnable onEncoded;
+
+    private long changeBytes;
+    private long bytes;
+    private @Nullable BackgroundSnapshot inProgress;
+    /** Whether the next snapshot is encoded inline regardless of size, because the last one failed or fell behind. */
+    private boolean forceInline;
+
+    /**
+     * Creates the snapshot writer for one actor.
+     *
+     * @param onEncoded called on any thread when a background snapshot is ready for {@link #writeIfEncoded()}
+     */
+    SnapshotWriter(String key, OpenJournal journal, JournalAppender appender, Dispatcher dispatcher, Runnable onEncoded) {
+        this.key = key;
+        this.journal = journal;
+        this.appender = appender;
+        this.dispatcher = dispatcher;
+        this.onEncoded = onEncoded;
+    }
+
+    /** A snapshot that is being encoded in the background, with the changes made since it was taken. */
+    private final class BackgroundSnapshot implements Task {
+        private final Supplier<byte[]> snapshot;
+        private final List<byte[]> laterChanges = new ArrayList<>();
+        private volatile byte @Nullable [] result;
+
+        BackgroundSnapshot(Supplier<byte[]> snapshot) {
+            this.snapshot = snapshot;
+        }
+
+        @Override
+        public void run() {
+            var bytes = FAILED;
+            try {
+                bytes = snapshot.get();
+            } catch (RuntimeException e) {
+                Log.LOG.debug("Encoding the snapshot of {} in the background failed; the actor will retry", key, e);
+            } finally {
+                result = bytes;
+                onEncoded.run();
+            }
+        }
+
+        int changeBytes() {
+            return laterChanges.stream().mapToInt(each -> each.length).sum();
+        }
+
+        @Override
+        public String toString() {
+            return "the snapshot of " + key;
+        }
+    }
+
+    /** Resets the byte counts, and abandons any background snapshot. */
+    void reset() {
+        changeBytes = 0;
+        bytes = 0;
+        inProgress = null;
+    }
+
+    /** Counts an entry that was loaded or appended. The very first change counts as a snapshot. */
+    void count(Entry.Kind kind, byte[] payload) {
+        int size = payload.length + key.length() + ENTRY_OVERHEAD_BYTES;
+        if (kind == Entry.Kind.SNAPSHOT || bytes == 0) {
+            bytes = size;
+            changeBytes = 0;
+        } else {
+            changeBytes += size;
+        }
+    }
+
+    /** Counts an appended change. */
+    void onChange(byte[] payload) {
+        count(Entry.Kind.CHANGE, payload);
+        if (inProgress != null) {
+            inProgress.laterChanges.add(payload);
+        }
+    }
+
+    /** Counts the growth of the last change when another one is coalesced with it. */
+    void onCoalesced(byte[] before, byte[] payload) {
+        changeBytes += payload.length - before.length;
+        if (inProgress != null) {
+            inProgress.laterChanges.set(inProgress.laterChanges.size() - 1, payload);
+        }
+    }
+
+    /** Whether the state is small but spread over several entries. */
+    boolean isFragmented() {
+        return inProgress == null && changeBytes > 0 && bytes + changeBytes <= MAX_SMALL_STATE_BYTES;
+    }
+
+    boolean isDue() {
+        return inProgress == null && changeBytes > Math.max(journal.snapshotThresholdBytes(), bytes);
+    }
+
+    /**
+     * Writes a snapshot of the current state, or starts encoding it in the background.
+     *
+     * @param isEncoded whether all fields are already encoded and only need to be copied
+     */
+    void take(Supplier<byte[]> snapshot, boolean isEncoded) {
+        if (isEncoded || forceInline || changeBytes <= MAX_INLINE_BYTES) {
+            forceInline = false;
+            write(snapshot.get());
+            return;
+        }
+        // Later changes must follow the snapshot, so they can't be coalesced with an earlier entry.
+        appender.stopCoalescing();
+        var encoding = new BackgroundSnapshot(snapshot);
+        inProgress = encoding;
+        dispatcher.executeLater(encoding);
+    }
+
+    /** Writes the background snapshot if it is ready. */
+    void writeIfEncoded() {
+        var done = inProgress;
+        var result = done == null ? null : done.result;
+        if (done == null || result == null) {
+            return;
+        }
+        inProgress = null;
+        int laterBytes = done.changeBytes();
+        boolean fits = laterBytes <= journal.maxPayloadBytes(key) - result.length;
+        // The repeated changes may be obsolete, and would take up space until the next snapshot.
+        if (result == FAILED || laterBytes > result.length / 2 || laterBytes > 0 && !fits) {
+            forceInline = true;
+            return;
+        }
+        done.laterChanges.addFirst(result);
+        write(WakeTime.join(done.laterChanges));
+    }
+
+    /** Skips an oversized snapshot, because the journal would reject it and the actor would fail. */
+    private void write(byte[] snapshot) {
+        count(Entry.Kind.SNAPSHOT, snapshot);
+        int max = journal.maxPayloadBytes(key);
+        if (snapshot.length <= max) {
+            appender.append(key, Entry.Kind.SNAPSHOT, snapshot, List.of());
+            return;
+        }
+        Log.LOG.warn(
+                "The state of {} takes {} bytes, but a journal entry is limited to {}. No snapshot can be written, so"
+                        + " the journal grows with every change. Split the state across several actors",
+                key,
+                snapshot.length,
+                max);
+    }
+
+    /** Defers creating the logger until it is needed. */
+    private static final class Log {
+        private static final Logger LOG = LoggerFactory.getLogger(SnapshotWriter.class);
+    }
+}

@@ -1,0 +1,69 @@
+package dev.casty.runtime.durable;
+
+import dev.casty.Behavior;
+import dev.casty.spi.Restored;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs callbacks that refer to an actor instance from before a restart, and fails them if they modify that instance.
+ * Confined to the actor's thread.
+ */
+public final class StaleInstanceGuard {
+    private final PersistentActor actor;
+    private final LoadedState state;
+    private final Consumer<Throwable> discard;
+    /** The stale instance whose callback is running, or null. */
+    private @Nullable ActorInstance running;
+
+    /**
+     * Creates the guard for one actor.
+     *
+     * @param discard rolls back everything that was done in the actor's current turn
+     */
+    StaleInstanceGuard(PersistentActor actor, LoadedState state, Consumer<Throwable> discard) {
+        this.actor = actor;
+        this.state = state;
+        this.discard = discard;
+    }
+
+    /**
+     * Returns the instance whose code is running, which is the given one unless a stale callback is in progress.
+     * Returns null if the actor has no durable state to lose.
+     */
+    public @Nullable ActorInstance running(Object instance) {
+        if (!state.hasDurableState()) {
+            return null;
+        }
+        var stale = running;
+        return stale == null ? new ActorInstance(instance, actor.behaviors()) : stale;
+    }
+
+    /**
+     * Runs a callback that may refer to a stale instance. Changes to that instance are lost, so if there are any, the
+     * callback's effects are discarded too.
+     *
+     * @return the error to report if the callback has modified the instance, otherwise null
+     */
+    public @Nullable IllegalStateException run(ActorInstance stale, Runnable body) {
+        running = stale;
+        try {
+            if (!stale.isModifiedBy(body, actor.instance(), state.decode(List.of()))) {
+                return null;
+            }
+        } finally {
+            running = null;
+        }
+        var error = new IllegalStateException("a callback of " + actor.path()
+                + " modified fields of the instance from before a restart, so the changes"
+                + " are lost. In ctx.pipeToSelf(...), send a message to self and modify the fields in its handler");
+        discard.accept(error);
+        return error;
+    }
+
+    /** Recreates a stale instance's behavior for the given instance. */
+    public Restored<?> recreate(Behavior behavior, Object instance) {
+        return state.decode(List.of()).recreate(instance, behavior);
+    }
+}

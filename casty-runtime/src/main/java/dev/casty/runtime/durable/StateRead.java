@@ -1,0 +1,45 @@
+package dev.casty.runtime.durable;
+
+import dev.casty.journal.JournalException;
+import dev.casty.journal.JournalUnavailableException;
+import dev.casty.journal.OpenJournal;
+import dev.casty.journal.Stored;
+import dev.casty.runtime.host.StateLostException;
+import java.util.concurrent.CompletableFuture;
+
+/** An asynchronous read of an actor's journal entries, which may start long before its result is needed. */
+final class StateRead {
+    private final String key;
+    private final CompletableFuture<Stored> stored;
+
+    /** Starts the read. */
+    StateRead(OpenJournal journal, String key) {
+        this.key = key;
+        stored = journal.readAsync(key);
+    }
+
+    /** Runs a callback when the read succeeds or fails, on any thread and possibly immediately. */
+    void whenDone(Runnable callback) {
+        var unused = stored.whenComplete((any, failure) -> callback.run());
+    }
+
+    Stored await(JournalAppender appender) {
+        if (!stored.isDone()) {
+            appender.await(stored);
+        }
+        if (!stored.isCompletedExceptionally()) {
+            return stored.join();
+        }
+        throw readFailure(stored.exceptionNow());
+    }
+
+    private JournalException readFailure(Throwable failure) {
+        if (failure instanceof StateLostException lost) {
+            return lost;
+        }
+        var message = "the state of " + key + " can't be read: " + failure.getMessage();
+        return failure instanceof JournalUnavailableException
+                ? new JournalUnavailableException(message, failure)
+                : new JournalException(message, failure);
+    }
+}

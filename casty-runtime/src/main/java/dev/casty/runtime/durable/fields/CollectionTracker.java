@@ -1,0 +1,72 @@
+package dev.casty.runtime.durable.fields;
+
+import dev.casty.runtime.durable.format.FieldChange;
+import dev.casty.runtime.durable.format.StateEncoder;
+import dev.casty.runtime.tracked.EditRecorder;
+import dev.casty.runtime.tracked.TrackedCollection;
+import dev.casty.spi.StateType;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Detects changes to a collection field by wrapping the collection so that it logs its own edits.
+ *
+ * <p>Normally only the edits are written. The whole collection is written the first time, when the field is assigned
+ * another collection, when the collection came from a field of another type, and when the edits outnumber its elements.
+ * The tracker keeps no copy of the value, which exists only in the actor and in the journal. A collection that can't be
+ * tracked reliably is encoded after every handler instead.
+ */
+final class CollectionTracker<A> extends MutableValueTracker<A> {
+    private final EditRecorder recorder;
+    private @Nullable Object collection;
+    /** Whether the collection encodes its elements with another field's codec. */
+    private boolean hasForeignCodec;
+
+    CollectionTracker(StateType<A> type, int field, StateEncoder encoder, EditRecorder recorder) {
+        super(type, field, encoder);
+        this.recorder = recorder;
+    }
+
+    @Override
+    void takeBaseline(A actor) {
+        collection = type.recorded(actor, field, recorder);
+        hasForeignCodec = recorder.hasForeignCodec();
+        if (collection instanceof TrackedCollection tracked) {
+            tracked.resetEdits();
+            encoding = null;
+        } else {
+            super.takeBaseline(actor);
+        }
+    }
+
+    @Override
+    @Nullable
+    FieldChange detect(A actor) {
+        var current = type.recorded(actor, field, recorder);
+        if (!(current instanceof TrackedCollection tracked)) {
+            return super.detect(actor);
+        }
+        boolean isWritable = isEditable() && !recorder.hasForeignCodec();
+        if (current != collection || tracked.needsFullWrite() || tracked.isEdited() && !isWritable) {
+            return new FieldChange(encode(actor), false);
+        }
+        return tracked.isEdited() ? edits(actor, tracked) : null;
+    }
+
+    @Override
+    Copy copy(A actor) {
+        if (collection instanceof TrackedCollection tracked && !hasForeignCodec) {
+            var copy = tracked.copy();
+            return encoder -> encoder.encode(copy);
+        }
+        return super.copy(actor);
+    }
+
+    private FieldChange edits(A actor, TrackedCollection tracked) {
+        try {
+            return new FieldChange(encoder.encode(tracked::writeEdits), true);
+        } catch (ClassCastException e) {
+            // A removal was given an object that equals an element but is of another class.
+            return new FieldChange(encode(actor), false);
+        }
+    }
+}

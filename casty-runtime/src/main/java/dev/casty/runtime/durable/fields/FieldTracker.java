@@ -1,0 +1,213 @@
+package dev.casty.runtime.durable.fields;
+
+import dev.casty.runtime.durable.format.FieldChange;
+import dev.casty.runtime.durable.format.StateEncoder;
+import dev.casty.StateException;
+import dev.casty.codec.CodecException;
+import dev.casty.runtime.tracked.EditRecorder;
+import dev.casty.runtime.tracked.EditReplay;
+import dev.casty.runtime.signature.Signatures;
+import dev.casty.spi.Detection;
+import dev.casty.spi.StateType;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Remembers the value of one actor field as of the last handler, and detects when it changes (dirty checking).
+ *
+ * @param <A> the actor's class
+ */
+abstract class FieldTracker<A> {
+    final StateType<A> type;
+    final int field;
+    final StateEncoder encoder;
+    /** The most recent encoding of the whole value, or null if it is unknown. */
+    byte @Nullable [] encoding;
+    /** The signature of the value in the journal, or null if no entry contains the field. */
+    private @Nullable String storedSignature;
+    /** The stored edits that follow {@link #encoding}, until the field is restored. */
+    private @Nullable List<byte[]> edits;
+
+    /** An immutable copy of a field's value. */
+    interface Copy {
+        /** May be called on any thread. */
+        byte[] encode(StateEncoder encoder);
+    }
+
+    FieldTracker(StateType<A> type, int field, StateEncoder encoder) {
+        this.type = type;
+        this.field = field;
+        this.encoder = encoder;
+    }
+
+    static <A> FieldTracker<A> of(StateType<A> type, int field, StateEncoder encoder, EditRecorder recorder) {
+        return switch (type.detection(field)) {
+            case BITS -> new PrimitiveTracker<>(type, field, encoder);
+            case IDENTITY -> new ImmutableValueTracker<>(type, field, encoder);
+            case EDITS -> new CollectionTracker<>(type, field, encoder, recorder);
+            case ENCODING -> new MutableValueTracker<>(type, field, encoder);
+        };
+    }
+
+    boolean isStored() {
+        return storedSignature != null;
+    }
+
+    final String signature() {
+        return type.signature(field);
+    }
+
+    /** Whether the field's current signature differs from the one in the journal. */
+    final boolean hasNewSignature() {
+        return !signature().equals(storedSignature == null ? Signatures.UNKNOWN : storedSignature);
+    }
+
+    /** Whether edits may be appended to the stored value, which requires that the field's type is unchanged. */
+    final boolean isEditable() {
+        return storedSignature != null && (storedSignature.equals(Signatures.UNKNOWN) || !hasNewSignature());
+    }
+
+    // ---- recovery
+
+    final void load(byte[] value) {
+        encoding = value;
+        edits = null;
+        storedSignature = storedSignature == null ? Signatures.UNKNOWN : storedSignature;
+    }
+
+    final void loadSignature(String signature) {
+        storedSignature = signature;
+    }
+
+    final void loadEdits(byte[] encodedEdits) {
+        var all = edits == null ? new ArrayList<byte[]>() : edits;
+        all.add(encodedEdits);
+        edits = all;
+    }
+
+    /** Sets the field of a new instance to the loaded value, and starts tracking it. */
+    final void restore(A actor) {
+        checkSignature();
+        try {
+            if (edits != null) {
+                replay(actor, edits);
+            } else if (encoding != null && storedSignature != null) {
+                type.read(actor, field, encoder.reader(encoding));
+            }
+        } catch (RuntimeException e) { // from a codec, or from the constructor of a decoded value
+            throw new StateException(
+                    label() + " of " + type.name() + " can't be read back: " + reason(e) + ". Has its type changed?",
+                    e);
+        }
+        try {
+            startTracking(actor);
+        } catch (CodecException e) {
+            throw unwritable(e);
+        }
+    }
+
+    /** Needed because bytes of another type may decode without error, such as an {@code Instant} as a duration. */
+    private void checkSignature() {
+        try {
+            Signatures.requireReadable(storedSignature == null ? Signatures.UNKNOWN : storedSignature, signature());
+        } catch (CodecException e) {
+            throw new StateException(
+                    label() + " of " + type.name() + " can't be read back: " + e.getMessage()
+                            + ". Give the field a new name,"
+                            + " or use @EncodedBy with a codec that reads the old type",
+                    e);
+        }
+    }
+
+    private void replay(A actor, List<byte[]> all) {
+        var whole = encoding;
+        if (whole == null) {
+            throw new IllegalStateException("the journal has edits, but no collection to apply them to");
+        }
+        var replay = new EditReplay(
+                encoder.reader(whole), all.stream().map(encoder::reader).toList());
+        type.recorded(actor, field, replay);
+        // the field was a tracked collection when the edits were written
+        if (type.detection(field) != Detection.EDITS) {
+            type.read(actor, field, encoder.reader(encoder.encode(replay::write)));
+        }
+        edits = null;
+        encoding = null;
+    }
+
+    /** Describes an exception, with its class if it comes from user code, whose message may be missing or vague. */
+    static @Nullable String reason(RuntimeException thrown) {
+        return thrown instanceof CodecException || thrown instanceof StateException
+                ? thrown.getMessage()
+                : thrown.toString();
+    }
+
+    private String label() {
+        var name = type.key(field).name();
+        return name.equals(StateType.CUSTOM) ? "the state" : "the field " + name;
+    }
+
+    /** Takes the baseline value from a newly restored instance. */
+    void startTracking(A actor) {
+        takeBaseline(actor);
+    }
+
+    /** Takes the field's current value as the baseline for the next comparison. */
+    abstract void takeBaseline(A actor);
+
+    // ---- change detection
+
+    /** Returns the change from the baseline, or null if there is none. Only {@link #accept} moves the baseline. */
+    abstract @Nullable FieldChange detect(A actor);
+
+    /** Like {@link #detect}, but names the field if encoding fails. */
+    final @Nullable FieldChange change(A actor) {
+        try {
+            return detect(actor);
+        } catch (CodecException e) {
+            throw unwritable(e);
+        }
+    }
+
+    /** Encodes the whole value, whether or not it has changed. */
+    final FieldChange encodeFully(A actor) {
+        try {
+            return new FieldChange(encode(actor), false);
+        } catch (CodecException e) {
+            throw unwritable(e);
+        }
+    }
+
+    private CodecException unwritable(CodecException e) {
+        return new CodecException(label() + " of " + type.name() + " can't be written: " + e.getMessage(), e);
+    }
+
+    /** Makes a detected change the new baseline. */
+    void accept(A actor, FieldChange change) {
+        encoding = change.value();
+        storedSignature = change.isEdits() ? storedSignature : signature();
+        takeBaseline(actor);
+    }
+
+    /** Copies the last accepted value, which the actor must still hold. */
+    Copy copy(A actor) {
+        var cached = encoding == null ? encode(actor) : encoding;
+        return any -> cached;
+    }
+
+    /** Returns the encoded value, or null if it is not cached and would exceed {@code maxBytes}. */
+    final byte @Nullable [] valueUpTo(int maxBytes, A actor) {
+        var cached = encoding;
+        return cached == null ? encoder.encodeUpTo(maxBytes, out -> type.write(actor, field, out.ofField())) : cached;
+    }
+
+    final byte[] encode(A actor) {
+        return encoder.encode(out -> type.write(actor, field, out.ofField()));
+    }
+
+    final @Nullable FieldChange encodeIfChanged(A actor, byte @Nullable [] cached) {
+        var changed = encoder.encodeIfChanged(out -> type.write(actor, field, out.ofField()), cached);
+        return changed == null ? null : new FieldChange(changed, false);
+    }
+}

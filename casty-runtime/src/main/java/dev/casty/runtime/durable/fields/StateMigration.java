@@ -1,0 +1,172 @@
+package dev.casty.runtime.durable.fields;
+
+import dev.casty.runtime.durable.format.StateEncoder;
+import dev.casty.StateException;
+import dev.casty.codec.CodecException;
+import dev.casty.codec.Packer;
+import dev.casty.codec.Unpacker;
+import dev.casty.runtime.tracked.EditReplay;
+import dev.casty.runtime.signature.Signatures;
+import dev.casty.spi.Recorder;
+import dev.casty.spi.StateType;
+import dev.casty.spi.StoredFields;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Collects the stored fields of a versioned actor, including fields that its class no longer has, and runs the class's
+ * migrations on them. Migrations work on a copy, so a failed attempt changes nothing.
+ */
+final class StateMigration implements StoredFields {
+    private final StateType<?> type;
+    private final StateEncoder encoder;
+    private final Map<String, StoredField> fields;
+    /** All fields in a state's entries have the same version. */
+    private int storedVersion = 1;
+
+    private boolean needsSnapshot;
+
+    /** A field's last complete value, the edits that followed it, and the signature of its type. */
+    private static final class StoredField {
+        /** Empty if the journal contains only edits. */
+        byte[] value = {};
+
+        final List<byte[]> edits = new ArrayList<>();
+        String signature = Signatures.UNKNOWN;
+    }
+
+    StateMigration(StateType<?> type, StateEncoder encoder) {
+        this(type, encoder, new HashMap<>());
+    }
+
+    private StateMigration(StateType<?> type, StateEncoder encoder, Map<String, StoredField> fields) {
+        this.type = type;
+        this.encoder = encoder;
+        this.fields = fields;
+    }
+
+    void load(String name, byte[] value, EntrySignatures signatures) {
+        var field = fields.computeIfAbsent(name, any -> new StoredField());
+        field.value = value;
+        field.edits.clear();
+        int number = type.numberOf(name);
+        signatures.add(number < 0 ? Signatures.UNKNOWN : type.signature(number), each -> field.signature = each);
+    }
+
+    void loadEdits(String name, byte[] edits) {
+        fields.computeIfAbsent(name, any -> new StoredField()).edits.add(edits);
+    }
+
+    void loadVersion(int version) {
+        storedVersion = version;
+    }
+
+    boolean isOutdated() {
+        return storedVersion < type.version();
+    }
+
+    /** Whether fields have been migrated, so that the journal's copy of them is outdated. */
+    boolean needsSnapshot() {
+        return needsSnapshot;
+    }
+
+    /** Migrates the stored fields to the class's version, and loads the result into the trackers. */
+    void migrateInto(List<? extends FieldTracker<?>> trackers, boolean isTombstone) {
+        // A later version's tombstone must not keep the state that replaces it from being restored.
+        if (storedVersion > type.version() && !isTombstone) {
+            throw new StateException(
+                    "the stored state of " + type.name() + " has version " + storedVersion + ", but this class has"
+                            + " version " + type.version() + ". The state is unchanged; run the release that wrote it,"
+                            + " or a later one",
+                    null);
+        }
+        if (fields.isEmpty()) {
+            return;
+        }
+        var copy = new StateMigration(type, encoder, new HashMap<>(fields));
+        for (int from = storedVersion; from < type.version(); from++) {
+            copy.migrate(from);
+        }
+        copy.fields.forEach((name, field) -> {
+            int number = type.numberOf(name);
+            if (number >= 0) {
+                load(field, trackers.get(number));
+            }
+        });
+        fields.clear();
+        needsSnapshot = isOutdated();
+    }
+
+    private static void load(StoredField field, FieldTracker<?> tracker) {
+        if (field.value.length > 0) {
+            tracker.load(field.value);
+            tracker.loadSignature(field.signature);
+        }
+        field.edits.forEach(tracker::loadEdits);
+    }
+
+    private void migrate(int from) {
+        boolean exists;
+        try {
+            exists = type.migrate(from, this);
+        } catch (Exception e) {
+            throw new StateException(
+                    "the migration of " + type.name() + " from version " + from + " failed: "
+                            + (e instanceof CodecException ? e.getMessage() : e.toString())
+                            + ". The stored state is unchanged",
+                    e);
+        }
+        if (!exists) {
+            throw new StateException(
+                    "the stored state of " + type.name() + " needs a migration from version " + from
+                            + ", but the class has none. Add a method with @Migrate(from = " + from + ")",
+                    null);
+        }
+    }
+
+    @Override
+    public boolean has(String field) {
+        return fields.containsKey(field);
+    }
+
+    @Override
+    public Unpacker take(String field, String signature) {
+        return take(field, signature, any -> {
+            throw new CodecException(
+                    "it was stored as edits of a collection, so it must be read as the same Map, List, Set or Deque");
+        });
+    }
+
+    @Override
+    public Unpacker take(String field, String signature, Consumer<Recorder> codecs) {
+        var stored = fields.remove(field);
+        if (stored == null) {
+            throw new IllegalArgumentException("the state has no field " + field);
+        }
+        try {
+            Signatures.requireReadable(stored.signature, signature);
+            return encoder.reader(stored.edits.isEmpty() ? stored.value : replay(stored, codecs));
+        } catch (CodecException e) {
+            throw new CodecException("the field " + field + " can't be read: " + e.getMessage(), e);
+        }
+    }
+
+    private byte[] replay(StoredField stored, Consumer<Recorder> codecs) {
+        var replay = new EditReplay(
+                encoder.reader(stored.value),
+                stored.edits.stream().map(encoder::reader).toList());
+        codecs.accept(replay);
+        return encoder.encode(replay::write);
+    }
+
+    @Override
+    public void put(String field, String signature, Consumer<Packer> value) {
+        var stored = new StoredField();
+        stored.value = encoder.encode(out -> value.accept(out.ofField()));
+        stored.signature = signature;
+        fields.put(field, stored);
+    }
+}

@@ -1,0 +1,473 @@
+package dev.casty.runtime.durable.fields;
+
+import dev.casty.runtime.durable.format.ChangeEntry;
+import dev.casty.runtime.durable.format.EntryWriter;
+import dev.casty.runtime.durable.format.FieldChange;
+import dev.casty.runtime.durable.format.FormatGuard;
+import dev.casty.runtime.durable.format.PartChanges;
+import dev.casty.runtime.durable.format.StateDelta;
+import dev.casty.runtime.durable.format.StateEncoder;
+import dev.casty.runtime.durable.parts.StateParts;
+import dev.casty.Behavior;
+import dev.casty.StateException;
+import dev.casty.codec.CodecException;
+import dev.casty.codec.Packer;
+import dev.casty.codec.Surroundings;
+import dev.casty.codec.Unpacker;
+import dev.casty.journal.QueryableState;
+import dev.casty.journal.WakeTime;
+import dev.casty.runtime.durable.fields.FieldTracker.Copy;
+import dev.casty.runtime.json.JsonState;
+import dev.casty.runtime.tracked.EditRecorder;
+import dev.casty.runtime.signature.Signatures;
+import dev.casty.spi.Restored;
+import dev.casty.spi.StateType;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts between an actor's fields and journal entries: it restores an instance from stored entries, and detects and
+ * encodes what each handler changes. Confined to the actor's thread.
+ *
+ * <p>{@link EntryWriter} describes the entry format. A field that was added to the class is written with the next
+ * change to any part of the state.
+ *
+ * @param <A> the actor's class
+ */
+public final class StateTracker<A> {
+    private static final byte[] NO_BEHAVIORS = {(byte) 0x90};
+    /** The key of the time in a {@link WakeTime}, which only journals read. */
+    private static final String WAKE_TIME = "";
+
+    private final StateType<A> type;
+    private final StateEncoder encoder;
+    private final EditRecorder recorder = new EditRecorder();
+    private final List<FieldTracker<A>> fields;
+    private final boolean isSelfContained;
+    private byte[] behaviors = NO_BEHAVIORS;
+    /** The signature of the behaviors in the journal. */
+    private String behaviorSignature = Signatures.UNKNOWN;
+
+    private boolean isTypeStored;
+
+    /** Present only for a versioned state, from loading until the journal has it in the class's version. */
+    private @Nullable StateMigration migration;
+
+    /** Created on first use. */
+    private @Nullable StateParts parts;
+
+    public StateTracker(StateType<A> type, Surroundings surroundings) {
+        this.type = type;
+        encoder = new StateEncoder(surroundings);
+        fields = new ArrayList<>(type.size());
+        for (int field = 0; field < type.size(); field++) {
+            fields.add(FieldTracker.of(type, field, encoder, recorder));
+        }
+        isSelfContained = fields.stream().noneMatch(CollectionTracker.class::isInstance);
+        migration = type.version() > 1 ? new StateMigration(type, encoder) : null;
+    }
+
+    // ---- recovery
+
+    /**
+     * Loads a journal entry; entries must be loaded oldest first. A snapshot may be followed by changes in the same
+     * entry, which are loaded as if they were separate entries.
+     */
+    public void load(byte[] entry) {
+        var in = encoder.reader(entry);
+        try {
+            do {
+                loadNext(in, entry);
+            } while (in.hasRemaining());
+        } catch (CodecException e) {
+            throw new StateException("the stored state of " + type.name() + " is not in Casty's format", e);
+        }
+    }
+
+    private void loadNext(Unpacker in, byte[] entry) {
+        var values = new EntrySignatures();
+        var signatures = "";
+        var writer = type.name();
+        for (int left = in.unpackMapHeader(); left > 0; left--) {
+            var key = in.unpackKey();
+            switch (key) {
+                case EntryWriter.TYPE -> writer = loadType(in.unpackString());
+                case EntryWriter.VERSION -> {
+                    loadVersion(in.unpackInt());
+                    values.skip(); // an imported state has it among the fields, with a signature
+                }
+                case EntryWriter.BEHAVIORS -> {
+                    behaviors = value(in, entry);
+                    values.add(type.behaviorSignature(), each -> behaviorSignature = each);
+                }
+                case EntryWriter.SIGNATURES -> signatures = in.unpackString();
+                case EntryWriter.EDITS -> signatures += loadEdits(in, entry);
+                case WAKE_TIME -> in.skip();
+                case EntryWriter.ACTIVATION_RECORD,
+                        EntryWriter.REMINDERS,
+                        EntryWriter.OUTBOX,
+                        EntryWriter.MARKS,
+                        EntryWriter.STASH,
+                        EntryWriter.TOMBSTONE -> parts().load(key, in);
+                default -> {
+                    checkType(writer);
+                    checkShape(key);
+                    loadField(key, value(in, entry), values);
+                }
+            }
+        }
+        if (!isDeleted()) {
+            checkType(writer); // after a deletion, the name is free for any class
+        }
+        if (!signatures.isEmpty()) {
+            values.distribute(signatures);
+        }
+    }
+
+    private void loadVersion(int version) {
+        if (migration == null && version > 1) {
+            migration = new StateMigration(type, encoder); // it will reject the state as too new
+        }
+        if (migration != null) {
+            migration.loadVersion(version);
+        }
+    }
+
+    private void loadField(String name, byte[] value, EntrySignatures values) {
+        if (migration != null) {
+            migration.load(name, value, values);
+            return;
+        }
+        int number = type.numberOf(name);
+        if (number < 0) {
+            values.skip(); // the class no longer has the field
+        } else {
+            var field = fields.get(number);
+            field.load(value);
+            values.add(field.signature(), field::loadSignature);
+        }
+    }
+
+    /** Loads the edits of collections, and returns any signatures that are stored among them. */
+    private String loadEdits(Unpacker in, byte[] entry) {
+        var signatures = "";
+        for (int left = in.unpackMapHeader(); left > 0; left--) {
+            var name = in.unpackKey();
+            if (name.equals(EntryWriter.SIGNATURES)) {
+                signatures = in.unpackString();
+            } else if (migration != null) {
+                migration.loadEdits(name, value(in, entry));
+            } else if (type.numberOf(name) >= 0) {
+                fields.get(type.numberOf(name)).loadEdits(value(in, entry));
+            } else {
+                in.skip();
+            }
+        }
+        return signatures;
+    }
+
+    private static byte[] value(Unpacker in, byte[] entry) {
+        int start = in.offset();
+        in.skip();
+        return Arrays.copyOfRange(entry, start, in.offset());
+    }
+
+    private String loadType(String stored) {
+        if (FormatGuard.isMarker(stored)) {
+            return type.name();
+        }
+        isTypeStored = true;
+        return stored;
+    }
+
+    private void checkType(String stored) {
+        if (!stored.equals(type.name())) {
+            throw new StateException(
+                    "the state under this name was written by an actor of the class " + stored + ", not " + type.name()
+                            + ". Use another name or delete that state; if the class was renamed, annotate it with"
+                            + " @StableName(\"" + stored + "\")",
+                    null);
+        }
+    }
+
+    /** Fields may be added and removed, but a class can't switch between fields and a {@code @SaveState} method. */
+    private void checkShape(String key) {
+        boolean stored = key.equals(StateType.CUSTOM);
+        if (stored != (type.numberOf(StateType.CUSTOM) >= 0)) {
+            throw new StateException(
+                    "the state of " + type.name() + " was written "
+                            + (stored
+                                    ? "by a @SaveState method, but the class no longer has one"
+                                    : "field by field, but the class now has a @SaveState method")
+                            + ". Revert that change, or delete the state",
+                    null);
+        }
+    }
+
+    /** Whether every field has an encoded copy here. If not, restoring another instance must reread the journal. */
+    public boolean isSelfContained() {
+        return isSelfContained;
+    }
+
+    /** Restores the state into a new instance and starts tracking it. Returns its behavior stack, bottom first. */
+    public List<Restored<?>> restore(A actor) {
+        migrate();
+        fields.forEach(each -> each.restore(actor));
+        recorder.reset();
+        return readBehaviors(actor, behaviors, behaviorSignature);
+    }
+
+    private void migrate() {
+        var pending = migration;
+        if (pending == null || pending.needsSnapshot()) {
+            return;
+        }
+        pending.migrateInto(fields, isDeleted());
+        if (!pending.needsSnapshot()) {
+            isTypeStored &= !pending.isOutdated(); // no fields to convert, but the first ones must carry their version
+            migration = null;
+        }
+    }
+
+    /** Whether the next entry with fields must be a snapshot, because the journal has an older version of them. */
+    public boolean isMigrated() {
+        return migration != null && migration.needsSnapshot();
+    }
+
+    /** Records that a snapshot of the migrated state is being written. */
+    public void migrationWritten() {
+        migration = null;
+    }
+
+    private List<Restored<?>> readBehaviors(A actor, byte[] stack, String signature) {
+        var restored = new ArrayList<Restored<?>>();
+        var in = encoder.reader(stack);
+        try {
+            Signatures.requireReadable(signature, type.behaviorSignature());
+            for (int left = in.unpackArrayHeader(); left > 0; left--) {
+                restored.add(type.readBehavior(actor, in));
+            }
+        } catch (RuntimeException e) { // from a codec, or from the constructor of a behavior
+            throw new StateException(
+                    "a behavior of " + type.name() + " can't be restored: " + FieldTracker.reason(e), e);
+        }
+        return restored;
+    }
+
+    /** Recreates a behavior for the given instance. */
+    public Restored<?> recreate(A actor, Behavior behavior) {
+        return readBehaviors(actor, encoder.encode(out -> write(List.of(behavior), out)), type.behaviorSignature())
+                .getFirst();
+    }
+
+    // ---- change detection
+
+    /**
+     * Returns the changes since the last call and makes them the new baseline, or returns null if there are none.
+     *
+     * @param stack the behavior stack, bottom first
+     * @param pending an earlier entry that may not have been written yet; the changes are coalesced with it if possible
+     * @throws CodecException if a value can't be encoded, in which case the baseline is unchanged
+     */
+    public @Nullable ChangeEntry changes(A actor, List<Behavior> stack, @Nullable ChangeEntry pending) {
+        var changed = detect(actor);
+        var newBehaviors = encodeIfChanged(stack);
+        var partChanges = parts == null ? null : parts.changes(encoder);
+        if (!isMigrated() && changed == null && newBehaviors == null && (partChanges == null || !partChanges.needsEntry())) {
+            return null;
+        }
+        var fieldChanges = changed == null ? new @Nullable FieldChange[fields.size()] : changed;
+        addUnstored(actor, fieldChanges);
+        var own = new StateDelta(fieldChanges, newBehaviors, !isTypeStored, hasNewSignature(fieldChanges, newBehaviors), partChanges);
+        var coalesced = pending == null ? null : own.mergedAfter(pending.merged(), encoder);
+        var all = coalesced == null ? own : coalesced;
+        var changes = new ChangeEntry(own, all, EntryWriter.write(type, all, encoder), queryable(actor));
+        isTypeStored = true;
+        if (newBehaviors != null) {
+            behaviors = newBehaviors;
+            behaviorSignature = type.behaviorSignature();
+        }
+        // Accept only after all fields are encoded, because two fields may share a collection.
+        for (int field = 0; field < fieldChanges.length; field++) {
+            var change = fieldChanges[field];
+            if (change != null) {
+                fields.get(field).accept(actor, change);
+            }
+        }
+        if (parts != null) {
+            parts.accept();
+        }
+        return changes;
+    }
+
+    // ---- parts
+
+    /** Returns the parts, creating them if necessary. */
+    public StateParts parts() {
+        var known = parts;
+        if (known == null) {
+            known = new StateParts();
+            parts = known;
+        }
+        return known;
+    }
+
+    public @Nullable
+    StateParts partsIfAny() {
+        return parts;
+    }
+
+    /** Takes over the parts of the tracker that this one replaces, because they include unwritten outcomes. */
+    public void keepPartsOf(StateTracker<A> previous) {
+        parts = previous.parts;
+    }
+
+    /** Whether the entries are a tombstone. */
+    public boolean isDeleted() {
+        return parts != null && parts.isDeleted();
+    }
+
+    /** Returns an entry with the changes of the parts alone, or null if there are none. Needs no instance. */
+    public byte @Nullable [] partChanges() {
+        var changes = parts().changes(encoder);
+        if (changes == null || changes.count() == 0) {
+            return null;
+        }
+        parts().accept();
+        return withoutFields(false, changes);
+    }
+
+    /** Returns the snapshot of a deleted state. */
+    public byte[] tombstone() {
+        return withoutFields(true, parts().snapshot(encoder));
+    }
+
+    private byte[] withoutFields(boolean hasType, @Nullable PartChanges changes) {
+        return EntryWriter.write(
+                type, new StateDelta(new FieldChange[fields.size()], null, hasType, false, changes), encoder);
+    }
+
+    public byte[] encode(Consumer<Packer> writing) {
+        return encoder.encode(writing);
+    }
+
+    /** Whether any value that is being written has a different signature in the journal, or none. */
+    private boolean hasNewSignature(@Nullable FieldChange[] changes, byte @Nullable [] stack) {
+        for (int field = 0; field < changes.length; field++) {
+            var change = changes[field];
+            if (change != null && !change.isEdits() && fields.get(field).hasNewSignature()) {
+                return true;
+            }
+        }
+        return stack != null && !type.behaviorSignature().equals(behaviorSignature);
+    }
+
+    /**
+     * Adds the fields that the journal doesn't have yet, even if they are unchanged, because the constructor may
+     * initialize them differently next time, for example with a timestamp or a random number.
+     */
+    private void addUnstored(A actor, @Nullable FieldChange[] changes) {
+        for (int field = 0; field < changes.length; field++) {
+            var tracker = fields.get(field);
+            if (changes[field] == null && (isMigrated() || !tracker.isStored())) {
+                changes[field] = tracker.encodeFully(actor);
+            }
+        }
+    }
+
+    /** Re-encodes the last handler's changes as a separate entry, after coalescing has failed. */
+    public ChangeEntry withoutPending(ChangeEntry coalesced) {
+        var own = coalesced.own();
+        return new ChangeEntry(own, own, EntryWriter.write(type, own, encoder), coalesced.queryable());
+    }
+
+    private @Nullable Supplier<QueryableState> queryable(A actor) {
+        return type.queryable() == null
+                ? null
+                : () -> JsonState.of(
+                        type, field -> fields.get(field).valueUpTo(JsonState.MAX_FIELD_BYTES, actor), behaviors);
+    }
+
+    private @Nullable FieldChange @Nullable [] detect(A actor) {
+        @Nullable FieldChange @Nullable [] changes = null;
+        for (int field = 0; field < fields.size(); field++) {
+            var change = fields.get(field).change(actor);
+            if (change != null) {
+                changes = changes == null ? new FieldChange[fields.size()] : changes;
+                changes[field] = change;
+            }
+        }
+        recorder.reset();
+        return changes;
+    }
+
+    private byte @Nullable [] encodeIfChanged(List<Behavior> stack) {
+        return stack.isEmpty() && Arrays.equals(behaviors, NO_BEHAVIORS)
+                ? null
+                : encoder.encodeIfChanged(out -> write(stack, out), behaviors);
+    }
+
+    private void write(List<Behavior> stack, Packer out) {
+        out.packArrayHeader(stack.size());
+        stack.forEach(each -> type.writeBehavior(each, out));
+    }
+
+    // ---- the whole state
+
+    /**
+     * Copies the fields of one instance to another. Skips a {@code @LoadState} method, which expects a new instance.
+     */
+    public void copy(A from, A to) {
+        if (type.numberOf(StateType.CUSTOM) < 0) {
+            for (int field = 0; field < fields.size(); field++) {
+                type.read(
+                        to, field, encoder.reader(fields.get(field).encodeFully(from).value()));
+            }
+        }
+    }
+
+    /** Encodes the fields and behaviors of any instance, or returns null if that fails. */
+    public byte @Nullable [] encodeAll(A actor, List<Behavior> stack) {
+        try {
+            var all = fields.stream().map(each -> each.encodeFully(actor)).toArray(FieldChange[]::new);
+            return EntryWriter.write(
+                    type, new StateDelta(all, encoder.encode(out -> write(stack, out)), false, false, null), encoder);
+        } catch (RuntimeException e) { // from a codec, or from a @SaveState method
+            return null;
+        }
+    }
+
+    /**
+     * Captures a snapshot of the state, which must have no undetected changes. The returned supplier encodes it, and
+     * may run on any thread while the actor continues.
+     */
+    public Supplier<byte[]> snapshot(A actor) {
+        var copies = new @Nullable Copy[fields.size()];
+        for (int field = 0; field < copies.length; field++) {
+            var tracker = fields.get(field);
+            copies[field] = tracker.isStored() ? tracker.copy(actor) : null;
+        }
+        var stack = behaviors;
+        var all = parts == null ? null : parts.snapshot(encoder);
+        return () -> encode(copies, stack, all);
+    }
+
+    /** Whether the class was compiled by a version of Casty that generates signatures. */
+    private boolean hasSignatures() {
+        return !type.behaviorSignature().equals(Signatures.UNKNOWN)
+                || fields.stream().anyMatch(each -> !each.signature().equals(Signatures.UNKNOWN));
+    }
+
+    private byte[] encode(@Nullable Copy[] copies, byte[] stack, @Nullable PartChanges partValues) {
+        var all = new @Nullable FieldChange[copies.length];
+        for (int field = 0; field < all.length; field++) {
+            var copy = copies[field];
+            all[field] = copy == null ? null : new FieldChange(copy.encode(encoder), false);
+        }
+        return EntryWriter.write(type, new StateDelta(all, stack, true, hasSignatures(), partValues), encoder);
+    }
+}

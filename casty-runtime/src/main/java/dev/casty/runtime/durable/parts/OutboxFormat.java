@@ -1,0 +1,83 @@
+package dev.casty.runtime.durable.parts;
+
+import dev.casty.codec.Packer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Encodes an {@link Outbox} as a list of elements, each an array that begins with a sequence's id. The length of the
+ * array identifies the kind of element.
+ */
+public final class OutboxFormat {
+    static final int CLOSED = 1;
+    static final int CONFIRMED = 2;
+    static final int OPENED = 3;
+    static final int DEAD_LETTER = 4;
+    static final int MESSAGE = 5;
+    static final int RESENT = 6;
+
+    /** In a resent delivery, stands for the sequence's next number. */
+    static final int NEXT_NUMBER = 0;
+
+    private OutboxFormat() {}
+
+    /** Writes the element that resends a dead letter. It is the same for every replica, however stale. */
+    public static void writeResend(OutboxEntry deadLetter, Packer out) {
+        new OutboxEntry(deadLetter.sequence(), NEXT_NUMBER, deadLetter.firstNumber(), deadLetter.message()).write(out);
+    }
+
+    /** Writes the element that drops a dead letter. */
+    public static void writeDrop(OutboxEntry deadLetter, Packer out) {
+        writeDeadLetter(deadLetter, "", false, out);
+    }
+
+    static void writeOpened(DeliverySequence sequence, Packer out) {
+        var storedSpec = sequence.storedSpec();
+        out.packArrayHeader(OPENED);
+        out.packLong(sequence.id());
+        out.packBinary(sequence.receiver());
+        out.packBinary(storedSpec == null ? new byte[0] : storedSpec);
+    }
+
+    static void writeConfirmed(DeliverySequence sequence, long upTo, Packer out) {
+        out.packArrayHeader(CONFIRMED);
+        out.packLong(sequence.id());
+        out.packLong(upTo);
+    }
+
+    static void writeDeadLetter(OutboxEntry entry, String reason, Packer out) {
+        writeDeadLetter(entry, reason, true, out);
+    }
+
+    private static void writeDeadLetter(OutboxEntry entry, String reason, boolean isKept, Packer out) {
+        out.packArrayHeader(DEAD_LETTER);
+        out.packLong(entry.sequence().id());
+        out.packLong(entry.number());
+        out.packString(reason);
+        out.packBoolean(isKept);
+    }
+
+    static void writeClosed(DeliverySequence sequence, Packer out) {
+        out.packArrayHeader(CLOSED);
+        out.packLong(sequence.id());
+    }
+
+    /** Returns the elements from which a sequence can be rebuilt. */
+    static List<Consumer<Packer>> elementsOf(DeliverySequence sequence) {
+        var elements = new ArrayList<Consumer<Packer>>();
+        elements.add(out -> writeOpened(sequence, out));
+        for (var each : sequence.deadLetters) {
+            elements.add(each.entry()::write);
+            elements.add(out -> writeDeadLetter(each.entry(), each.reason(), out));
+        }
+        var carrier = sequence.lastConfirmed;
+        if (carrier != null && sequence.isDone()) {
+            elements.add(carrier::write);
+        }
+        long settled = sequence.settledUpTo();
+        elements.add(out -> writeConfirmed(sequence, settled, out));
+        sequence.pending.forEach(each -> elements.add(each::write));
+        return elements;
+    }
+}

@@ -1,0 +1,256 @@
+package dev.casty.runtime.durable.parts;
+
+import dev.casty.runtime.durable.format.EntryWriter;
+import dev.casty.runtime.durable.format.PartChanges;
+import dev.casty.runtime.durable.format.StateEncoder;
+import dev.casty.codec.Unpacker;
+import dev.casty.journal.Entry;
+import dev.casty.journal.WakeTime;
+import io.netty.buffer.Unpooled;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the {@linkplain StatePart parts} of a durable actor's state that are not its fields: reminders, outbox,
+ * deduplication marks and so on. Most actors have none, so each is created on first use. Confined to the actor's
+ * thread.
+ */
+public final class StateParts {
+    private static final int ACTIVATION_RECORD = EntryWriter.partIndex(EntryWriter.ACTIVATION_RECORD);
+    private static final int REMINDERS = EntryWriter.partIndex(EntryWriter.REMINDERS);
+    private static final int OUTBOX = EntryWriter.partIndex(EntryWriter.OUTBOX);
+    private static final int MARKS = EntryWriter.partIndex(EntryWriter.MARKS);
+    private static final int STASH = EntryWriter.partIndex(EntryWriter.STASH);
+    private static final int TOMBSTONE = EntryWriter.partIndex(EntryWriter.TOMBSTONE);
+
+    private final @Nullable StatePart[] all = new StatePart[EntryWriter.PART_KEYS.size()];
+
+    public StateParts() {}
+
+    /** Reads the parts from an actor's entries without the actor's class. */
+    public static StateParts read(List<Entry> entries) {
+        var parts = new StateParts();
+        for (var entry : entries) {
+            var in = new Unpacker(Unpooled.wrappedBuffer(entry.payload()));
+            while (in.hasRemaining()) {
+                for (int left = in.unpackMapHeader(); left > 0; left--) {
+                    if (!parts.load(in.unpackKey(), in)) {
+                        in.skip();
+                    }
+                }
+            }
+        }
+        return parts;
+    }
+
+    /** Reads a single part from the array of its elements. */
+    public static StateParts read(String key, byte[] elements) {
+        var parts = new StateParts();
+        parts.load(key, new Unpacker(Unpooled.wrappedBuffer(elements)));
+        return parts;
+    }
+
+    private StatePart part(int index, Supplier<StatePart> factory) {
+        var part = all[index];
+        if (part == null) {
+            part = factory.get();
+            all[index] = part;
+        }
+        return part;
+    }
+
+    public ActivationRecord activationRecord() {
+        return (ActivationRecord) part(ACTIVATION_RECORD, ActivationRecord::new);
+    }
+
+    public Reminders reminders() {
+        return (Reminders) part(REMINDERS, Reminders::new);
+    }
+
+    public Outbox outbox() {
+        return (Outbox) part(OUTBOX, Outbox::new);
+    }
+
+    public DeduplicationTable marks() {
+        return (DeduplicationTable) part(MARKS, DeduplicationTable::new);
+    }
+
+    public DurableStash stash() {
+        return (DurableStash) part(STASH, DurableStash::new);
+    }
+
+    private Tombstone tombstone() {
+        return (Tombstone) part(TOMBSTONE, Tombstone::new);
+    }
+
+    public boolean hasReminders() {
+        return all[REMINDERS] != null;
+    }
+
+    public boolean hasOutbox() {
+        return all[OUTBOX] != null;
+    }
+
+    public boolean hasMarks() {
+        return all[MARKS] != null;
+    }
+
+    public boolean hasStash() {
+        return all[STASH] != null;
+    }
+
+    /** Whether the state has any part other than an activation record or a tombstone. */
+    public boolean hasEffects() {
+        return hasReminders() || hasOutbox() || hasMarks() || hasStash();
+    }
+
+    /** Whether a reminder is set or a delivery is pending. */
+    public boolean hasPendingWork() {
+        return hasPendingReminder() || hasOutbox() && outbox().pending() > 0;
+    }
+
+    public boolean hasPendingReminder() {
+        return hasReminders() && reminders().wakeMillis() != WakeTime.NEVER;
+    }
+
+    /** Adds the effects of another version of the state, whose fields the actor has merged. */
+    public void merge(StateParts base, StateParts theirs) {
+        reminders().merge(base.reminders(), theirs.reminders());
+        outbox().merge(base.outbox(), theirs.outbox());
+        marks().merge(base.marks(), theirs.marks());
+        stash().merge(base.stash(), theirs.stash());
+    }
+
+    // ---- deletion
+
+    /** Whether this is a tombstone: the state was deleted, and no later incarnation has written anything. */
+    public boolean isDeleted() {
+        return all[TOMBSTONE] instanceof Tombstone tombstone && tombstone.isDeleted();
+    }
+
+    /** Whether a sequence belongs to a deleted incarnation. */
+    public boolean isOrphan(DeliverySequence sequence) {
+        return all[TOMBSTONE] instanceof Tombstone tombstone && tombstone.isOrphan(sequence);
+    }
+
+    /** Drops the parts that end with an incarnation, and turns the rest into a tombstone. */
+    public void delete(boolean permanently, byte @Nullable [] storedSpec) {
+        all[ACTIVATION_RECORD] = null;
+        all[REMINDERS] = null;
+        all[STASH] = null;
+        activationRecord().set(storedSpec);
+        outbox().wakeAt(0);
+        tombstone().delete(permanently, outbox().sequences());
+    }
+
+    public void beginIncarnation() {
+        tombstone().beginIncarnation();
+    }
+
+    /** Whether this is a tombstone with nothing left to keep. */
+    public boolean isExpiredTombstone() {
+        return tombstoneExpiryMillis() == 0;
+    }
+
+    private long tombstoneExpiryMillis() {
+        return isDeleted() && !tombstone().isPermanent() && outbox().sequences().isEmpty()
+                ? marks().emptyAtMillis()
+                : WakeTime.NEVER;
+    }
+
+    // ---- journal entries
+
+    /** Returns the time at which the actor has to be reactivated. */
+    public long wakeMillis() {
+        long earliest = tombstoneExpiryMillis();
+        for (var part : all) {
+            earliest = part == null ? earliest : Math.min(earliest, part.wakeMillis());
+        }
+        return earliest;
+    }
+
+    /** Whether the state has a part that older versions would drop. */
+    public boolean needsFormatGuard() {
+        return Arrays.stream(all, EntryWriter.FIRST_GUARDED_PART, all.length).anyMatch(Objects::nonNull);
+    }
+
+    /** Reads the value of a key. Returns false, having read nothing, if the key is not that of a part. */
+    public boolean load(String key, Unpacker in) {
+        StatePart part = switch (key) {
+            case EntryWriter.ACTIVATION_RECORD -> activationRecord();
+            case EntryWriter.REMINDERS -> reminders();
+            case EntryWriter.OUTBOX -> outbox();
+            case EntryWriter.MARKS -> marks();
+            case EntryWriter.STASH -> stash();
+            case EntryWriter.TOMBSTONE -> tombstone();
+            default -> null;
+        };
+        if (part == null) {
+            return false;
+        }
+        for (int left = in.unpackArrayHeader(); left > 0; left--) {
+            part.load(in);
+        }
+        return true;
+    }
+
+    /** Returns the changes for the next entry, or null if there are none. */
+    public @Nullable
+    PartChanges changes(StateEncoder encoder) {
+        var values = new byte[all.length] @Nullable [];
+        boolean needsEntry = false;
+        for (int index = 0; index < all.length; index++) {
+            var part = all[index];
+            if (part != null) {
+                values[index] = part.change(encoder);
+                needsEntry |= values[index] != null && !part.canWait();
+            }
+        }
+        return unlessEmpty(values, needsEntry);
+    }
+
+    /** Returns the parts for a snapshot, or null. The activation record is omitted if nothing needs it. */
+    public @Nullable
+    PartChanges snapshot(StateEncoder encoder) {
+        if (all[TOMBSTONE] != null) {
+            tombstone().retainOrphans(outbox().sequences());
+        }
+        var values = new byte[all.length] @Nullable [];
+        boolean isEmpty = !activationRecord().isPinned();
+        for (int index = 0; index < all.length; index++) {
+            var part = all[index];
+            values[index] = part == null ? null : part.snapshot(encoder);
+            isEmpty &= index == ACTIVATION_RECORD || values[index] == null;
+        }
+        if (isEmpty) {
+            activationRecord().clear();
+            return null;
+        }
+        return unlessEmpty(values, true);
+    }
+
+    private @Nullable PartChanges unlessEmpty(byte[] @Nullable [] values, boolean needsEntry) {
+        var changes = new PartChanges(values, wakeMillis(), needsEntry);
+        return changes.count() > 0 || changes.wakeMillis() != WakeTime.NEVER ? changes : null;
+    }
+
+    public void accept() {
+        for (var part : all) {
+            if (part != null) {
+                part.accept();
+            }
+        }
+    }
+
+    /** Rolls back what the running handler has changed in the parts. */
+    public void rollBack() {
+        for (var part : all) {
+            if (part != null) {
+                part.rollBack();
+            }
+        }
+    }
+}

@@ -1,0 +1,118 @@
+package dev.casty.runtime.effects;
+
+import dev.casty.runtime.ask.DeliveredMessage;
+import dev.casty.runtime.host.DeliveryPosition;
+import dev.casty.runtime.host.DeferredEffect;
+import dev.casty.runtime.host.HostedActor;
+import dev.casty.runtime.telemetry.ObservedMessage;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One transmission of a delivery. The first attempt is an {@link DeferredEffect} of the handler, so that the thread that learns
+ * of the commit can send it without giving the sender a turn. The outcome is processed in the sender's turn.
+ */
+final class DeliveryAttempt implements DeferredEffect, DeliveredMessage.Sender, Runnable {
+    final Destination destination;
+    final PendingDelivery delivery;
+    final int round;
+    final long startNanos;
+
+    private final OutboxSender sender;
+    private @Nullable DeliveredMessage message;
+    private @Nullable Result result;
+    /** Passes the result on to the sender's next activation. */
+    private @Nullable CompletableFuture<Result> handover;
+
+    /**
+     * The outcome of an attempt.
+     *
+     * @param reply what the receiver's handler has returned
+     * @param failure null if the receiver has handled the delivery
+     * @param isPermanent whether the receiver has declared the failure not worth retrying
+     */
+    record Result(@Nullable Object reply, @Nullable Throwable failure, boolean isPermanent) {
+        private static final Result HANDLED = new Result(null, null, false);
+    }
+
+    DeliveryAttempt(OutboxSender sender, Destination destination, PendingDelivery delivery, long startNanos) {
+        this.startNanos = startNanos;
+        this.sender = sender;
+        this.destination = destination;
+        this.delivery = delivery;
+        round = destination.channel.round();
+    }
+
+    /** Wraps the message for this attempt. An earlier attempt may still be using its own wrapper. */
+    DeliveryAttempt withContent(Object content, EffectContext activation) {
+        var entry = delivery.entry;
+        var number = new DeliveryPosition(
+                entry.sequence().id(),
+                entry.number(),
+                destination.channel.predecessorOf(delivery),
+                activation.generation);
+        var receiver = destination.receiver;
+        var own = ObservedMessage.followUp(content, receiver, ObservedMessage.unwrap(content));
+        message = new DeliveredMessage(own, receiver, number, activation.system.events(), this);
+        return this;
+    }
+
+    void send() {
+        Objects.requireNonNull(message, "message").transmit();
+    }
+
+    @Override
+    public void release() {
+        delivery.isCommitted = true;
+        send();
+    }
+
+    @Override
+    public void refuse(String reason, Throwable cause) {
+        if (delivery.entry.isRolledBack()) {
+            destination.channel.rollBack(delivery);
+        } else {
+            end(new Result(null, cause, false));
+        }
+    }
+
+    /** A delivery never waits for mailbox capacity, so any thread may send it to a local actor. */
+    @Override
+    public boolean mayReleaseOnAnyThread() {
+        return destination.receiver instanceof HostedActor;
+    }
+
+    @Override
+    public void onOutcome(DeliveredMessage delivered, @Nullable Object reply, @Nullable Throwable failure) {
+        end(reply == null && failure == null ? Result.HANDLED : new Result(reply, failure, delivered.isPermanent()));
+    }
+
+    /** Thread-safe. */
+    void end(Result outcome) {
+        result = outcome;
+        sender.runInTurn(this);
+    }
+
+    @Override
+    public void run() {
+        var outcome = Objects.requireNonNull(result, "result");
+        sender.attemptEnded(this, outcome);
+        if (handover != null) {
+            handover.complete(outcome);
+        }
+    }
+
+    /** Returns a future of the outcome for the next activation. Must be called before the outcome is processed. */
+    CompletableFuture<Result> handOver() {
+        handover = new CompletableFuture<>();
+        return handover;
+    }
+
+    /** Withdraws the message, if it is still waiting in this process. */
+    void withdraw() {
+        if (message != null) {
+            message.withdraw();
+        }
+    }
+}

@@ -1,0 +1,175 @@
+package dev.casty.runtime.effects;
+
+import dev.casty.SystemEvent;
+import dev.casty.codec.CodecException;
+import dev.casty.runtime.durable.parts.DeliverySequence;
+import dev.casty.runtime.durable.parts.StateParts;
+import dev.casty.runtime.durable.parts.StoredMessage;
+import dev.casty.runtime.host.DeferredEffect;
+import dev.casty.runtime.host.Descriptions;
+import dev.casty.runtime.retry.RetryPolicy;
+import dev.casty.spi.ActorType;
+import dev.casty.spi.Addresses;
+import dev.casty.spi.GeneratedRef;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The context that the delivery and reminder components share during one activation of a durable actor. It is closed
+ * when the actor stops, passivates, moves, deletes its state or has to read it again; nothing is retried after that.
+ * Confined to the actor's thread.
+ */
+final class EffectContext {
+    /** Odd, so that different entries give different products, and far from small numbers. */
+    private static final long SPREAD = 0x9E3779B97F4A7C15L;
+
+    final EffectHost host;
+    final SystemEffects system;
+    final StateParts parts;
+    final FailureTracker failures;
+    final String path;
+    /** The journal generation in which the state was read. */
+    final long generation;
+
+    /** Whether backpressure holds back reminders, even while the actor runs to handle a reply. */
+    boolean isThrottled;
+
+    private final Set<ActivationTimer> timers = new HashSet<>();
+    private boolean isClosed;
+
+    EffectContext(EffectHost host, SystemEffects system, StateParts parts) {
+        this.host = host;
+        this.system = system;
+        this.parts = parts;
+        path = host.self().path();
+        generation = host.persistence().generation();
+        failures = new FailureTracker(path, type().actorClass(), system);
+    }
+
+    ActorType<?, ?> type() {
+        return host.plan().type();
+    }
+
+    long nanoTime() {
+        return system.clock().nanoTime();
+    }
+
+    long wallMillis() {
+        return system.clock().wallMillis();
+    }
+
+    /** Whether effects may still be carried out: the activation is open, and the journal has rejected no entry. */
+    boolean isCurrent() {
+        return !isClosed && host.persistence().state().partsIfAny() == parts;
+    }
+
+    /** Whether the actor has an instance that can handle an {@link EffectMessage} now. */
+    boolean canHandle() {
+        var status = host.status();
+        return status == EffectHost.Status.RUNNING || status == EffectHost.Status.THROTTLED;
+    }
+
+    void close() {
+        isClosed = true;
+        List.copyOf(timers).forEach(ActivationTimer::cancel);
+    }
+
+    /** Returns the timers that are set. */
+    Set<ActivationTimer> timers() {
+        return timers;
+    }
+
+    /** Runs a task between two messages, unless the activation has ended by then. Any thread. */
+    void runInTurn(Runnable task) {
+        host.runInTurn(() -> {
+            if (isCurrent()) {
+                task.run();
+            }
+        });
+    }
+
+    // ---- the journal
+
+    /** Adds an effect to the running handler's change. */
+    void hold(DeferredEffect effect) {
+        host.persistence().effects().hold(effect);
+    }
+
+    /** Writes the bookkeeping now. Not from within a handler. */
+    void commit() {
+        commit(null);
+    }
+
+    /** Writes the bookkeeping now, and runs a task in the actor's turn when it is durable. */
+    void commitThen(Runnable task) {
+        commit(DeferredEffect.of(() -> runInTurn(task)));
+    }
+
+    void commit(@Nullable DeferredEffect then) {
+        if (parts.hasOutbox()) {
+            parts.outbox().writeSoon();
+        }
+        host.commit(then);
+    }
+
+    /** Stores the spec from which the actor is reactivated, if it can be encoded and is not stored yet. */
+    void storeSpec() {
+        if (parts.activationRecord().bytes() == null) {
+            try {
+                parts.activationRecord().set(host.storedSpec());
+            } catch (CodecException unencodable) {
+                // The work resumes when the application spawns the actor.
+            }
+        }
+    }
+
+    /** A simulation repeats its random numbers after a restart, so the journal position and the time are mixed in. */
+    DeliverySequence openSequence(GeneratedRef receiver, byte @Nullable [] storedSpec) {
+        long id = system.random().nextLong() + (host.persistence().lastChange() + wallMillis()) * SPREAD;
+        var address = host.persistence()
+                .state()
+                .encode(out -> Addresses.of(host.surroundings()).packAnyActor(out, receiver));
+        storeSpec();
+        return parts.outbox().open(id, address, storedSpec);
+    }
+
+    // ---- messages
+
+    /**
+     * Encodes a message for an actor of the given type.
+     *
+     * @throws IllegalArgumentException if such an actor does not accept the message
+     * @throws CodecException if the message is not serializable
+     */
+    StoredMessage encode(Object message, ActorType<?, ?> receiver) {
+        int number = receiver.messages().indexOf(message.getClass());
+        if (number < 0) {
+            throw new IllegalArgumentException(receiver.name() + " does not accept " + Descriptions.name(message));
+        }
+        var codecs = receiver.codecs();
+        var codec = codecs.message(number);
+        var bytes = host.persistence().state().encode(out -> codec.write(out, message));
+        return new StoredMessage(codecs.stableName(number), codecs.signature(number), bytes);
+    }
+
+    /** Returns the policy for a delivery or a reply that this actor handles. */
+    RetryPolicy ownPolicy() {
+        return RetryPolicy.durable(host.plan().supervision());
+    }
+
+    /**
+     * Keeps a message that this actor could not handle as a dead letter to itself, and returns the id to resend it by.
+     */
+    String keepDeadLetter(StoredMessage message, String cause) {
+        return parts.outbox().addDeadLetter(openSequence(host.self(), null), message, cause);
+    }
+
+    /** Returns the effect that reports a dead letter. */
+    DeferredEffect deadLetter(String receiver, Object message, String reason) {
+        var event = new SystemEvent.DeadLetter(receiver, message, reason);
+        var actorClass = type().actorClass();
+        return DeferredEffect.of(() -> system.events().publishDeadEffect(event, actorClass));
+    }
+}

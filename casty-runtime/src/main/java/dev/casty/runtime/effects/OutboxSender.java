@@ -1,0 +1,372 @@
+package dev.casty.runtime.effects;
+
+import dev.casty.NoReplyException;
+import dev.casty.codec.CodecException;
+import dev.casty.runtime.durable.parts.Outbox;
+import dev.casty.runtime.durable.parts.DeliverySequence;
+import dev.casty.runtime.durable.parts.StoredMessage;
+import dev.casty.runtime.effects.DeliveryAttempt.Result;
+import dev.casty.runtime.host.DeferredEffect;
+import dev.casty.runtime.host.ActorEndpoint;
+import dev.casty.runtime.host.Descriptions;
+import dev.casty.runtime.telemetry.ObservedMessage;
+import dev.casty.spi.GeneratedRef;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends the deliveries in a durable actor's outbox until each is confirmed or dead-lettered. Confined to the actor's
+ * thread.
+ *
+ * <p>A confirmation from a durable receiver is written lazily, since a repeated delivery is harmless there. Two
+ * outcomes are committed before the channel continues. One is a dead letter, which the receiver's mark would otherwise
+ * confirm after a crash. The other is a non-durable receiver's confirmation, because that receiver would otherwise see
+ * an old delivery again after a newer one.
+ */
+final class OutboxSender {
+    /** How often confirmations are written and idle sequences closed; also the delay to reactivate a crashed sender. */
+    private static final long SWEEP_MILLIS = 10_000;
+
+    private static final long SWEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(SWEEP_MILLIS);
+
+    private final EffectContext activation;
+    private final Outbox outbox;
+    private final ReceiverLocator receivers;
+    private final Map<Object, Destination> destinations = new LinkedHashMap<>();
+    private final DeliveryRetries retries;
+    private final DeliveryReplies replies;
+    private final SequenceCloser closer;
+    private final MailboxThrottle throttle;
+    private final ActivationTimer sweep;
+    private final Runnable endActivation;
+
+    private @Nullable Destination recent;
+    /** The destinations with deliveries of an earlier activation, until background work may start. */
+    private List<Destination> recovered;
+
+    /** {@code endActivation} is called when an outcome arrives after the journal has refused an entry. */
+    OutboxSender(EffectContext activation, StashedEffects stashed, Runnable endActivation) {
+        this.activation = activation;
+        this.endActivation = endActivation;
+        outbox = activation.parts.outbox();
+        receivers = activation.host.receivers();
+        retries = new DeliveryRetries(activation, this);
+        replies = new DeliveryReplies(activation, this, stashed);
+        closer = new SequenceCloser(activation);
+        throttle = new MailboxThrottle(activation, replies::areQueued);
+        sweep = new ActivationTimer(activation, this::sweep);
+        recovered = OutboxRecovery.run(activation, destinations);
+    }
+
+    int pending() {
+        return outbox.pending();
+    }
+
+    /** Whether the actor may be passivated. */
+    boolean isIdle() {
+        return outbox.pending() == 0 && closer.isIdle();
+    }
+
+    /** Resumes sending after the actor has started or restarted. */
+    void resume() {
+        var waiting = recovered;
+        if (!waiting.isEmpty() && activation.system.wakeControl().isOpen()) {
+            recovered = List.of();
+            sweep();
+            activation.commitThen(() -> waiting.forEach(retries::resume)); // a merge may not be durable yet
+        }
+        replies.offerAll();
+        throttle.update();
+    }
+
+    /** A restart has discarded the queued replies. */
+    void restarted() {
+        replies.restarted();
+    }
+
+    // ---- sending
+
+    /** Adds a delivery to the running handler's change. */
+    void deliver(GeneratedRef to, Object message) {
+        StoredMessage stored;
+        try {
+            stored = activation.encode(message, to.actorType());
+        } catch (CodecException e) {
+            throw new IllegalArgumentException(
+                    Descriptions.name(message) + " can't be delivered to " + to + ": " + e.getMessage(), e);
+        }
+        var destination = destinationOf(to);
+        var delivery = new PendingDelivery(outbox.add(sequenceOf(destination, to), stored));
+        var content = receivers.observe(destination.receiver, message);
+        delivery.content = content;
+        long now = activation.nanoTime();
+        destination.lastUsedNanos = now;
+        outbox.wakeAt(activation.wallMillis() + SWEEP_MILLIS);
+        if (destination.channel.addIfNext(delivery)) {
+            activation.hold(newAttempt(destination, delivery, now).withContent(content, activation));
+        } else {
+            destination.channel.add(delivery);
+            activation.hold(sendInTurn(destination, delivery));
+        }
+        if (!sweep.isSet()) {
+            sweep.setWithin(SWEEP_NANOS);
+        }
+        throttle.update();
+    }
+
+    private Destination destinationOf(GeneratedRef to) {
+        var destination = recent;
+        if (destination == null || destination.target != to.target()) {
+            destination = destinations.computeIfAbsent(Destination.keyOf(to), key -> new Destination(to, receivers));
+            destination.use(to, receivers);
+            recent = destination;
+        }
+        return destination;
+    }
+
+    private DeliverySequence sequenceOf(Destination destination, GeneratedRef to) {
+        var sequence = destination.current;
+        if (sequence == null || !destination.takesDeliveries(sequence)) {
+            sequence = activation.openSequence(to, receivers.storedSpecOf((ActorEndpoint) to.target()));
+            destination.sequences.add(sequence);
+            destination.current = sequence;
+        }
+        return sequence;
+    }
+
+    private DeferredEffect sendInTurn(Destination destination, PendingDelivery delivery) {
+        return new DeferredEffect() {
+            @Override
+            public void release() {
+                delivery.isCommitted = true;
+                sendNext(destination);
+            }
+
+            @Override
+            public void refuse(String reason, Throwable cause) {
+                if (delivery.entry.isRolledBack()) {
+                    destination.channel.rollBack(delivery);
+                }
+            }
+        };
+    }
+
+    /** Sends as much as the channel allows. */
+    void sendNext(Destination destination) {
+        if (activation.isCurrent()) {
+            for (var next = destination.channel.next(); next != null; next = destination.channel.next()) {
+                send(newAttempt(destination, next, activation.nanoTime()));
+            }
+        }
+    }
+
+    private DeliveryAttempt newAttempt(Destination destination, PendingDelivery delivery, long nowNanos) {
+        var attempt = new DeliveryAttempt(this, destination, delivery, nowNanos);
+        delivery.lastAttempt = attempt;
+        return attempt;
+    }
+
+    private void send(DeliveryAttempt attempt) {
+        var destination = attempt.destination;
+        var delivery = attempt.delivery;
+        try {
+            var content = contentOf(destination, delivery);
+            var handover = activation.system.attemptsInFlight();
+            var inherited = handover.isEmpty() ? null : handover.take(handoverKey(delivery));
+            if (inherited == null) {
+                attempt.withContent(content, activation).send();
+            } else {
+                var unused = inherited.thenAccept(attempt::end);
+            }
+        } catch (RuntimeException e) { // from a codec, or from the constructor of the message
+            var text = delivery.entry.message().simpleName() + " can't be decoded: " + e.getMessage();
+            attempt.end(new Result(null, e instanceof CodecException ? e : new CodecException(text, e), false));
+        }
+    }
+
+    private Object contentOf(Destination destination, PendingDelivery delivery) {
+        var content = delivery.content;
+        if (content == null) {
+            var message = delivery.entry.message().decode(destination.type, activation.host.surroundings());
+            content = receivers.observe(destination.receiver, message);
+            delivery.content = content;
+        }
+        return content;
+    }
+
+    // ---- outcomes
+
+    /** Thread-safe. Also runs after the activation has ended, since the next one may be waiting for the outcome. */
+    void runInTurn(DeliveryAttempt attempt) {
+        activation.host.runInTurn(attempt);
+    }
+
+    void attemptEnded(DeliveryAttempt attempt, Result result) {
+        if (!activation.isCurrent()) {
+            endActivation.run();
+            return;
+        }
+        var destination = attempt.destination;
+        var delivery = attempt.delivery;
+        boolean isLatest = delivery.lastAttempt == attempt;
+        if (isLatest) {
+            delivery.lastAttempt = null;
+        }
+        var reply = result.reply();
+        if (delivery.reply != null) {
+            return; // an earlier attempt has brought the reply
+        } else if (reply != null && delivery == destination.channel.head() && replies.accepts(destination, reply)) {
+            replies.received(destination, delivery, reply);
+        } else {
+            boolean isCurrentRound = destination.channel.attemptEnded(attempt.round);
+            var failure = result.failure();
+            if (failure == null || failure instanceof NoReplyException) {
+                delivery.isHandled = true;
+            } else if (isLatest && !delivery.isHandled) {
+                retries.failed(destination, delivery, failure, result.isPermanent(), isCurrentRound);
+            }
+            advance(destination);
+        }
+        throttle.update();
+    }
+
+    /** Records the outcomes at the head of a channel, and sends what follows. */
+    void advance(Destination destination) {
+        for (var head = destination.channel.head(); head != null; head = destination.channel.head()) {
+            var failure = head.finalFailure;
+            if (head.isHandled) {
+                outbox.confirm(head.entry);
+                removeHead(destination, head, !destination.channel.isPipelined());
+            } else if (failure != null) {
+                deadLetter(destination, head, failure);
+            } else {
+                break;
+            }
+        }
+        sendNext(destination);
+    }
+
+    private void deadLetter(Destination destination, PendingDelivery head, Throwable failure) {
+        var cause = Descriptions.describe(failure);
+        var reply = head.reply;
+        var content = head.content;
+        if (destination.current == head.entry.sequence()) {
+            // A backup with this dead letter then has the sequence's final number, so a resend gets an unused one.
+            destination.current = null;
+        }
+        outbox.deadLetter(head.entry, reply == null ? cause : "its reply could not be handled: " + cause);
+        activation.commit(
+                reply == null
+                        ? activation.deadLetter(
+                                destination.receiver.path(),
+                                content == null ? head.entry.message().type() : ObservedMessage.unwrap(content),
+                                "its retry policy allows no further attempt, and " + activation.path
+                                        + " keeps it as the dead letter " + head.entry.id() + ". Last cause: " + cause)
+                        : activation.deadLetter(
+                                activation.path,
+                                reply,
+                                "its retry policy allows no further attempt, and the delivery to "
+                                        + destination.receiver.path() + " that it answers is kept as the dead letter "
+                                        + head.entry.id() + ". Last cause: " + cause));
+        removeHead(destination, head, true);
+        retries.resumeAfterDeadLetter(destination);
+    }
+
+    /** Removes a delivery that the outbox no longer has as pending. */
+    void removeHead(Destination destination, PendingDelivery head, boolean mustCommit) {
+        var channel = destination.channel;
+        channel.removeHead();
+        activation.failures.clear(head.entry);
+        throttle.progressed();
+        var sequence = head.entry.sequence();
+        boolean closes = sequence != destination.current && sequence.isDone();
+        if (closes || mustCommit && channel.head() != null) {
+            channel.awaitCommit();
+            activation.commitThen(() -> {
+                if (closes && destination.sequences.remove(sequence)) {
+                    closer.close(sequence, destination); // first, so that it fences off a previous activation
+                }
+                channel.committed();
+                sendNext(destination);
+            });
+        }
+    }
+
+    /** Re-evaluates backpressure after a reply has been handled. */
+    void replyEnded() {
+        throttle.update();
+    }
+
+    // ---- housekeeping
+
+    /** Writes the confirmations, closes idle sequences, and notices unanswered attempts. */
+    private void sweep() {
+        var closings = new ArrayList<Runnable>();
+        for (var destination : destinations.values()) {
+            retries.checkUnanswered(destination);
+            if (activation.nanoTime() - destination.lastUsedNanos >= SWEEP_NANOS
+                    && destination.channel.head() == null) {
+                destination.current = null;
+            }
+            destination.sequences.removeIf(each -> {
+                boolean isFinished = !each.isOpen()
+                        || each != destination.current && each.pending().isEmpty();
+                if (isFinished && each.isOpen() && each.isDone()) {
+                    closings.add(() -> closer.close(each, destination));
+                }
+                return isFinished;
+            });
+        }
+        destinations.values().removeIf(each -> each.sequences.isEmpty() && each.channel.head() == null);
+        recent = null;
+        if (outbox.pending() == 0) {
+            outbox.wakeAt(activation.wallMillis() + SWEEP_MILLIS);
+        }
+        if (outbox.hasUnwritten() || !closings.isEmpty()) {
+            activation.commitThen(() -> closings.forEach(Runnable::run));
+        }
+        if (!destinations.isEmpty()) {
+            sweep.setWithin(SWEEP_NANOS);
+        }
+    }
+
+    /** Stops sending. An attempt in flight is handed to the next activation, unless that is on another node. */
+    void close(boolean isMoving) {
+        for (var destination : destinations.values()) {
+            var head = destination.channel.head();
+            if (head != null) {
+                handOver(head, isMoving);
+            }
+            if (head != null && (destination.channel.hasUnsent() || destination.channel.isBackingOff())) {
+                outbox.wakeImmediately(head.entry.sequence());
+            }
+        }
+        outbox.writeSoon();
+    }
+
+    private void handOver(PendingDelivery call, boolean isMoving) {
+        var attempt = call.lastAttempt;
+        var calls = activation.system.attemptsInFlight();
+        if (isMoving) {
+            if (attempt != null) {
+                attempt.withdraw();
+            }
+        } else if (call.reply != null) {
+            calls.put(handoverKey(call), CompletableFuture.completedFuture(new Result(call.reply, null, false)));
+        } else if (attempt != null) {
+            calls.put(handoverKey(call), attempt.handOver());
+        }
+    }
+
+    /**
+     * An outcome holds only in its journal generation, because the receiver's commit may be among those that were lost.
+     */
+    private String handoverKey(PendingDelivery delivery) {
+        return activation.generation + "/" + delivery.entry.id();
+    }
+}

@@ -1,0 +1,94 @@
+package dev.casty.runtime.host;
+
+import dev.casty.runtime.time.Clock;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Decides whether the actors of a system may be woken for their reminders and deliveries: not before the application
+ * has started background work, and less and less often for an actor that can't be reactivated. Thread-safe.
+ */
+public final class WakeUpGate {
+    private static final long FIRST_DELAY_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long MAX_DELAY_NANOS = TimeUnit.HOURS.toNanos(1);
+    /** Further actors are tried whenever the journal reports them. */
+    private static final int MAX_POSTPONED = 100_000;
+
+    private static final long CLOCK_TOLERANCE_MILLIS = 1_000;
+
+    private final Clock clock;
+    private final Runnable clockWasSetBack;
+    private final CompletableFuture<Boolean> opened = new CompletableFuture<>();
+    private final Map<String, Postponement> postponed = new ConcurrentHashMap<>();
+    private long clockOffsetMillis;
+
+    private record Postponement(long sinceNanos, long untilNanos) {}
+
+    /** {@code clockWasSetBack} is called on the scheduler's thread. */
+    public WakeUpGate(Clock clock, boolean isOpen, Runnable clockWasSetBack) {
+        this.clock = clock;
+        this.clockWasSetBack = clockWasSetBack;
+        clockOffsetMillis = clockOffsetMillis();
+        if (isOpen) {
+            open();
+        }
+    }
+
+    /** Whether background work has started. */
+    public boolean isOpen() {
+        return opened.isDone();
+    }
+
+    /** Starts background work. Returns false if it had already started. */
+    public boolean open() {
+        return opened.complete(true);
+    }
+
+    public void whenOpen(Runnable task) {
+        var unused = opened.thenRun(task);
+    }
+
+    /** Notes that an actor is due but could not be reactivated, and returns for how long that has been so. */
+    public Duration postpone(String path) {
+        long now = clock.nanoTime();
+        var known = postponed.get(path);
+        long since = known == null ? now : known.sinceNanos();
+        if (known != null || postponed.size() < MAX_POSTPONED) {
+            postponed.put(
+                    path, new Postponement(since, now + Math.clamp(now - since, FIRST_DELAY_NANOS, MAX_DELAY_NANOS)));
+        }
+        return Duration.ofNanos(now - since);
+    }
+
+    public boolean isPostponed(String path) {
+        var known = postponed.get(path);
+        return known != null && known.untilNanos() - clock.nanoTime() > 0;
+    }
+
+    /** Notes that an actor is running again. */
+    public void activated(String path) {
+        if (!postponed.isEmpty()) {
+            postponed.remove(path);
+        }
+    }
+
+    /** Compares the wall clock with the monotonic one. */
+    public void observeClock() {
+        boolean wasSetBack;
+        synchronized (this) {
+            long before = clockOffsetMillis;
+            clockOffsetMillis = clockOffsetMillis();
+            wasSetBack = before - clockOffsetMillis > CLOCK_TOLERANCE_MILLIS;
+        }
+        if (wasSetBack) {
+            clockWasSetBack.run();
+        }
+    }
+
+    private long clockOffsetMillis() {
+        return clock.wallMillis() - TimeUnit.NANOSECONDS.toMillis(clock.nanoTime());
+    }
+}

@@ -1,0 +1,82 @@
+package dev.casty.runtime.telemetry;
+
+import dev.casty.runtime.dispatch.TaskRunner;
+import dev.casty.telemetry.Figure;
+import dev.casty.telemetry.Measure;
+import java.lang.ref.WeakReference;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts the messages that a system's actors handle, for the {@code casty.messages} meter. Each worker counts in its
+ * own table, up to a limit.
+ */
+final class MessageCounters {
+    private static final Measure HANDLED =
+            Measure.count("casty.messages", "messages", "Messages that actors have begun to handle.");
+
+    /** Blocking handlers create many short-lived workers. Those beyond this limit share one table. */
+    private static final int MAX_WORKER_TABLES = 64;
+
+    private final List<WorkerTable> workerTables = new ArrayList<>();
+    private final MessageCounterTable shared = new MessageCounterTable.Shared();
+
+    private static final class WorkerTable extends MessageCounterTable {
+        private WeakReference<TaskRunner> runner;
+
+        WorkerTable(TaskRunner runner) {
+            this.runner = new WeakReference<>(runner);
+        }
+    }
+
+    /** Returns the table for the current thread, given its runner if it has one. */
+    MessageCounterTable of(@Nullable TaskRunner runner) {
+        if (runner == null) {
+            return shared;
+        }
+        return runner.attachment() instanceof MessageCounterTable known ? known : assign(runner);
+    }
+
+    private synchronized MessageCounterTable assign(TaskRunner runner) {
+        var table = take(runner);
+        runner.attach(table);
+        return table;
+    }
+
+    private MessageCounterTable take(TaskRunner runner) {
+        if (workerTables.size() < MAX_WORKER_TABLES) {
+            var created = new WorkerTable(runner);
+            workerTables.add(created);
+            return created;
+        }
+        for (var each : workerTables) {
+            if (each.runner.refersTo(null)) {
+                each.runner = new WeakReference<>(runner);
+                return each;
+            }
+        }
+        return shared;
+    }
+
+    /** Returns the totals by actor class and message class. Thread-safe. */
+    synchronized List<Figure> figures() {
+        var sums = new HashMap<Map<String, String>, Double>();
+        workerTables.forEach(each -> addTo(sums, each));
+        addTo(sums, shared);
+        return sums.entrySet().stream()
+                .map(each -> new Figure(HANDLED, each.getKey(), each.getValue()))
+                .toList();
+    }
+
+    private static void addTo(Map<Map<String, String>, Double> sums, MessageCounterTable table) {
+        for (var counter : table.counters()) {
+            if (counter != null) {
+                var tags = Map.of("actor", TypeNames.of(counter.actor()), "message", TypeNames.of(counter.message()));
+                sums.merge(tags, (double) counter.count(), Double::sum);
+            }
+        }
+    }
+}

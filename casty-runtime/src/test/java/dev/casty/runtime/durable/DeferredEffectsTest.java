@@ -1,0 +1,223 @@
+package dev.casty.runtime.durable;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.casty.Behavior;
+import dev.casty.codec.Surroundings;
+import dev.casty.journal.Entry;
+import dev.casty.journal.JournalException;
+import dev.casty.journal.OpenJournal;
+import dev.casty.journal.Receipt;
+import dev.casty.journal.Stored;
+import dev.casty.runtime.host.DeferredEffect;
+import dev.casty.runtime.manual.ManualDispatcher;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Checks when deferred effects are released, using a journal whose receipts the test sends. */
+class DeferredEffectsTest {
+    private static final byte[] CHANGE = {1};
+
+    private final List<String> world = new ArrayList<>();
+    private final SlowJournal journal = new SlowJournal();
+    private final JournalAppender appends = new JournalAppender(journal, new ManualDispatcher(), () -> {});
+    private final DeferredEffects effects = new DeferredEffects("/cart", journal, appends, new SettleRequest(new StubActor()));
+
+    @Test
+    void aHandlersEffectsWaitForItsChange() {
+        handle("order", true);
+
+        effects.settle();
+        assertThat(world).isEmpty();
+
+        journal.receipts.getFirst().safe();
+        effects.settle();
+        assertThat(world).containsExactly("order");
+    }
+
+    @Test
+    void aHandlerThatChangedNothingWaitsForTheChangeBeforeIt() {
+        handle("order", true);
+        handle("read", false);
+        assertThat(world).isEmpty();
+
+        journal.receipts.getFirst().safe();
+        effects.settle();
+        assertThat(world).containsExactly("order", "read");
+    }
+
+    @Test
+    void aFailedHandlersEffectsAreRejected() {
+        effects.begin();
+        effects.hold(new LoggingEffect("order"));
+        effects.discard(new IllegalStateException("no such article"));
+        effects.endFailed();
+
+        assertThat(world).containsExactly("order refused: " + EffectQueue.HANDLER_FAILED);
+    }
+
+    @Test
+    void effectsThatDependOnAFailedWriteAreRejected() {
+        handle("order", true);
+
+        var full = new JournalException("the disk is full", null);
+        journal.receipts.getFirst().failed(full);
+
+        assertThat(effects.settle()).isSameAs(full);
+        assertThat(world).containsExactly("order refused: " + EffectQueue.WRITE_FAILED);
+    }
+
+    @Test
+    void anEffectFromAnotherThreadBelongsToTheRunningHandler() {
+        effects.begin();
+        effects.whenDurable(new LoggingEffect("reply"));
+        appends.append("/cart", Entry.Kind.CHANGE, CHANGE, List.of());
+        effects.end(true);
+        effects.settle();
+        assertThat(world).isEmpty();
+
+        journal.receipts.getFirst().safe();
+        effects.settle();
+        assertThat(world).containsExactly("reply");
+    }
+
+    @Test
+    void simpleEffectsAreReleasedWithTheReceiptRepliesFirst() {
+        handleSimply(new Simple("delivery", false), new Simple("reply", true));
+        assertThat(world).isEmpty();
+
+        journal.receipts.getFirst().safe();
+        assertThat(world).containsExactly("reply", "delivery");
+    }
+
+    @Test
+    void laterEffectsDoNotOvertakeSimpleOnes() {
+        handleSimply(new Simple("delivery", false) {
+            @Override
+            public void release() {
+                effects.settle(); // the actor may do this concurrently
+                super.release();
+            }
+        });
+        handle("read", false);
+
+        journal.receipts.getFirst().safe();
+        effects.settle();
+        assertThat(world).containsExactly("delivery", "read");
+    }
+
+    private void handleSimply(DeferredEffect... simple) {
+        effects.begin();
+        List.of(simple).forEach(effects::hold);
+        appends.append("/cart", Entry.Kind.CHANGE, CHANGE, effects.takeSimple());
+        effects.end(true);
+    }
+
+    private void handle(String effect, boolean changes) {
+        effects.begin();
+        effects.hold(new LoggingEffect(effect));
+        if (changes) {
+            appends.append("/cart", Entry.Kind.CHANGE, CHANGE, List.of());
+        }
+        effects.end(true);
+    }
+
+    /** An effect that any thread may release. */
+    private class Simple extends LoggingEffect {
+        private final boolean isReply;
+
+        Simple(String name, boolean isReply) {
+            super(name);
+            this.isReply = isReply;
+        }
+
+        @Override
+        public boolean isReply() {
+            return isReply;
+        }
+
+        @Override
+        public boolean mayReleaseOnAnyThread() {
+            return true;
+        }
+    }
+
+    private class LoggingEffect implements DeferredEffect {
+        private final String name;
+
+        LoggingEffect(String name) {
+            this.name = name;
+        }
+
+        @Override
+        public void release() {
+            world.add(name);
+        }
+
+        @Override
+        public void refuse(String reason, Throwable cause) {
+            world.add(name + " refused: " + reason);
+        }
+    }
+
+    /** An actor that ignores notifications, because the test settles explicitly. */
+    private static final class StubActor implements PersistentActor {
+        @Override
+        public void settleSoon() {}
+
+        @Override
+        public String path() {
+            return "/cart";
+        }
+
+        @Override
+        public Surroundings surroundings() {
+            throw new UnsupportedOperationException("no state is written here");
+        }
+
+        @Override
+        public Object instance() {
+            return this;
+        }
+
+        @Override
+        public List<Behavior> behaviors() {
+            return List.of();
+        }
+
+        @Override
+        public void requestStop() {}
+
+        @Override
+        public void wakeAt(long wakeMillis, OpenJournal journal) {}
+
+        @Override
+        public void writeRejected(@Nullable JournalException cause) {}
+    }
+
+    private static final class SlowJournal implements OpenJournal {
+        private final List<Receipt> receipts = new ArrayList<>();
+
+        @Override
+        public void append(String key, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
+            receipts.add(receipt);
+        }
+
+        @Override
+        public CompletableFuture<Stored> readAsync(String key) {
+            return CompletableFuture.completedFuture(new Stored(0, List.of()));
+        }
+
+        @Override
+        public Set<String> keys() {
+            return Set.of();
+        }
+
+        @Override
+        public void close() {}
+    }
+}

@@ -1,0 +1,58 @@
+package dev.casty.testkit.alone;
+
+import dev.casty.ActorFailedException;
+import dev.casty.Cancellable;
+import dev.casty.testkit.Answer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Records the effects of a handler under test, and holds the stubbed replies to its asks. */
+final class EffectLog {
+    private final List<Effect> effects = new ArrayList<>();
+    /** Newest first. */
+    private final List<Rule<?>> rules = new ArrayList<>();
+
+    private record Rule<M>(Class<M> type, Answer<? super M> answer) {
+        @Nullable
+        Object reply(Object message) throws Throwable {
+            return answer.to(type.cast(message));
+        }
+    }
+
+    List<Effect> all() {
+        return List.copyOf(effects);
+    }
+
+    void add(Effect effect) {
+        effects.add(effect);
+    }
+
+    /** Records an effect that is removed again if it is canceled. */
+    Cancellable addUntilCancelled(Effect effect) {
+        add(effect);
+        return () -> effects.removeIf(each -> each == effect);
+    }
+
+    <M> void answer(Class<M> type, Answer<? super M> answer) {
+        rules.addFirst(new Rule<>(Objects.requireNonNull(type, "type"), Objects.requireNonNull(answer, "answer")));
+    }
+
+    @Nullable
+    Object ask(String path, Object message) {
+        add(new Effect.Asked(path, message));
+        for (var rule : rules) {
+            if (rule.type().isInstance(message)) {
+                try {
+                    return rule.reply(message);
+                } catch (Throwable e) {
+                    throw new ActorFailedException(path + " failed: " + e, e);
+                }
+            }
+        }
+        var name = message.getClass().getSimpleName();
+        throw new IllegalStateException("the ask of " + path + " with " + name
+                + " has no stubbed reply: add one with answer(" + name + ".class, ...)");
+    }
+}

@@ -1,0 +1,36 @@
+package dev.casty.testkit.alone;
+
+import dev.casty.ActorSystem;
+import dev.casty.spi.Target;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The target of a ref that records sends and asks as effects instead of delivering them. */
+record RecordingTarget(EffectLog log, String path, Supplier<ActorSystem> owner) implements Target {
+    @Override
+    public void tell(Object message) {
+        log.add(new Effect.Sent(path, message));
+    }
+
+    @Override
+    public @Nullable Object ask(Object message, @Nullable Duration timeout) {
+        return log.ask(path, message);
+    }
+
+    @Override
+    @SuppressWarnings({"unchecked", "NullAway"}) // the test's stub determines the reply
+    public <T extends @Nullable Object> CompletableFuture<T> askAsync(Object message, @Nullable Duration timeout) {
+        try {
+            return CompletableFuture.completedFuture((T) log.ask(path, message));
+        } catch (RuntimeException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    @Override
+    public ActorSystem system() {
+        return owner.get();
+    }
+}

@@ -1,0 +1,66 @@
+package dev.casty.testkit.contract;
+
+import dev.casty.journal.Claim;
+import dev.casty.journal.Entry.Kind;
+import dev.casty.journal.JournalException;
+import dev.casty.journal.OpenSharedJournal;
+import dev.casty.journal.SupersededException;
+import dev.casty.journal.WakeTime;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Wraps one node's handle to a shared journal for the contract tests, with string payloads. */
+record SharedJournalTester(OpenSharedJournal journal) {
+    long fence(int range, long token) {
+        return Check.get(journal.fence(range, token));
+    }
+
+    List<String> read(String key) {
+        return Check.get(journal.readAsync(key)).entries().stream()
+                .map(each -> new String(each.payload(), StandardCharsets.UTF_8))
+                .toList();
+    }
+
+    /** Appends an entry and asserts that it is acknowledged. */
+    void append(int range, long token, String key, long sequence, Kind kind, String text) {
+        var outcome = Check.get(appendAsync(new Claim(range, token), key, sequence, kind, text));
+        outcome.ifPresent(cause -> {
+            throw new AssertionError("entry " + sequence + " of " + key + " was rejected: " + cause, cause);
+        });
+    }
+
+    /** Appends an entry, and returns whether it was rejected because the range has another token. */
+    boolean isSuperseded(int range, long token, String key, long sequence, String text) {
+        return Check.get(appendAsync(new Claim(range, token), key, sequence, Kind.SNAPSHOT, text))
+                .filter(SupersededException.class::isInstance)
+                .isPresent();
+    }
+
+    /** Appends the first entry of a key, with a wake-up time. */
+    void appendWaking(int range, long token, String key, long wakeMillis) {
+        var outcome = new FutureReceipt();
+        journal.append(new Claim(range, token), key, 1, Kind.SNAPSHOT, WakeTime.put(wakeMillis, bytes("a")), outcome);
+        Check.that(Check.get(outcome.result).isEmpty(), "an entry with a wake-up time must be accepted");
+    }
+
+    /** Appends an entry. The future holds the reason for a rejection, or is empty on success. */
+    CompletableFuture<Optional<JournalException>> appendAsync(
+            Claim claim, String key, long sequence, Kind kind, String text) {
+        var outcome = new FutureReceipt();
+        journal.append(claim, key, sequence, kind, bytes(text), outcome);
+        return outcome.result;
+    }
+
+    /** Appends a snapshot without a claim. */
+    CompletableFuture<Optional<JournalException>> appendAsync(String key, long sequence, String text) {
+        var outcome = new FutureReceipt();
+        journal.append(key, sequence, Kind.SNAPSHOT, bytes(text), outcome);
+        return outcome.result;
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}

@@ -1,5 +1,0 @@
-/** Looks up the generated actor types of the application under test. */
-@NullMarked
-package dev.casty.testkit.known;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,53 @@
+package dev.casty.cluster.routing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.casty.cluster.NodeAddress;
+import dev.casty.cluster.membership.Peer;
+import dev.casty.runtime.spec.TypeIndex;
+import io.netty.buffer.Unpooled;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** A node checks whether it can run the actors that other versions of the application have created. */
+class ProgramCompatibilityTest {
+    private static final Peer OTHER = new Peer(new NodeAddress("10.0.0.1", 7100), 1);
+
+    private final ProgramCompatibility match = new ProgramCompatibility(TypeIndex.load());
+
+    private Optional<String> misfitWith(String signature) {
+        var theirs = new ConstructorsInUse();
+        theirs.add(Trough.class.getName(), signature);
+        theirs.add("shop.Unknown", "int any");
+        var told = Unpooled.buffer();
+        theirs.write(told);
+        match.onAnnouncement(OTHER, told);
+        return match.incompatibility();
+    }
+
+    @Test
+    void unchangedConstructorsAreCompatible() {
+        assertThat(misfitWith("int litres")).isEmpty();
+        assertThat(match.hasHeardFrom(List.of(OTHER))).isTrue();
+    }
+
+    @Test
+    void aMismatchNamesTheConstructorToAdd() {
+        assertThat(misfitWith("java.lang.String name"))
+                .hasValueSatisfying(text -> assertThat(text).contains("Trough(String name) { this(name, ...); }"));
+    }
+
+    @Test
+    void aMismatchNamesTheArgumentsThatPeersNeed() {
+        assertThat(misfitWith("int litres, java.lang.String name"))
+                .hasValueSatisfying(text -> assertThat(text).contains("need", "java.lang.String name", "Trough"));
+    }
+
+    @Test
+    void anOlderNodeThatSendsNoSignaturesIsCompatible() {
+        match.onAnnouncement(OTHER, Unpooled.EMPTY_BUFFER);
+        assertThat(match.incompatibility()).isEmpty();
+        assertThat(match.hasHeardFrom(List.of(OTHER))).isTrue();
+    }
+}
