@@ -1,10 +1,10 @@
 package dev.casty.cluster;
-import dev.casty.runtime.host.SystemConfig;
 
 import dev.casty.Provider;
 import dev.casty.Provisions;
 import dev.casty.cluster.authority.Authority;
 import dev.casty.journal.Journal;
+import dev.casty.runtime.host.SystemConfig;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -133,7 +133,8 @@ public record ClusterConfig(
         positive("forgetAfter", forgetAfter);
         if (pingTimeout.compareTo(protocolPeriod) >= 0) {
             throw new IllegalArgumentException(
-                    "pingTimeout must be shorter than protocolPeriod, to leave time for indirect probes, but they were " + pingTimeout + " and " + protocolPeriod);
+                    "pingTimeout must be shorter than protocolPeriod, to leave time for indirect probes, but they were "
+                            + pingTimeout + " and " + protocolPeriod);
         }
         between("fanout", fanout, 1, MAX_FANOUT);
         between("suspicionMultiplier", suspicionMultiplier, 1, MAX_MULTIPLIER);
@@ -290,8 +291,9 @@ public record ClusterConfig(
                     "founders must be at most " + MAX_FOUNDERS + " distinct addresses, but was " + founders);
         }
         if (founders.contains(self) && journal == null) {
-            throw new IllegalArgumentException(self
-                    + " is a founder, so it must persist its votes. Give it a journal, for example with" + " journal(FileJournal.at(path))");
+            throw new IllegalArgumentException(
+                    self + " is a founder, so it must persist its votes. Give it a journal, for example with"
+                            + " journal(FileJournal.at(path))");
         }
     }
 
@@ -303,7 +305,8 @@ public record ClusterConfig(
 
     private static void between(String name, int value, int least, int most) {
         if (value < least || value > most) {
-            throw new IllegalArgumentException(name + " must be between " + least + " and " + most + ", but was " + value);
+            throw new IllegalArgumentException(
+                    name + " must be between " + least + " and " + most + ", but was " + value);
         }
     }
 

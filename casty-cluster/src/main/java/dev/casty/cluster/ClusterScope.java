@@ -104,7 +104,8 @@ public final class ClusterScope implements Scope {
      */
     public ClusterScope consistency(Consistency changed) {
         if (singleton) {
-            throw new IllegalStateException("a singleton must use the consistency QUORUM, because otherwise two instances could run");
+            throw new IllegalStateException(
+                    "a singleton must use the consistency QUORUM, because otherwise two instances could run");
         }
         return new ClusterScope(pinned, replicas, Objects.requireNonNull(changed, "consistency"), idle, false);
     }
@@ -130,8 +131,7 @@ public final class ClusterScope implements Scope {
             throw new IllegalStateException("a singleton always runs, so it can't be passivated");
         }
         if (!Objects.requireNonNull(time, "time").isPositive()) {
-            throw new IllegalArgumentException(
-                    "passivateAfter must be positive, but was " + time);
+            throw new IllegalArgumentException("passivateAfter must be positive, but was " + time);
         }
         return new ClusterScope(pinned, replicas, consistency, time, false);
     }

@@ -113,7 +113,8 @@ public final class DevelopmentCluster implements AutoCloseable {
     private static DevelopmentCluster start(
             int size, UnaryOperator<ClusterConfig.Builder> settings, @Nullable SharedJournal shared) {
         if (size < 1 || size > MAX_NODES) {
-            throw new IllegalArgumentException("a development cluster must have between 1 and " + MAX_NODES + " nodes, but the size was " + size);
+            throw new IllegalArgumentException(
+                    "a development cluster must have between 1 and " + MAX_NODES + " nodes, but the size was " + size);
         }
         var cluster = new DevelopmentCluster(size, settings, shared);
         try {
@@ -162,7 +163,8 @@ public final class DevelopmentCluster implements AutoCloseable {
             config.seeds(transports.getFirst().address());
         }
         var built = config.build();
-        nodes.add(new DefaultClusterSystem(built, transports.get(number), Platform.production(address.toString(), built.workers()), types));
+        nodes.add(new DefaultClusterSystem(
+                built, transports.get(number), Platform.production(address.toString(), built.workers()), types));
     }
 
     private NodeAddress[] founders() {

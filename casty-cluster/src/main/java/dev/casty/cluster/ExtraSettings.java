@@ -1,7 +1,7 @@
 package dev.casty.cluster;
-import dev.casty.runtime.host.SystemConfig;
 
 import dev.casty.Provisions;
+import dev.casty.runtime.host.SystemConfig;
 import java.time.Duration;
 
 /**
@@ -14,10 +14,6 @@ import java.time.Duration;
 record ExtraSettings(int workers, Duration shutdownTimeout) {
     static final ExtraSettings DEFAULTS =
             new ExtraSettings(SystemConfig.defaultWorkers(), SystemConfig.DEFAULT_SHUTDOWN_TIMEOUT);
-
-    
-
-    
 
     static ExtraSettings of(Provisions provisions) {
         return provisions.bound(ExtraSettings.class).orElse(DEFAULTS);

@@ -25,7 +25,8 @@ public record NodeAddress(String host, int port) {
     public NodeAddress {
         Objects.requireNonNull(host, "host");
         if (host.isBlank()) {
-            throw new IllegalArgumentException("host must not be blank; use an address such as 10.0.0.5 or node-1.example");
+            throw new IllegalArgumentException(
+                    "host must not be blank; use an address such as 10.0.0.5 or node-1.example");
         }
         if (host.length() > MAX_HOST_BYTES) {
             throw new IllegalArgumentException(
@@ -63,7 +64,8 @@ public record NodeAddress(String host, int port) {
     public static NodeAddress parse(String text) {
         var parts = WRITTEN.matcher(text);
         if (!parts.matches()) {
-            throw new IllegalArgumentException("'" + text + "' is not a node address; use host:port, such as node-1.example:7100 or [::1]:7100");
+            throw new IllegalArgumentException(
+                    "'" + text + "' is not a node address; use host:port, such as node-1.example:7100 or [::1]:7100");
         }
         var host = Objects.requireNonNullElse(parts.group("bracketed"), parts.group("plain"));
         return new NodeAddress(host, Integer.parseInt(parts.group("port")));

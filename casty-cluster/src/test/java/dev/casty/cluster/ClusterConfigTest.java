@@ -1,9 +1,9 @@
 package dev.casty.cluster;
-import java.time.Duration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -58,7 +58,8 @@ class ClusterConfigTest {
 
     @Test
     void aNodeHasTheConfiguredNumberOfWorkers() {
-        try (var node = ClusterSystem.start(ClusterConfig.local().port(0).workers(5).build())) {
+        try (var node =
+                ClusterSystem.start(ClusterConfig.local().port(0).workers(5).build())) {
             assertThat(node.figures())
                     .filteredOn(figure -> figure.measure().name().equals("casty.workers"))
                     .singleElement()

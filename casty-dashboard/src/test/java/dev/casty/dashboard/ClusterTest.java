@@ -22,9 +22,10 @@ import org.junit.jupiter.api.Test;
 @Slow
 class ClusterTest {
     /** Generous timeouts for a busy machine. */
-    static final UnaryOperator<ClusterConfig.Builder> GENEROUS_TIMEOUTS = each -> each.askTimeout(Duration.ofSeconds(30))
-            .lease(Duration.ofSeconds(10))
-            .suspicionMultiplier(20);
+    static final UnaryOperator<ClusterConfig.Builder> GENEROUS_TIMEOUTS =
+            each -> each.askTimeout(Duration.ofSeconds(30))
+                    .lease(Duration.ofSeconds(10))
+                    .suspicionMultiplier(20);
 
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
 

@@ -91,7 +91,8 @@ final class EventMeters implements MessageListener {
 
     @Override
     public void ended(MessageInfo message, @Nullable Object running, @Nullable Throwable failure) {
-        var messageTimers = timers.computeIfAbsent(new TimerKey(message.receiver().actorClass(), message.name()), this::createTimers);
+        var messageTimers = timers.computeIfAbsent(
+                new TimerKey(message.receiver().actorClass(), message.name()), this::createTimers);
         messageTimers.waiting().record(message.waitingNanos(), TimeUnit.NANOSECONDS);
         messageTimers.handling().record(message.handlingNanos(), TimeUnit.NANOSECONDS);
     }
@@ -105,7 +106,8 @@ final class EventMeters implements MessageListener {
                         "casty.actor.failures",
                         "failures",
                         "Failures of handlers, hooks and constructors.",
-                        actorTags.and("message", nameOfType(failed.message()), "exception", nameOfType(failed.cause())));
+                        actorTags.and(
+                                "message", nameOfType(failed.message()), "exception", nameOfType(failed.cause())));
             case SystemEvent.ActorRestarted restarted ->
                 count("casty.actor.restarts", "restarts", "Restarts of actors after a failure.", actorTags);
             case SystemEvent.ActorGaveUp gaveUp ->

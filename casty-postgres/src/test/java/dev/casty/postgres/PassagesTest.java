@@ -27,8 +27,8 @@ class PassagesTest {
 
     @Test
     void aVisitorWithoutAnAnswerMayHavePassedLateOrNever() {
-        var asks =
-                List.of(visit(1, new Outcome.Unknown<>()), visit(2, new Outcome.Unknown<>()), returned(3, 1), returned(4, 3));
+        var asks = List.of(
+                visit(1, new Outcome.Unknown<>()), visit(2, new Outcome.Unknown<>()), returned(3, 1), returned(4, 3));
         assertThatNoException().isThrownBy(() -> Passages.check(asks, List.of(3L, 1L, 4L)));
     }
 

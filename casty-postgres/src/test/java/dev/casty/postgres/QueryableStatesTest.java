@@ -85,7 +85,8 @@ class QueryableStatesTest {
             assertThat(ofTheGuide)
                     .hasSize(2)
                     .allSatisfy(index -> assertThat(query(index)).isEmpty());
-            assertThat(query("SELECT sum((state->'items'->>'tea')::int) FROM $")).containsExactly("55");
+            assertThat(query("SELECT sum((state->'items'->>'tea')::int) FROM $"))
+                    .containsExactly("55");
         }
         assertUpToDate();
     }
@@ -258,7 +259,8 @@ class QueryableStatesTest {
     void versionOneTablesAreMigrated() {
         var all = journal.script();
         query(all.substring(0, all.length() - journal.script(1).length()));
-        assertThat(query("SELECT max(version) FROM " + schema + ".casty_version")).containsExactly("1");
+        assertThat(query("SELECT max(version) FROM " + schema + ".casty_version"))
+                .containsExactly("1");
         var reader = "reader_" + schema;
         query("CREATE ROLE " + reader + " LOGIN PASSWORD 'x'; GRANT USAGE ON SCHEMA " + schema + " TO " + reader
                 + "; GRANT ALL ON ALL TABLES IN SCHEMA " + schema + " TO " + reader);

@@ -1,9 +1,9 @@
 package dev.casty.processor;
 
 import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.IgnoredAnnotationReader;
 import dev.casty.processor.read.UnpersistedChangeReader;
+import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.report.Reporter;
 import dev.casty.processor.validate.Warnings;
 import java.util.List;

@@ -1,26 +1,26 @@
 package dev.casty.processor;
 
 import dev.casty.processor.generate.DiagramWriter;
-import dev.casty.processor.generate.output.GeneratedFile;
 import dev.casty.processor.generate.Generator;
+import dev.casty.processor.generate.output.GeneratedFile;
 import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.model.declaration.Declaration;
 import dev.casty.processor.model.UnionModel;
+import dev.casty.processor.model.declaration.Declaration;
 import dev.casty.processor.read.ActorReader;
-import dev.casty.processor.read.element.Compilation;
-import dev.casty.processor.read.element.GeneratedNames;
-import dev.casty.processor.read.source.SourceFiles;
-import dev.casty.processor.read.element.LombokChanges;
 import dev.casty.processor.read.MigrationReader;
 import dev.casty.processor.read.MisplacedAnnotationReader;
 import dev.casty.processor.read.UnionReader;
+import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.GeneratedNames;
+import dev.casty.processor.read.element.LombokChanges;
+import dev.casty.processor.read.source.SourceFiles;
 import dev.casty.processor.report.Reporter;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.validate.ActorValidator;
 import dev.casty.processor.validate.KotlinWarnings;
-import dev.casty.processor.validate.state.MigrationMethodRule;
 import dev.casty.processor.validate.NameCollisionCheck;
 import dev.casty.processor.validate.PlacementValidator;
+import dev.casty.processor.validate.state.MigrationMethodRule;
 import dev.casty.processor.validate.union.UnionValidator;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -97,7 +97,8 @@ final class RoundProcessor {
         var compilation = new Compilation(environment.getElementUtils(), environment.getTypeUtils(), names, sources);
         var misplaced = placementValidator.validate(Stream.of(
                         MisplacedAnnotationReader.read(round.getRootElements()),
-                        MisplacedAnnotationReader.readProvided(annotated(present, round, "dev.casty.annotation.Provided")),
+                        MisplacedAnnotationReader.readProvided(
+                                annotated(present, round, "dev.casty.annotation.Provided")),
                         MisplacedAnnotationReader.readRetries(
                                 compilation.elements(), annotated(present, round, "dev.casty.annotation.Retry")))
                 .flatMap(List::stream)

@@ -3,8 +3,8 @@ package dev.casty.processor;
 import dev.casty.processor.evolution.Evolution;
 import dev.casty.processor.evolution.SchemaRules;
 import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.ModuleFolder;
+import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.schema.ActorFacts;
@@ -120,8 +120,8 @@ final class SchemaGate {
     private List<Violation> check(ActorModel actor, Compilation compilation, SchemaFile file, Baseline baseline) {
         boolean isClustered = compilation.elements().getTypeElement(CLUSTER) != null;
         var now = ActorFacts.of(actor, isClustered);
-        var evolution =
-                new Evolution(actor, baseline.schema(), now, isClustered, new SourceDeclarationLookup(compilation), file.name());
+        var evolution = new Evolution(
+                actor, baseline.schema(), now, isClustered, new SourceDeclarationLookup(compilation), file.name());
         var sameName = SchemaRules.classesWithSameName(evolution);
         if (!sameName.isEmpty()) {
             // Usually an older version that is kept for a test. The file describes the current one.

@@ -2,9 +2,9 @@ package dev.casty.processor;
 
 import dev.casty.processor.evolution.DeclarationLookup;
 import dev.casty.processor.model.declaration.Origin;
-import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.MemberPositions;
 import dev.casty.processor.read.SchemaDeclarations;
+import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.schema.Fact;
 import java.util.Collection;
 import java.util.List;

@@ -26,7 +26,8 @@ final class BigNumbers {
         } else if (value.bitLength() < MAX_BYTES * Byte.SIZE) {
             out.packBinary(value.toByteArray());
         } else {
-            throw new CodecException("a BigInteger must fit into " + MAX_BYTES + " bytes, but this one has " + value.bitLength() + " bits");
+            throw new CodecException("a BigInteger must fit into " + MAX_BYTES + " bytes, but this one has "
+                    + value.bitLength() + " bits");
         }
     }
 
@@ -44,7 +45,8 @@ final class BigNumbers {
     /** Writes the unscaled value and the scale. */
     static void write(Packer out, BigDecimal value) {
         if (!isScale(value.scale())) {
-            throw new CodecException("a BigDecimal's scale must be within " + MAX_SCALE + " of zero, but was " + value.scale() + "; reduce it with stripTrailingZeros() or setScale()");
+            throw new CodecException("a BigDecimal's scale must be within " + MAX_SCALE + " of zero, but was "
+                    + value.scale() + "; reduce it with stripTrailingZeros() or setScale()");
         }
         out.packArrayHeader(2);
         out.enter();

@@ -14,7 +14,8 @@ record CheckedCodec<T>(Codec<T> codec) implements Codec<T> {
         codec.write(out, value);
         if (!isOneValue(buffer.slice(start, buffer.writerIndex() - start))) {
             throw new CodecException(name()
-                    + " must write exactly one value other than nil; to write several, start with packArrayHeader(count)");
+                    + " must write exactly one value other than nil; to write several, start with"
+                    + " packArrayHeader(count)");
         }
     }
 

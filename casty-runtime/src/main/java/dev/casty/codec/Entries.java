@@ -26,7 +26,8 @@ final class Entries {
     private static <K, V> void write(Packer out, Map<K, V> value, Codec<K> keys, Codec<V> values, boolean isMarked) {
         if (value instanceof IdentityHashMap) {
             throw new CodecException(
-                    "an IdentityHashMap is not serializable, because its keys would lose their identity; use a HashMap");
+                    "an IdentityHashMap is not serializable, because its keys would lose their identity; use a"
+                            + " HashMap");
         }
         int left = value.size();
         if (isMarked) {

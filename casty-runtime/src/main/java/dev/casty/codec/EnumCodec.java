@@ -40,7 +40,8 @@ final class EnumCodec<E extends Enum<E>> implements Codec<E> {
         String name = in.unpackString();
         E value = byName.get(name);
         if (value == null) {
-            throw in.failure("expected a constant of " + type.getName() + ", found " + Unpacker.cut(name) + "; the constants are " + Arrays.toString(names));
+            throw in.failure("expected a constant of " + type.getName() + ", found " + Unpacker.cut(name)
+                    + "; the constants are " + Arrays.toString(names));
         }
         return value;
     }

@@ -90,7 +90,10 @@ final class Order {
     }
 
     private static CodecException lost(Object collection) {
-        return new CodecException("a " + collection.getClass().getSimpleName() + " with a comparator is not serializable, because the comparator is code. Use natural order or, for" + " up to 65,535 strings, CASE_INSENSITIVE_ORDER; or keep it in a final field of the actor, whose" + " elements are restored in place");
+        return new CodecException("a " + collection.getClass().getSimpleName()
+                + " with a comparator is not serializable, because the comparator is code. Use natural order or, for"
+                + " up to 65,535 strings, CASE_INSENSITIVE_ORDER; or keep it in a final field of the actor, whose"
+                + " elements are restored in place");
     }
 
     /** Returns the comparator of a marked collection, or null for natural order. */

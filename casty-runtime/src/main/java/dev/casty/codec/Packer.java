@@ -82,7 +82,8 @@ public final class Packer {
      */
     public void enter() {
         if (++depth > maxDepth) {
-            throw new CodecException("the value exceeds the maximum nesting depth of " + maxDepth + " arrays and maps; use a list instead of a recursive type");
+            throw new CodecException("the value exceeds the maximum nesting depth of " + maxDepth
+                    + " arrays and maps; use a list instead of a recursive type");
         }
     }
 

@@ -94,7 +94,8 @@ final class Sequences {
     static <E> void writeQueue(Packer out, Queue<E> value, Codec<E> element) {
         if (value instanceof PriorityQueue) {
             throw new CodecException(
-                    "a PriorityQueue that is declared as a Queue would be deserialized without its ordering; declare" + " it as a PriorityQueue");
+                    "a PriorityQueue that is declared as a Queue would be deserialized without its ordering; declare"
+                            + " it as a PriorityQueue");
         }
         write(out, value, element);
     }

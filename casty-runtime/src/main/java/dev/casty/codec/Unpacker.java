@@ -78,7 +78,9 @@ public final class Unpacker extends BoundedInput {
 
     /** Wraps an exception from a codec or constructor, unless it already is a {@link CodecException}. */
     CodecException refused(RuntimeException thrown) {
-        return thrown instanceof CodecException known ? known : failure("the deserialized value was rejected: " + thrown, thrown);
+        return thrown instanceof CodecException known
+                ? known
+                : failure("the deserialized value was rejected: " + thrown, thrown);
     }
 
     /** Reads a value with the given codec, or returns null if the next value is nil. */

@@ -43,7 +43,9 @@ public record ActorQuery(
         Objects.requireNonNull(type, "type");
         Objects.requireNonNull(order, "order");
         if (offset < 0 || limit < 0 || (long) offset + limit > MAX_ROWS) {
-            throw new IllegalArgumentException("a query can return only the first " + MAX_ROWS + " actors, but limit was " + limit + " and offset was " + offset + "; narrow it with a search string");
+            throw new IllegalArgumentException(
+                    "a query can return only the first " + MAX_ROWS + " actors, but limit was " + limit
+                            + " and offset was " + offset + "; narrow it with a search string");
         }
     }
 

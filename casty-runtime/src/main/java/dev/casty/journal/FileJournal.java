@@ -56,8 +56,8 @@ public final class FileJournal implements Journal {
      */
     public FileJournal segmentBytes(int bytes) {
         if (bytes < MIN_SEGMENT_BYTES || bytes > MAX_SEGMENT_BYTES) {
-            throw new IllegalArgumentException(
-                    "segmentBytes must be between " + MIN_SEGMENT_BYTES + " and " + MAX_SEGMENT_BYTES + ", but was " + bytes);
+            throw new IllegalArgumentException("segmentBytes must be between " + MIN_SEGMENT_BYTES + " and "
+                    + MAX_SEGMENT_BYTES + ", but was " + bytes);
         }
         return new FileJournal(directory, bytes);
     }

@@ -48,7 +48,8 @@ public final class MemoryJournal implements Journal {
     @Override
     public synchronized OpenJournal open() {
         if (open) {
-            throw new JournalException("this MemoryJournal is already open; only one system can use a journal at a time");
+            throw new JournalException(
+                    "this MemoryJournal is already open; only one system can use a journal at a time");
         }
         open = true;
         return new Opened();
@@ -136,7 +137,9 @@ public final class MemoryJournal implements Journal {
             } else if (MemoryJournal.this.append(key, sequence, new Entry(kind, payload))) {
                 receipt.safe();
             } else {
-                receipt.failed(new JournalException("entry " + sequence + " of " + key + " does not follow the previous entry: an earlier write was rejected, or another" + " writer uses this key"));
+                receipt.failed(new JournalException("entry " + sequence + " of " + key
+                        + " does not follow the previous entry: an earlier write was rejected, or another"
+                        + " writer uses this key"));
             }
         }
 

@@ -1,11 +1,11 @@
 package dev.casty.journal;
 
 import dev.casty.codec.CodecException;
-import dev.casty.runtime.spec.TypeIndex;
 import dev.casty.runtime.inspection.ReservedFields;
 import dev.casty.runtime.inspection.StoredState;
 import dev.casty.runtime.journal.StateForm;
 import dev.casty.runtime.json.JsonState;
+import dev.casty.runtime.spec.TypeIndex;
 import dev.casty.spi.ActorType;
 import java.util.List;
 import java.util.ServiceLoader;

@@ -64,6 +64,7 @@ public interface Arguments {
     /** Creates the exception for a constructor that this version of the class doesn't have. For generated code. */
     static CodecException unknown(String actor) {
         return new CodecException(
-                actor + " has no constructor on this node that accepts the arguments, or one of them can't be" + " deserialized: deploy the same version on all nodes");
+                actor + " has no constructor on this node that accepts the arguments, or one of them can't be"
+                        + " deserialized: deploy the same version on all nodes");
     }
 }

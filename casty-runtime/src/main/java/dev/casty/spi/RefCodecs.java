@@ -172,7 +172,8 @@ public final class RefCodecs {
                 if (Addresses.of(in.surroundings()).unpackRecipient(in, once.get()) instanceof ReplyTo<?> asker) {
                     return (ReplyTo<R>) asker;
                 }
-                throw new CodecException("expected the reply address of an ask, found an actor, which can't receive a failure");
+                throw new CodecException(
+                        "expected the reply address of an ask, found an actor, which can't receive a failure");
             }
         };
     }

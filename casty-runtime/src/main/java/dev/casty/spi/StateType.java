@@ -113,7 +113,8 @@ public abstract class StateType<A> {
      */
     public @Nullable Object recorded(A actor, int field, Recorder recorder) {
         throw new IllegalArgumentException(
-                "the journal holds edits of a collection, but the field is no longer a Map, List, Set or Deque." + " Restore its type, and move its contents to a new field");
+                "the journal holds edits of a collection, but the field is no longer a Map, List, Set or Deque."
+                        + " Restore its type, and move its contents to a new field");
     }
 
     /** Writes the value of a field. */
@@ -130,7 +131,8 @@ public abstract class StateType<A> {
     /** Recreates a behavior that was written by {@link #writeBehavior}. */
     public Restored<?> readBehavior(A actor, Unpacker in) {
         in.unpackSingleEntry("a behavior of " + name());
-        throw new CodecException("the stored behavior is " + in.unpackKey() + ", but the class no longer has behaviors");
+        throw new CodecException(
+                "the stored behavior is " + in.unpackKey() + ", but the class no longer has behaviors");
     }
 
     /** Calls a {@code @SaveState} method, wrapping a checked exception in a {@link StateException}. */
@@ -236,7 +238,8 @@ public abstract class StateType<A> {
     private static void requireConstant(boolean holdsSame, UnsupportedOperationException refusal) {
         if (!holdsSame) {
             throw new IllegalStateException(
-                    "the collection is unmodifiable and differs from the stored value. If it is a constant, mark the" + " field transient; if it is state, use a modifiable collection",
+                    "the collection is unmodifiable and differs from the stored value. If it is a constant, mark the"
+                            + " field transient; if it is state, use a modifiable collection",
                     refusal);
         }
     }

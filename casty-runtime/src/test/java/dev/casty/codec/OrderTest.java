@@ -84,7 +84,8 @@ class OrderTest {
 
     @Test
     void anUnsortedCollectionKeepsDecimalsOfDifferentScalesApart() {
-        var both = TrackedCollection.ofMap(new HashMap<>(Map.of(STORED, 1, SAME_VALUE, 2)), Codecs.BIG_DECIMAL, Codecs.INTEGER);
+        var both = TrackedCollection.ofMap(
+                new HashMap<>(Map.of(STORED, 1, SAME_VALUE, 2)), Codecs.BIG_DECIMAL, Codecs.INTEGER);
 
         assertThat(readBack(LEVELS, both)).hasSize(2);
         assertThat(read(LEVELS, bytes(((TrackedCollection) both).copy()))).hasSize(2);

@@ -1,5 +1,4 @@
 package dev.casty.testkit;
-import dev.casty.runtime.journal.ForwardingJournal;
 
 import dev.casty.journal.Draft;
 import dev.casty.journal.Due;
@@ -8,17 +7,11 @@ import dev.casty.journal.Journal;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalFullException;
 import dev.casty.journal.MemoryJournal;
-import dev.casty.journal.Obstacle;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
-import dev.casty.telemetry.Figure;
-import dev.casty.telemetry.JournalWrite;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
+import dev.casty.runtime.journal.ForwardingJournal;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -99,7 +92,7 @@ final class SimulatedDisk implements Journal {
         private boolean crashed;
 
         Opened(OpenJournal journal) {
-        super(journal);
+            super(journal);
             this.journal = journal;
         }
 
@@ -125,7 +118,9 @@ final class SimulatedDisk implements Journal {
             if (full) {
                 change.failed(new JournalFullException("the disk has no space for an entry of " + key, null));
             } else {
-                whenIdle(scheduler.between(minLatencyNanos, maxLatencyNanos), () -> journal.append(key, sequence, change));
+                whenIdle(
+                        scheduler.between(minLatencyNanos, maxLatencyNanos),
+                        () -> journal.append(key, sequence, change));
             }
         }
 

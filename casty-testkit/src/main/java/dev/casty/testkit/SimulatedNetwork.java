@@ -2,11 +2,11 @@ package dev.casty.testkit;
 
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.membership.Peer;
+import dev.casty.cluster.transport.ClusterIdentity;
+import dev.casty.cluster.transport.ConnectFailure;
 import dev.casty.cluster.transport.Lane;
 import dev.casty.cluster.transport.Loop;
-import dev.casty.cluster.transport.ClusterIdentity;
 import dev.casty.cluster.transport.Transport;
-import dev.casty.cluster.transport.ConnectFailure;
 import dev.casty.testkit.seeds.Decisions;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;

@@ -134,9 +134,10 @@ final class SimulatedNodes {
             ports.add(port);
         }
         var process = new SimulatedProcess(scheduler);
-        var seams =
-                new Platform(clock, process, new SimulatedDispatcher(scheduler, process), process::call, random.split());
-        var node = new DefaultClusterSystem(config.build(), port, seams, Types.current(), run.traceListeners("@node-" + number));
+        var seams = new Platform(
+                clock, process, new SimulatedDispatcher(scheduler, process), process::call, random.split());
+        var node = new DefaultClusterSystem(
+                config.build(), port, seams, Types.current(), run.traceListeners("@node-" + number));
         node.node().keepTargets();
         return node;
     }

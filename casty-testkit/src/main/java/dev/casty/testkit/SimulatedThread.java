@@ -1,7 +1,7 @@
 package dev.casty.testkit;
 
-import dev.casty.runtime.dispatch.TaskRunner;
 import dev.casty.runtime.dispatch.Task;
+import dev.casty.runtime.dispatch.TaskRunner;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 

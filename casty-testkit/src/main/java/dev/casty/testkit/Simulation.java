@@ -73,8 +73,8 @@ public final class Simulation implements AutoCloseable {
     }
 
     private ActorSystem start() {
-        var seams =
-                new Platform(clock, process, new SimulatedDispatcher(scheduler, process), process::call, random.split());
+        var seams = new Platform(
+                clock, process, new SimulatedDispatcher(scheduler, process), process::call, random.split());
         var listeners = new ArrayList<SystemListener>(run.traceListeners(""));
         listeners.add(events);
         return LocalSystem.start(

@@ -1,8 +1,8 @@
 package dev.casty.testkit;
 
 import dev.casty.telemetry.SystemListener;
-import dev.casty.testkit.seeds.Decisions;
 import dev.casty.testkit.seeds.DecisionMask;
+import dev.casty.testkit.seeds.Decisions;
 import dev.casty.testkit.trace.Trace;
 import java.util.List;
 import java.util.SplittableRandom;

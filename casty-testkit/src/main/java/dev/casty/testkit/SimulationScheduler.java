@@ -285,7 +285,8 @@ final class SimulationScheduler implements Scheduler {
             int choices = events.size() + runnable.size() + (driver.permit ? 1 : 0);
             if (choices > 0) {
                 int choice = random.nextInt(choices);
-                return checkForLivelock(pick(choices == 1 || decisions.isNextEventRandom() ? choice : oldest(runnable), runnable));
+                return checkForLivelock(
+                        pick(choices == 1 || decisions.isNextEventRandom() ? choice : oldest(runnable), runnable));
             }
             if (driver.deadline <= now) {
                 livelockDetector.reset();
@@ -325,7 +326,8 @@ final class SimulationScheduler implements Scheduler {
         int oldest = driversChoice;
         long minSequence = driver.permit ? driver.sequence : Long.MAX_VALUE;
         for (int choice = 0; choice < driversChoice; choice++) {
-            long number = choice < events.size() ? events.sequenceAt(choice) : runnable.get(choice - events.size()).sequence;
+            long number =
+                    choice < events.size() ? events.sequenceAt(choice) : runnable.get(choice - events.size()).sequence;
             if (number < minSequence) {
                 minSequence = number;
                 oldest = choice;
@@ -381,7 +383,9 @@ final class SimulationScheduler implements Scheduler {
     /** Stops the idle workers. Parked threads stay blocked, as they would after closing a real system. */
     void end() {
         ended = true;
-        for (@Nullable SimulatedThread simulated = idleWorkers.poll(); simulated != null; simulated = idleWorkers.poll()) {
+        for (@Nullable SimulatedThread simulated = idleWorkers.poll();
+                simulated != null;
+                simulated = idleWorkers.poll()) {
             simulated.giveBaton();
         }
     }

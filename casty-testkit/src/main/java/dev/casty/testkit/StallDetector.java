@@ -90,8 +90,9 @@ final class StallDetector {
         }
         var after = timeSource.get();
         var stalledFor = last.isBlocked() ? after.real().minus(before.real()) : after.computingSince(before);
-        var limit =
-                last.isBlocked() ? Duration.ofSeconds(Long.getLong(MAX_BLOCKED_PROPERTY, MAX_BLOCKED_SECONDS)) : MAX_COMPUTATION;
+        var limit = last.isBlocked()
+                ? Duration.ofSeconds(Long.getLong(MAX_BLOCKED_PROPERTY, MAX_BLOCKED_SECONDS))
+                : MAX_COMPUTATION;
         if (stalledFor.compareTo(limit) > 0) {
             throw abandon(stalledFor);
         }

@@ -10,8 +10,10 @@ import org.junit.jupiter.api.Test;
 class StallDetectorTest {
     private static final Duration LONG = Duration.ofMinutes(5);
 
-    private final AtomicReference<TimeReading> time = new AtomicReference<>(new TimeReading(Duration.ZERO, Duration.ZERO));
-    private final StallDetector detector = new StallDetector(SimulationRun.untraced(1), Thread.currentThread(), time::get);
+    private final AtomicReference<TimeReading> time =
+            new AtomicReference<>(new TimeReading(Duration.ZERO, Duration.ZERO));
+    private final StallDetector detector =
+            new StallDetector(SimulationRun.untraced(1), Thread.currentThread(), time::get);
 
     @Test
     void aTestThatIsStarvedOfCpuIsNotStalled() {

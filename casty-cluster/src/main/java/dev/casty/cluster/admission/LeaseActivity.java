@@ -1,7 +1,7 @@
 package dev.casty.cluster.admission;
 
-import dev.casty.cluster.ownership.AddressBook.Listing;
 import dev.casty.cluster.lease.Lease;
+import dev.casty.cluster.ownership.AddressBook.Listing;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

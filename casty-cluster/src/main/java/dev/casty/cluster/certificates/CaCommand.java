@@ -21,9 +21,10 @@ record CaCommand(CertificateFolder folder, String name, Duration validFor) imple
     public void run(PrintStream out) throws IOException {
         var authority = CertificateAuthority.create(name, Validity.fromNow(validFor));
         boolean isPrivate = folder.write(CertificateFolder.AUTHORITY, authority.credentials());
-        out.println(folder.certificate(CertificateFolder.AUTHORITY) + ": the certificate of " + name + ", for all nodes; good"
-                + " until " + authority.validity().lastDay());
-        out.println(folder.key(CertificateFolder.AUTHORITY) + ": its key. Who has it can let anybody join: no node needs it");
+        out.println(folder.certificate(CertificateFolder.AUTHORITY) + ": the certificate of " + name
+                + ", for all nodes; good" + " until " + authority.validity().lastDay());
+        out.println(folder.key(CertificateFolder.AUTHORITY)
+                + ": its key. Who has it can let anybody join: no node needs it");
         CertificateFolder.warn(isPrivate, folder.key(CertificateFolder.AUTHORITY), out);
     }
 }

@@ -56,8 +56,8 @@ final class CertificateArguments {
     }
 
     private void expectKnown(String option) {
-        boolean known =
-                option.startsWith("--") && Stream.of(synopsis.split("[ \\[\\]]")).anyMatch(option::equals);
+        boolean known = option.startsWith("--")
+                && Stream.of(synopsis.split("[ \\[\\]]")).anyMatch(option::equals);
         if (!known) {
             throw usageError("unknown option '" + option + "'");
         }

@@ -58,7 +58,8 @@ public final class CertificateAuthority {
             var certificate = own.certificate();
             var extensions = X509Extensions.ofNode(keys.getPublic(), certificate.getPublicKey(), hosts);
             var issuer = certificate.getSubjectX500Principal();
-            var unsigned = new UnsignedCertificate(issuer, UnsignedCertificate.named(name), keys.getPublic(), validity, extensions);
+            var unsigned = new UnsignedCertificate(
+                    issuer, UnsignedCertificate.named(name), keys.getPublic(), validity, extensions);
             return new Credentials(unsigned.sign(own.key()), keys.getPrivate());
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);

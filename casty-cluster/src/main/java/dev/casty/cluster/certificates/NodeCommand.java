@@ -10,7 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The {@code node} command, which issues a node's certificate and key and writes their files. */
-record NodeCommand(CertificateFolder folder, String name, List<HostName> hosts, Duration validFor) implements CertificateCommand {
+record NodeCommand(CertificateFolder folder, String name, List<HostName> hosts, Duration validFor)
+        implements CertificateCommand {
     static final String SYNOPSIS = "node --folder DIR --name NAME --host HOSTS [--days N]";
     static final int DEFAULT_DAYS = 365;
 
@@ -54,7 +55,8 @@ record NodeCommand(CertificateFolder folder, String name, List<HostName> hosts, 
         out.println(folder.certificate(name) + ": the certificate of the node that is reached at " + reachedAt
                 + "; good until " + validity.lastDay());
         out.println(folder.key(name) + ": its key, for this node only");
-        out.println("The node needs these two and " + folder.certificate(CertificateFolder.AUTHORITY) + ", and says so:");
+        out.println(
+                "The node needs these two and " + folder.certificate(CertificateFolder.AUTHORITY) + ", and says so:");
         out.println("  .tls(new ClusterTls(" + java(folder.certificate(name)) + ", " + java(folder.key(name)) + ", "
                 + java(folder.certificate(CertificateFolder.AUTHORITY)) + "))");
     }

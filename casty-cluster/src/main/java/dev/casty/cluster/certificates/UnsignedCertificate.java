@@ -16,7 +16,8 @@ import javax.security.auth.x500.X500Principal;
  * The contents of an X.509 certificate before signing (TBSCertificate, RFC 5280 §4.1). It is encoded here because the
  * JDK has no public API for creating certificates.
  */
-record UnsignedCertificate(X500Principal issuer, X500Principal subject, PublicKey key, Validity validity, List<byte[]> extensions) {
+record UnsignedCertificate(
+        X500Principal issuer, X500Principal subject, PublicKey key, Validity validity, List<byte[]> extensions) {
     private static final int SERIAL_BITS = 128;
     private static final byte[] VERSION_3 = Der.explicit(0, Der.integer(BigInteger.TWO));
     private static final byte[] ECDSA_WITH_SHA256 = Der.sequence(Der.oid("1.2.840.10045.4.3.2"));

@@ -1,30 +1,30 @@
 package dev.casty.cluster.coordination;
 
-import dev.casty.cluster.storage.PeerStorages;
-import dev.casty.cluster.storage.StaleJournalCheck;
-import dev.casty.cluster.storage.StorageAnnouncement;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.authority.Register;
 import dev.casty.cluster.authority.paxos.Acceptor;
-import dev.casty.cluster.authority.paxos.Reconfiguration;
-import dev.casty.cluster.authority.paxos.VoterConfig;
-import dev.casty.cluster.authority.paxos.VoterConfigStore;
-import dev.casty.cluster.authority.paxos.VoterBootstrap;
 import dev.casty.cluster.authority.paxos.BootstrapMessage;
-import dev.casty.cluster.authority.paxos.RecoveryRead;
-import dev.casty.cluster.authority.paxos.Proposer;
 import dev.casty.cluster.authority.paxos.PaxosCodec;
 import dev.casty.cluster.authority.paxos.PaxosMessage;
 import dev.casty.cluster.authority.paxos.PaxosMessage.Names;
-import dev.casty.cluster.authority.paxos.PaxosMessage.ReadValue;
 import dev.casty.cluster.authority.paxos.PaxosMessage.ReadResult;
+import dev.casty.cluster.authority.paxos.PaxosMessage.ReadValue;
 import dev.casty.cluster.authority.paxos.PaxosMessage.Request;
 import dev.casty.cluster.authority.paxos.PaxosMessage.Response;
+import dev.casty.cluster.authority.paxos.Proposer;
+import dev.casty.cluster.authority.paxos.Reconfiguration;
+import dev.casty.cluster.authority.paxos.RecoveryRead;
+import dev.casty.cluster.authority.paxos.VoterBootstrap;
+import dev.casty.cluster.authority.paxos.VoterConfig;
+import dev.casty.cluster.authority.paxos.VoterConfigStore;
 import dev.casty.cluster.membership.Peer;
+import dev.casty.cluster.storage.PeerStorages;
+import dev.casty.cluster.storage.StaleJournalCheck;
+import dev.casty.cluster.storage.StorageAnnouncement;
+import dev.casty.cluster.transport.ConnectFailure;
 import dev.casty.cluster.transport.Lane;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.cluster.transport.Transport;
-import dev.casty.cluster.transport.ConnectFailure;
 import dev.casty.cluster.wire.MalformedException;
 import dev.casty.cluster.wire.Primitives;
 import dev.casty.journal.OpenJournal;
@@ -82,7 +82,12 @@ public final class EmbeddedAuthority implements StaleJournalCheck.CoordinationSt
      * @param persistent whether the journal survives the process
      */
     public EmbeddedAuthority(
-            Peer self, long storageId, PeerStorages storages, Transport transport, OpenJournal journal, boolean persistent) {
+            Peer self,
+            long storageId,
+            PeerStorages storages,
+            Transport transport,
+            OpenJournal journal,
+            boolean persistent) {
         hasJournal = persistent;
         this.self = self;
         this.storageId = storageId;
@@ -123,37 +128,38 @@ public final class EmbeddedAuthority implements StaleJournalCheck.CoordinationSt
                 : founders.stream().filter(transport::isLocal).findFirst().orElse(self.address());
         var known = voterConfigs.newest();
         var notYet = "the founders " + founders + " have not all met yet";
-        var created = VoterBootstrap.open(founders, ownAddress, storageId, known, journal, loop, new VoterBootstrap.Effects() {
-            @Override
-            public void send(NodeAddress founder, BootstrapMessage message) {
-                EmbeddedAuthority.this.send(founder, message);
-            }
+        var created = VoterBootstrap.open(
+                founders, ownAddress, storageId, known, journal, loop, new VoterBootstrap.Effects() {
+                    @Override
+                    public void send(NodeAddress founder, BootstrapMessage message) {
+                        EmbeddedAuthority.this.send(founder, message);
+                    }
 
-            @Override
-            public boolean hasHeardFromAll() {
-                return storages.allAnnounced();
-            }
+                    @Override
+                    public boolean hasHeardFromAll() {
+                        return storages.allAnnounced();
+                    }
 
-            @Override
-            public void bootstrapped(List<Long> storageIds) {
-                unavailableReason = "";
-                founded.accept(storageIds);
-                broadcastVoters();
-            }
+                    @Override
+                    public void bootstrapped(List<Long> storageIds) {
+                        unavailableReason = "";
+                        founded.accept(storageIds);
+                        broadcastVoters();
+                    }
 
-            @Override
-            public void info(String text) {
-                LOG.info("{}: {}", self.address(), text);
-            }
+                    @Override
+                    public void info(String text) {
+                        LOG.info("{}: {}", self.address(), text);
+                    }
 
-            @Override
-            public void warn(String text) {
-                LOG.error("{}: {}", self.address(), text);
-                if (!unavailableReason.isEmpty()) {
-                    unavailableReason = text;
-                }
-            }
-        });
+                    @Override
+                    public void warn(String text) {
+                        LOG.error("{}: {}", self.address(), text);
+                        if (!unavailableReason.isEmpty()) {
+                            unavailableReason = text;
+                        }
+                    }
+                });
         loop.execute(() -> {
             bootstrap = created;
             unavailableReason = notYet;
@@ -191,7 +197,8 @@ public final class EmbeddedAuthority implements StaleJournalCheck.CoordinationSt
     }
 
     public StorageAnnouncement announcement(boolean sharesJournal, boolean isNew, boolean isStale) {
-        return new StorageAnnouncement(storageId, true, true, hasJournal, true, sharesJournal, isNew, isStale, voters());
+        return new StorageAnnouncement(
+                storageId, true, true, hasJournal, true, sharesJournal, isNew, isStale, voters());
     }
 
     /** Returns the component that reconfigures the voters, or null before {@link #startProposer}. */

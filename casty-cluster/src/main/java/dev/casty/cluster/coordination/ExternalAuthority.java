@@ -1,12 +1,12 @@
 package dev.casty.cluster.coordination;
 
-import dev.casty.cluster.storage.FailureReceipt;
-import dev.casty.cluster.storage.StaleJournalCheck;
 import dev.casty.cluster.authority.Authority;
 import dev.casty.cluster.authority.Register;
 import dev.casty.cluster.authority.paxos.VoterConfigStore;
-import dev.casty.cluster.transport.Loop;
+import dev.casty.cluster.storage.FailureReceipt;
+import dev.casty.cluster.storage.StaleJournalCheck;
 import dev.casty.cluster.transport.ClusterIdentity;
+import dev.casty.cluster.transport.Loop;
 import dev.casty.journal.Entry;
 import dev.casty.journal.OpenJournal;
 import io.netty.buffer.ByteBufUtil;
@@ -49,7 +49,12 @@ public final class ExternalAuthority implements StaleJournalCheck.CoordinationSt
      * @throws IllegalStateException if the journal belongs to a cluster with founders
      */
     public ExternalAuthority(
-            Authority authority, OpenJournal journal, Loop loop, ClusterIdentity identity, RandomGenerator random, String node) {
+            Authority authority,
+            OpenJournal journal,
+            Loop loop,
+            ClusterIdentity identity,
+            RandomGenerator random,
+            String node) {
         if (VoterConfigStore.readNewest(journal).number() >= 0) {
             throw new IllegalStateException("the journal of " + node
                     + " belongs to a cluster whose founders decide who owns its actors, which the"
@@ -169,6 +174,9 @@ public final class ExternalAuthority implements StaleJournalCheck.CoordinationSt
 
     @Override
     public void readRegister(String name, Consumer<Collection<Register>> callback) {
-        whenComplete(authority.read(name), register -> callback.accept(List.of(register)), () -> readRegister(name, callback));
+        whenComplete(
+                authority.read(name),
+                register -> callback.accept(List.of(register)),
+                () -> readRegister(name, callback));
     }
 }

@@ -1,8 +1,8 @@
 package dev.casty.cluster.coordination;
 
-import dev.casty.cluster.storage.PeerStorages;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.authority.paxos.VoterConfig;
+import dev.casty.cluster.storage.PeerStorages;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +31,9 @@ final class FounderAbsences {
     void update(VoterConfig voters, long now) {
         absentSince.keySet().retainAll(voters.voters());
         addresses.keySet().retainAll(voters.voters());
-        for (int i = 0; i < Math.min(initialAddresses.size(), voters.initialVoters().size()); i++) {
+        for (int i = 0;
+                i < Math.min(initialAddresses.size(), voters.initialVoters().size());
+                i++) {
             if (voters.voters().contains(voters.initialVoters().get(i))) {
                 addresses.putIfAbsent(voters.initialVoters().get(i), initialAddresses.get(i));
             }

@@ -1,9 +1,9 @@
 package dev.casty.cluster.coordination;
 
-import dev.casty.cluster.storage.PeerStorages;
 import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.authority.paxos.VoterConfig;
+import dev.casty.cluster.storage.PeerStorages;
 import dev.casty.cluster.transport.Loop;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -82,7 +82,11 @@ public final class FounderReplacer {
         var reconfiguration = authority.reconfiguration();
         absences.update(voters, loop.nanoTime());
         liveCount = voters.voters().size() - absences.count();
-        if (reconfiguration == null || reconfiguration.isBusy() || leaving || !isFirst(voters) || !storages.allSupportReconfiguration()) {
+        if (reconfiguration == null
+                || reconfiguration.isBusy()
+                || leaving
+                || !isFirst(voters)
+                || !storages.allSupportReconfiguration()) {
             return;
         }
         if (!reconfiguration.isSettled()) {
@@ -101,7 +105,8 @@ public final class FounderReplacer {
         if (voters.voters().size() < voters.targetSize()) {
             reconfigure(voters, voters.with(candidate));
         } else {
-            absences.nextToReplace(loop.nanoTime()).ifPresent(absentFounder -> reconfigure(voters, voters.without(absentFounder)));
+            absences.nextToReplace(loop.nanoTime())
+                    .ifPresent(absentFounder -> reconfigure(voters, voters.without(absentFounder)));
         }
     }
 
@@ -219,7 +224,8 @@ public final class FounderReplacer {
     private boolean mayHaveSuccessor() {
         var founders = authority.voters().voters();
         return !storages.allAnnounced()
-                || storages.activeIds().stream().anyMatch(each -> storages.hasJournal(each) && !founders.contains(each));
+                || storages.activeIds().stream()
+                        .anyMatch(each -> storages.hasJournal(each) && !founders.contains(each));
     }
 
     /** Replaces all founders that are down, however briefly, and reports whether all founders are then alive. */

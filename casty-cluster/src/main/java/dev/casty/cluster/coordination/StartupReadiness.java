@@ -30,7 +30,12 @@ public final class StartupReadiness {
      * @param awaitsSeat whether this node is about to become a founder
      * @param hasMajority whether enough founders are up to make decisions
      */
-    public StartupReadiness(long storageId, OwnershipService owners, BooleanSupplier awaitsSeat, BooleanSupplier hasMajority, Loop loop) {
+    public StartupReadiness(
+            long storageId,
+            OwnershipService owners,
+            BooleanSupplier awaitsSeat,
+            BooleanSupplier hasMajority,
+            Loop loop) {
         this.storageId = storageId;
         this.owners = owners;
         this.awaitsSeat = awaitsSeat;

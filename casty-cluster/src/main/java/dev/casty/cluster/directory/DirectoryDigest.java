@@ -41,6 +41,7 @@ record DirectoryDigest(long latest, long[] sums, boolean all, boolean endsHandof
             return new DirectoryDigest(latest, sums, true, false, false, true);
         }
         int flags = Primitives.readByte(in);
-        return new DirectoryDigest(latest, sums, (flags & ALL) != 0, (flags & ENDS_HANDOFF) != 0, (flags & PULLS) != 0, false);
+        return new DirectoryDigest(
+                latest, sums, (flags & ALL) != 0, (flags & ENDS_HANDOFF) != 0, (flags & PULLS) != 0, false);
     }
 }

@@ -12,12 +12,12 @@ import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.link.PeerLinks;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.messaging.MessageLimits;
-import dev.casty.cluster.routing.ActorPaths;
 import dev.casty.cluster.routing.ActorLocator;
+import dev.casty.cluster.routing.ActorLookups;
+import dev.casty.cluster.routing.ActorPaths;
 import dev.casty.cluster.routing.EncodedSpec;
 import dev.casty.cluster.routing.NamedTarget;
 import dev.casty.cluster.routing.ScopeCheck;
-import dev.casty.cluster.routing.ActorLookups;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.cluster.view.MembershipView;
 import dev.casty.cluster.wire.FailureCodec;
@@ -154,7 +154,8 @@ public final class DirectoryLookup implements ActorLocator {
                     if (encoded == null) {
                         out.writeByte(NO_SPEC);
                     } else {
-                        encoded.write(out.writeByte(EncodedSpec.isPinned(target.pendingSpec()) ? SPEC_FOR_ASKER : SPEC));
+                        encoded.write(
+                                out.writeByte(EncodedSpec.isPinned(target.pendingSpec()) ? SPEC_FOR_ASKER : SPEC));
                     }
                 },
                 () -> locateAgain(target));
@@ -244,7 +245,8 @@ public final class DirectoryLookup implements ActorLocator {
      * @param spec the original spec, if the request is local
      * @param host where to create the actor, if the decision is this node's
      */
-    private record SpawnRequest(EncodedSpec encoded, @Nullable ActorSpec<?> spec, Peer host) {}
+    private record SpawnRequest(
+            EncodedSpec encoded, @Nullable ActorSpec<?> spec, Peer host) {}
 
     /** Resolves a name, asynchronously if the journal or other nodes must be checked first. */
     private void lookUp(String name, String type, @Nullable SpawnRequest request, Consumer<Resolution> then) {
@@ -351,7 +353,8 @@ public final class DirectoryLookup implements ActorLocator {
                     "there is no actor " + ActorPaths.pathOf(name) + ": it has stopped or was never spawned", null));
         }
         long version = (registered == null ? directory.latest() : registered.version()) + 1;
-        var registration = new Registration(name, effective.encoded(), effective.host(), version, Registration.State.ACTIVE);
+        var registration =
+                new Registration(name, effective.encoded(), effective.host(), version, Registration.State.ACTIVE);
         registrar.register(registration);
         try {
             if (effective.host().equals(self)) {

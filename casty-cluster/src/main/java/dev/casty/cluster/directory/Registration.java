@@ -1,12 +1,12 @@
 package dev.casty.cluster.directory;
 
 import static dev.casty.cluster.wire.Primitives.readByte;
-import static dev.casty.cluster.wire.Primitives.readVarint;
 import static dev.casty.cluster.wire.Primitives.readPeer;
 import static dev.casty.cluster.wire.Primitives.readString;
-import static dev.casty.cluster.wire.Primitives.writeVarint;
+import static dev.casty.cluster.wire.Primitives.readVarint;
 import static dev.casty.cluster.wire.Primitives.writePeer;
 import static dev.casty.cluster.wire.Primitives.writeString;
+import static dev.casty.cluster.wire.Primitives.writeVarint;
 
 import dev.casty.cluster.link.ActorAddress;
 import dev.casty.cluster.membership.Peer;

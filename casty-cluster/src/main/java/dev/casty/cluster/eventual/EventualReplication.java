@@ -1,24 +1,24 @@
 package dev.casty.cluster.eventual;
 
+import dev.casty.cluster.eventual.VersionMessages.Sender;
+import dev.casty.cluster.eventual.VersionStore.LocalReplica;
+import dev.casty.cluster.hosting.ActivationRequest;
+import dev.casty.cluster.hosting.ActivationRequest.Outcome;
 import dev.casty.cluster.hosting.ReplicaActivator;
 import dev.casty.cluster.hosting.ReplicatedActors;
 import dev.casty.cluster.hosting.ReplicatedEntry;
 import dev.casty.cluster.hosting.ReplicatedJournal;
 import dev.casty.cluster.hosting.ReplicationStrategy;
 import dev.casty.cluster.hosting.ShardAccess;
-import dev.casty.cluster.storage.FailureReceipt;
-import dev.casty.cluster.storage.PeerStorages;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.messaging.MessageLimits;
-import dev.casty.cluster.hosting.ActivationRequest;
-import dev.casty.cluster.hosting.ActivationRequest.Outcome;
-import dev.casty.cluster.eventual.VersionStore.LocalReplica;
-import dev.casty.cluster.eventual.VersionMessages.Sender;
 import dev.casty.cluster.quorum.ReplicatedName;
 import dev.casty.cluster.quorum.ReplicationException;
 import dev.casty.cluster.quorum.Shard;
 import dev.casty.cluster.routing.TargetContext;
+import dev.casty.cluster.storage.FailureReceipt;
+import dev.casty.cluster.storage.PeerStorages;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.cluster.versions.VectorVersion;
 import dev.casty.cluster.versions.VersionedState;
@@ -59,7 +59,8 @@ public final class EventualReplication implements ReplicationStrategy, VersionMe
     private final VersionMerger merger;
     private boolean rebalancing;
 
-    @SuppressWarnings("this-escape") public // no message arrives before the node has started
+    @SuppressWarnings("this-escape")
+    public // no message arrives before the node has started
     EventualReplication(
             long self,
             TargetContext context,
@@ -105,7 +106,10 @@ public final class EventualReplication implements ReplicationStrategy, VersionMe
             return;
         }
         var request = new ActivationRequest(key, spec.type(), null, null);
-        activate(ReplicatedName.parse(key), request, outcome -> (outcome instanceof Outcome.Running ? onRunning : onFailure).run());
+        activate(
+                ReplicatedName.parse(key),
+                request,
+                outcome -> (outcome instanceof Outcome.Running ? onRunning : onFailure).run());
     }
 
     /** Collects the versions of the other nodes first, so that an actor starts with the newest. */

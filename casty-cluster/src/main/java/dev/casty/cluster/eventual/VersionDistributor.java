@@ -1,10 +1,10 @@
 package dev.casty.cluster.eventual;
 
-import dev.casty.cluster.storage.PeerStorages;
-import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.eventual.VersionStore.LocalReplica;
+import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.quorum.ReplicatedName;
 import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.storage.PeerStorages;
 import dev.casty.cluster.versions.VectorVersion;
 import dev.casty.cluster.view.MembershipView;
 import dev.casty.journal.Entry;
@@ -28,7 +28,8 @@ final class VersionDistributor {
 
     private boolean selfLeaving;
 
-    VersionDistributor(Peer self, long storageId, PeerStorages storages, MembershipView view, VersionMessages messages) {
+    VersionDistributor(
+            Peer self, long storageId, PeerStorages storages, MembershipView view, VersionMessages messages) {
         this.self = self;
         this.storageId = storageId;
         this.storages = storages;
@@ -121,11 +122,14 @@ final class VersionDistributor {
     /** Sends the full state to the replicas that lack it. A node that is not the owner sends it only to the owner. */
     void sendMissing(String key, LocalReplica replica) {
         var replicas = replicasOf(ReplicatedName.parse(key).shard());
-        boolean sendsToAll = selfLeaving || !replicas.isEmpty() && replicas.getFirst().equals(self);
+        boolean sendsToAll =
+                selfLeaving || !replicas.isEmpty() && replicas.getFirst().equals(self);
         for (var each : sendsToAll ? replicas : replicas.subList(0, Math.min(1, replicas.size()))) {
             long other = storageIdOf(each);
             if (isOther(other)
-                    && !replica.peerVersions.getOrDefault(other, VectorVersion.NONE).includes(replica.current.version())
+                    && !replica.peerVersions
+                            .getOrDefault(other, VectorVersion.NONE)
+                            .includes(replica.current.version())
                     && !replica.current.version().equals(replica.sent.get(other))) {
                 sendState(each, other, key, replica);
             }

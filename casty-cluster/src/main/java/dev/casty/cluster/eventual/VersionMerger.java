@@ -1,12 +1,12 @@
 package dev.casty.cluster.eventual;
 
-import dev.casty.cluster.hosting.ReplicatedActors;
-import dev.casty.cluster.hosting.ReplicatedEntry;
-import dev.casty.cluster.storage.FailureReceipt;
 import dev.casty.SystemEvent;
 import dev.casty.cluster.Mergeable;
 import dev.casty.cluster.eventual.VersionStore.LocalReplica;
+import dev.casty.cluster.hosting.ReplicatedActors;
+import dev.casty.cluster.hosting.ReplicatedEntry;
 import dev.casty.cluster.quorum.ReplicatedName;
+import dev.casty.cluster.storage.FailureReceipt;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.cluster.versions.VectorVersion.Relation;
 import dev.casty.cluster.versions.VersionedState;
@@ -76,7 +76,8 @@ final class VersionMerger {
         // Otherwise a merge is in progress, and the peer sends its version again afterwards.
     }
 
-    private void reconcile(String key, LocalReplica replica, VersionedState theirs, @Nullable VersionedState theirBase) {
+    private void reconcile(
+            String key, LocalReplica replica, VersionedState theirs, @Nullable VersionedState theirBase) {
         var cell = actors.hosted(key);
         if (cell == null || replica.current.version().relationTo(theirs.version()) != Relation.CONCURRENT) {
             replica.merging = null;
@@ -99,7 +100,8 @@ final class VersionMerger {
     }
 
     /** Returns the newest known common ancestor of the two versions. */
-    private static VersionedState commonAncestor(LocalReplica replica, VersionedState theirs, @Nullable VersionedState theirBase) {
+    private static VersionedState commonAncestor(
+            LocalReplica replica, VersionedState theirs, @Nullable VersionedState theirBase) {
         var best = VersionedState.EMPTY;
         for (var each : Stream.concat(Stream.of(replica.base, theirBase), replica.lastMerged.stream())
                 .toList()) {

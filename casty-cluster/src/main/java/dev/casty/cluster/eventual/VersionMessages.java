@@ -5,8 +5,8 @@ import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLinks;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.messaging.MessageLimits;
-import dev.casty.cluster.quorum.ReplicationCodec;
 import dev.casty.cluster.quorum.ReplicatedName;
+import dev.casty.cluster.quorum.ReplicationCodec;
 import dev.casty.cluster.versions.VectorVersion;
 import dev.casty.cluster.versions.VersionedState;
 import dev.casty.cluster.wire.MalformedException;
@@ -139,7 +139,8 @@ final class VersionMessages {
             case FULL -> fullState(from, key, item);
             case CHUNK -> onChunk(from, key, item);
             case DELTA ->
-                receiver.change(from, key, VectorVersion.read(item), VectorVersion.read(item), PayloadCodec.readEntry(item));
+                receiver.change(
+                        from, key, VectorVersion.read(item), VectorVersion.read(item), PayloadCodec.readEntry(item));
             case ACK -> receiver.onAcknowledged(from, key, VectorVersion.read(item));
             case REQUEST -> receiver.onRequest(from, key);
             case NONE -> receiver.noVersion(from, key);

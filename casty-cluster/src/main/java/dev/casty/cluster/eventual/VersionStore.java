@@ -161,7 +161,11 @@ public final class VersionStore {
             return;
         }
         journal.append(
-                PREFIX + key, ++replica.sequence, kind, withWakeTime(key, replica, ByteBufUtil.getBytes(out)), new Receipt() {
+                PREFIX + key,
+                ++replica.sequence,
+                kind,
+                withWakeTime(key, replica, ByteBufUtil.getBytes(out)),
+                new Receipt() {
                     @Override
                     public void safe() {
                         if (replica.lastWriteFailed) {
@@ -212,7 +216,8 @@ public final class VersionStore {
     void drop(String key) {
         var replica = replicas.remove(key);
         if (replica != null && !replica.sequenceUnknown) {
-            journal.append(PREFIX + key, replica.sequence + 1, Entry.Kind.DELETION, new byte[0], FailureReceipt.IGNORED);
+            journal.append(
+                    PREFIX + key, replica.sequence + 1, Entry.Kind.DELETION, new byte[0], FailureReceipt.IGNORED);
         }
     }
 }

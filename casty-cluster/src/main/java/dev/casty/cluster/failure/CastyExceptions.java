@@ -1,9 +1,9 @@
 package dev.casty.cluster.failure;
 
-import static dev.casty.cluster.failure.ConstructorArgsCodec.withCause;
-import static dev.casty.cluster.failure.ConstructorArgsCodec.custom;
 import static dev.casty.cluster.failure.ConstructorArgsCodec.arguments;
+import static dev.casty.cluster.failure.ConstructorArgsCodec.custom;
 import static dev.casty.cluster.failure.ConstructorArgsCodec.messageOnly;
+import static dev.casty.cluster.failure.ConstructorArgsCodec.withCause;
 
 import dev.casty.ActorFailedException;
 import dev.casty.ActorStoppedException;

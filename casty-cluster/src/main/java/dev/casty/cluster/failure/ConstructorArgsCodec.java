@@ -19,7 +19,9 @@ import org.jspecify.annotations.Nullable;
  * @param constructor recreates the exception
  */
 record ConstructorArgsCodec<E extends Throwable>(
-        int count, Function<E, List<@Nullable Object>> arguments, BiFunction<ArgumentReader, @Nullable Throwable, E> constructor)
+        int count,
+        Function<E, List<@Nullable Object>> arguments,
+        BiFunction<ArgumentReader, @Nullable Throwable, E> constructor)
         implements ExceptionCodec<E> {
     /** Reads the serialized arguments in order. */
     record ArgumentReader(Unpacker in) {
@@ -35,8 +37,10 @@ record ConstructorArgsCodec<E extends Throwable>(
 
     /** Describes an exception whose constructor takes a message and a cause. */
     @SuppressWarnings("NullAway") // either may be null, regardless of the constructor's annotations
-    static <E extends Throwable> ExceptionType<E> withCause(Class<E> type, BiFunction<String, Throwable, E> constructor) {
-        return custom(type, 1, each -> arguments(each.getMessage()), (in, cause) -> constructor.apply(in.text(), cause));
+    static <E extends Throwable> ExceptionType<E> withCause(
+            Class<E> type, BiFunction<String, Throwable, E> constructor) {
+        return custom(
+                type, 1, each -> arguments(each.getMessage()), (in, cause) -> constructor.apply(in.text(), cause));
     }
 
     /** Describes an exception whose constructor takes only a message. */

@@ -1,9 +1,9 @@
 package dev.casty.cluster.failure;
 
-import static dev.casty.cluster.failure.ConstructorArgsCodec.withCause;
-import static dev.casty.cluster.failure.ConstructorArgsCodec.custom;
 import static dev.casty.cluster.failure.ConstructorArgsCodec.arguments;
+import static dev.casty.cluster.failure.ConstructorArgsCodec.custom;
 import static dev.casty.cluster.failure.ConstructorArgsCodec.messageOnly;
+import static dev.casty.cluster.failure.ConstructorArgsCodec.withCause;
 
 import dev.casty.codec.CodecException;
 import dev.casty.spi.ExceptionType;
@@ -122,7 +122,11 @@ final class JdkExceptions {
                 messageOnly(EOFException.class, EOFException::new),
                 messageOnly(FileNotFoundException.class, FileNotFoundException::new),
                 messageOnly(InterruptedIOException.class, InterruptedIOException::new),
-                custom(ClosedChannelException.class, 0, each -> arguments(), (in, cause) -> new ClosedChannelException()),
+                custom(
+                        ClosedChannelException.class,
+                        0,
+                        each -> arguments(),
+                        (in, cause) -> new ClosedChannelException()),
                 messageOnly(BindException.class, BindException::new),
                 messageOnly(ConnectException.class, ConnectException::new),
                 messageOnly(NoRouteToHostException.class, NoRouteToHostException::new),
@@ -160,7 +164,8 @@ final class JdkExceptions {
         E create(@Nullable String file, @Nullable String other, @Nullable String reason);
     }
 
-    private static <E extends FileSystemException> ExceptionType<E> file(Class<E> type, FileExceptionConstructor<E> constructor) {
+    private static <E extends FileSystemException> ExceptionType<E> file(
+            Class<E> type, FileExceptionConstructor<E> constructor) {
         return custom(
                 type,
                 3,

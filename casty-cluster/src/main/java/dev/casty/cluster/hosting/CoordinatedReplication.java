@@ -3,14 +3,14 @@ package dev.casty.cluster.hosting;
 import dev.casty.SystemEvent;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.UnknownTypeException;
-import dev.casty.cluster.ownership.ShardOwner;
-import dev.casty.cluster.ownership.OwnershipService;
 import dev.casty.cluster.hosting.ActivationRequest.Outcome;
+import dev.casty.cluster.ownership.OwnershipService;
+import dev.casty.cluster.ownership.ShardOwner;
 import dev.casty.cluster.quorum.ReplicaState;
-import dev.casty.cluster.quorum.ShardPrimary;
+import dev.casty.cluster.quorum.ReplicaStore;
 import dev.casty.cluster.quorum.ReplicatedName;
 import dev.casty.cluster.quorum.Shard;
-import dev.casty.cluster.quorum.ReplicaStore;
+import dev.casty.cluster.quorum.ShardPrimary;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.Receipt;
@@ -58,8 +58,7 @@ public final class CoordinatedReplication implements ReplicationStrategy {
     }
 
     /** Returns the shard owners, or null before {@link #start}. Thread-safe. */
-    public @Nullable
-    OwnershipService owners() {
+    public @Nullable OwnershipService owners() {
         return owners;
     }
 
@@ -74,7 +73,8 @@ public final class CoordinatedReplication implements ReplicationStrategy {
             switch (owner) {
                 case ShardOwner.Remote(long storageId) -> callback.accept(new Outcome.Redirect(storageId));
                 case ShardOwner.Unavailable(var reason) ->
-                    callback.accept(new Outcome.RetryLater(unavailableReason.get().isEmpty() ? reason : unavailableReason.get()));
+                    callback.accept(new Outcome.RetryLater(
+                            unavailableReason.get().isEmpty() ? reason : unavailableReason.get()));
                 case ShardOwner.Local(var here) -> {
                     hints.remove(name.shard());
                     activator.activate(new OwnerAccess(here), request, callback);

@@ -33,7 +33,8 @@ public final class ReplicaActivator {
     /** The callers that wait for each activation in progress, by actor key. */
     private final Map<String, List<Waiter>> inProgress = new HashMap<>();
 
-    public ReplicaActivator(ReplicatedActors actors, ScopeCheck scopes, Loop loop, NodeAddress self, int maxEntryBytes) {
+    public ReplicaActivator(
+            ReplicatedActors actors, ScopeCheck scopes, Loop loop, NodeAddress self, int maxEntryBytes) {
         this.actors = actors;
         this.scopes = scopes;
         this.loop = loop;
@@ -95,9 +96,12 @@ public final class ReplicaActivator {
         var requested = request.encoded();
         boolean startsIncarnation = requested != null
                 && !requested.equals(stored)
-                && ReservedFields.isTombstone(ReplicatedEntry.unwrap(state.entries().subList(0, 1)));
-        if (requested == null || !startsIncarnation && (!stored.type().equals(requested.type()) || actors.canCreate(stored))) {
-            complete(key, checkType(request, stored, () -> run(shard, request, requested == null ? stored : requested)));
+                && ReservedFields.isTombstone(
+                        ReplicatedEntry.unwrap(state.entries().subList(0, 1)));
+        if (requested == null
+                || !startsIncarnation && (!stored.type().equals(requested.type()) || actors.canCreate(stored))) {
+            complete(
+                    key, checkType(request, stored, () -> run(shard, request, requested == null ? stored : requested)));
             return;
         }
         runWithNewSpec(shard, request, state, requested);

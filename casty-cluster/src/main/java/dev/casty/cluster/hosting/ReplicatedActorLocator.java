@@ -1,22 +1,22 @@
 package dev.casty.cluster.hosting;
 
-import dev.casty.cluster.storage.PeerStorages;
 import dev.casty.ActorSpec;
 import dev.casty.cluster.QuorumUnavailableException;
+import dev.casty.cluster.hosting.ActivationRequest.Outcome;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.link.PeerLinks;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.messaging.MessageLimits;
-import dev.casty.cluster.hosting.ActivationRequest.Outcome;
-import dev.casty.cluster.quorum.ReplicationCodec;
 import dev.casty.cluster.quorum.ReplicatedName;
+import dev.casty.cluster.quorum.ReplicationCodec;
 import dev.casty.cluster.quorum.Shard;
 import dev.casty.cluster.routing.ActorLocator;
+import dev.casty.cluster.routing.ActorLookups;
 import dev.casty.cluster.routing.EncodedSpec;
 import dev.casty.cluster.routing.NamedTarget;
-import dev.casty.cluster.routing.ActorLookups;
 import dev.casty.cluster.routing.TargetContext;
+import dev.casty.cluster.storage.PeerStorages;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.cluster.wire.FailureCodec;
 import dev.casty.cluster.wire.Primitives;
@@ -54,7 +54,8 @@ public final class ReplicatedActorLocator implements ActorLocator {
     private final Function<ReplicatedName, ReplicationStrategy> strategies;
     private final ActorLookups<Long> searches;
 
-    @SuppressWarnings("this-escape") public // no lookup starts before the node does
+    @SuppressWarnings("this-escape")
+    public // no lookup starts before the node does
     ReplicatedActorLocator(
             long storageId,
             TargetContext context,
@@ -109,8 +110,8 @@ public final class ReplicatedActorLocator implements ActorLocator {
     private void retry(NamedTarget target, String reason) {
         if (!searches.retry(target)) {
             searches.end(target);
-            target.notFound(() -> new QuorumUnavailableException(
-                    target.path() + " was not asked: no node that may answer for it could be found, because " + reason));
+            target.notFound(() -> new QuorumUnavailableException(target.path()
+                    + " was not asked: no node that may answer for it could be found, because " + reason));
             retryIfSingleton(target);
         }
     }
@@ -193,7 +194,8 @@ public final class ReplicatedActorLocator implements ActorLocator {
                     switch (outcome) {
                         case Outcome.Running running -> out.writeByte(RUNNING);
                         case Outcome.Refused(var reason) -> FailureCodec.write(out.writeByte(REFUSED), reason.get());
-                        case Outcome.RetryLater(var reason) -> Primitives.writeString(out.writeByte(RETRY_LATER), reason);
+                        case Outcome.RetryLater(var reason) ->
+                            Primitives.writeString(out.writeByte(RETRY_LATER), reason);
                         case Outcome.Redirect(long owner) ->
                             out.writeByte(REDIRECT).writeLong(owner);
                     }

@@ -73,7 +73,8 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
         this.targets = targets;
         this.handovers = handovers;
         this.strategies = strategies;
-        evictions = new ShardEvictions(context.loop(), settings.drainTimeoutNanos(), settings.writeTimeoutNanos(), this::residentsOf);
+        evictions = new ShardEvictions(
+                context.loop(), settings.drainTimeoutNanos(), settings.writeTimeoutNanos(), this::residentsOf);
         this.journal = journal;
     }
 
@@ -144,8 +145,7 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
     }
 
     /** Returns the spec of a local actor, or of its top-level ancestor; null if it does not run here. Thread-safe. */
-    public @Nullable
-    EncodedSpec spec(String key) {
+    public @Nullable EncodedSpec spec(String key) {
         return specs.get(ReplicatedName.parse(key).root());
     }
 

@@ -106,7 +106,8 @@ public final class ReplicatedJournal implements StateJournal {
                 receipt.failed(strategy.superseded(key));
             } else {
                 var entry = ReplicatedEntry.wrap(kind, payload, spec);
-                strategy.append(new ReplicationStrategy.StateChange(key, name, sequence, entry, ownerships.get(key), merged, receipt));
+                strategy.append(new ReplicationStrategy.StateChange(
+                        key, name, sequence, entry, ownerships.get(key), merged, receipt));
             }
         });
     }

@@ -93,7 +93,8 @@ public final class LeaseMonitor {
         } else {
             loop.schedule(
                     Math.min(remaining, leaseNanos / POLLS_PER_LEASE),
-                    () -> registers.read(Lease.register(watch.leaseTerm().store()), register -> onPolled(watch, register)));
+                    () -> registers.read(
+                            Lease.register(watch.leaseTerm().store()), register -> onPolled(watch, register)));
         }
     }
 

@@ -51,7 +51,13 @@ public final class LocalLease {
         void leaseLost();
     }
 
-    public LocalLease(long store, RegisterClient registers, Loop loop, long leaseNanos, StoreGeneration storeGeneration, Listener listener) {
+    public LocalLease(
+            long store,
+            RegisterClient registers,
+            Loop loop,
+            long leaseNanos,
+            StoreGeneration storeGeneration,
+            Listener listener) {
         this.store = store;
         this.registers = registers;
         this.loop = loop;

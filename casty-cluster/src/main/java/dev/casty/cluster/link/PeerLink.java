@@ -93,7 +93,9 @@ public final class PeerLink implements ReliableSession.Effects {
 
     /** Sends such an item with headers for the peer's message listeners. */
     public boolean send(SentType type, Map<String, String> headers, Consumer<ByteBuf> writer) {
-        return headers.isEmpty() && types.isAnnounced(type) ? send(writer) : types.send(type, headers, writer, this::send);
+        return headers.isEmpty() && types.isAnnounced(type)
+                ? send(writer)
+                : types.send(type, headers, writer, this::send);
     }
 
     /**

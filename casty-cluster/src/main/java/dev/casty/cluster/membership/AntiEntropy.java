@@ -81,8 +81,9 @@ final class AntiEntropy {
 
     void onCompare(Compare compare) {
         var from = compare.from();
-        long differences =
-                members.states().isLive(from) ? members.states().digests().differences(compare.digests()) : MembershipDigest.ALL;
+        long differences = members.states().isLive(from)
+                ? members.states().digests().differences(compare.digests())
+                : MembershipDigest.ALL;
         if (differences != 0) {
             sendState(from.address(), differences, differences);
         }

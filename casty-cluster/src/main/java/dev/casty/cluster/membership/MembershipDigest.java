@@ -43,7 +43,9 @@ final class MembershipDigest {
 
     /** Returns the total for a small cluster, and otherwise the checksum of each bucket. */
     List<Long> toCompare() {
-        return liveCount <= SMALL_CLUSTER ? total() : Arrays.stream(sums).boxed().toList();
+        return liveCount <= SMALL_CLUSTER
+                ? total()
+                : Arrays.stream(sums).boxed().toList();
     }
 
     List<Long> total() {

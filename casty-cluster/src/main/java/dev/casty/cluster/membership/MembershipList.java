@@ -20,7 +20,13 @@ final class MembershipList {
     private final DisseminationBuffer rumors = new DisseminationBuffer();
     private final PeerStates states;
 
-    MembershipList(Peer self, SwimSettings settings, RandomGenerator random, SwimEffects effects, LocalHealth health, long now) {
+    MembershipList(
+            Peer self,
+            SwimSettings settings,
+            RandomGenerator random,
+            SwimEffects effects,
+            LocalHealth health,
+            long now) {
         this.self = self;
         this.settings = settings;
         this.effects = effects;
@@ -106,7 +112,9 @@ final class MembershipList {
         boolean wasLive = state.isLive();
         change(state, rumor, now);
         if (wasLive && !state.isLive()) {
-            report(rumor.status() == MemberStatus.LEFT ? MembershipChange.Kind.LEFT : MembershipChange.Kind.FAILED, rumor);
+            report(
+                    rumor.status() == MemberStatus.LEFT ? MembershipChange.Kind.LEFT : MembershipChange.Kind.FAILED,
+                    rumor);
         } else if (!wasLive && state.isLive()) {
             state.recordFalsePositive(now);
             report(MembershipChange.Kind.RECOVERED, rumor);
@@ -124,7 +132,8 @@ final class MembershipList {
     private void startSuspicion(PeerState state, long now) {
         if (state.status() == MemberStatus.SUSPECT) {
             int others = states.live().size() - 1;
-            state.setSuspicion(new Suspicion(state.rumor(), settings, others, state.timeoutDoublings(settings, now), now));
+            state.setSuspicion(
+                    new Suspicion(state.rumor(), settings, others, state.timeoutDoublings(settings, now), now));
         }
     }
 

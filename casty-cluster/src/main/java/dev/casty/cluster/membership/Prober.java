@@ -52,7 +52,13 @@ final class Prober {
     }
 
     /** Creates a prober whose first period starts at the given time. */
-    Prober(Peer self, SwimSettings settings, SwimEffects effects, MembershipList members, LocalHealth health, long firstPeriod) {
+    Prober(
+            Peer self,
+            SwimSettings settings,
+            SwimEffects effects,
+            MembershipList members,
+            LocalHealth health,
+            long firstPeriod) {
         this.self = self;
         this.settings = settings;
         this.effects = effects;
@@ -99,7 +105,9 @@ final class Prober {
         var requested = urgent;
         urgent = null;
         wasUrgent = requested != null && !wasUrgent && members.states().isLive(requested);
-        return wasUrgent ? Optional.ofNullable(requested) : members.states().live().next();
+        return wasUrgent
+                ? Optional.ofNullable(requested)
+                : members.states().live().next();
     }
 
     /** Probes a peer out of turn, to learn whether and through which member it is reachable. */
@@ -110,8 +118,8 @@ final class Prober {
     private void probeIndirectly(Probe current) {
         var helpers = helpersFor(current.target);
         current.requested = helpers.size();
-        helpers.forEach(each ->
-                effects.send(each.address(), new PingRequest(self, current.target, current.number, members.piggybackFor(each))));
+        helpers.forEach(each -> effects.send(
+                each.address(), new PingRequest(self, current.target, current.number, members.piggybackFor(each))));
     }
 
     /** Chooses the last successful relay plus random members, so that a working path is found and then kept. */
@@ -197,9 +205,7 @@ final class Prober {
 
     long nextDeadline() {
         var current = probe;
-        return current != null && current.needsIndirectProbe()
-                ? Math.min(nextPeriod, current.indirectAt)
-                : nextPeriod;
+        return current != null && current.needsIndirectProbe() ? Math.min(nextPeriod, current.indirectAt) : nextPeriod;
     }
 
     /** Postpones all deadlines after this node was paused. */

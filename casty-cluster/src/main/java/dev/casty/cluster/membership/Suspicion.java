@@ -45,7 +45,8 @@ final class Suspicion {
         if (accusers.size() > expectedConfirmations || !accusers.add(accuser)) {
             return false;
         }
-        double fraction = expectedConfirmations == 0 ? 1 : Math.log(accusers.size()) / Math.log(expectedConfirmations + 1.0);
+        double fraction =
+                expectedConfirmations == 0 ? 1 : Math.log(accusers.size()) / Math.log(expectedConfirmations + 1.0);
         deadline = startedAt + Math.max(min, (long) (max - (max - min) * fraction));
         return true;
     }

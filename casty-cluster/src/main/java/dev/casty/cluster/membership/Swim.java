@@ -4,11 +4,11 @@ import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.membership.SwimMessage.Ack;
 import dev.casty.cluster.membership.SwimMessage.Compare;
 import dev.casty.cluster.membership.SwimMessage.Gossip;
-import dev.casty.cluster.membership.SwimMessage.WrongPeer;
 import dev.casty.cluster.membership.SwimMessage.Nack;
 import dev.casty.cluster.membership.SwimMessage.Ping;
 import dev.casty.cluster.membership.SwimMessage.PingRequest;
 import dev.casty.cluster.membership.SwimMessage.State;
+import dev.casty.cluster.membership.SwimMessage.WrongPeer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -148,7 +148,13 @@ public final class Swim {
         message.rumors().forEach(each -> merge(each, now));
         if (members.states().of(message.from()) == null) {
             // The sender is evidently alive. It will gossip its actual incarnation itself.
-            merge(new Rumor(message.from(), MemberStatus.ALIVE, 0, message.from().uid()), now);
+            merge(
+                    new Rumor(
+                            message.from(),
+                            MemberStatus.ALIVE,
+                            0,
+                            message.from().uid()),
+                    now);
         }
         switch (message) {
             case Ping ping -> onPing(ping);

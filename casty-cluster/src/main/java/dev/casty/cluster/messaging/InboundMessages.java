@@ -11,15 +11,15 @@ import dev.casty.SystemEvent;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.UnknownTypeException;
 import dev.casty.cluster.link.ActorAddress;
+import dev.casty.cluster.link.ActorNameCache;
 import dev.casty.cluster.link.DeliveryTrailer;
 import dev.casty.cluster.link.PeerLink;
-import dev.casty.cluster.link.ActorNameCache;
 import dev.casty.cluster.link.TypeExchange;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Unpacker;
+import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.Barrier;
 import dev.casty.runtime.host.HostedActor;
-import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.PendingAsk;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Addresses;
@@ -74,8 +74,8 @@ public final class InboundMessages {
         if ((overflow.hasBacklog(inbound.to()) || !deliver(inbound)) && !overflow.add(inbound)) {
             refuse(
                     inbound,
-                    new MailboxFullException(
-                            "the mailbox of " + inbound.to() + " on " + self + " is full, and so is the overflow queue"));
+                    new MailboxFullException("the mailbox of " + inbound.to() + " on " + self
+                            + " is full, and so is the overflow queue"));
         }
     }
 
@@ -154,7 +154,8 @@ public final class InboundMessages {
                 element -> cell.deliverOrWait(element, () -> overflow.onCapacity(inbound.to())));
     }
 
-    private boolean handOver(InboundMessage inbound, ActorEndpoint to, ActorType<?, ?> type, Predicate<Object> delivery) {
+    private boolean handOver(
+            InboundMessage inbound, ActorEndpoint to, ActorType<?, ?> type, Predicate<Object> delivery) {
         var table = MessageTable.of(type);
         int number = table.numberOf(inbound.messageId());
         if (number < 0) {
@@ -214,7 +215,9 @@ public final class InboundMessages {
         } else {
             replies.local()
                     .publish(new SystemEvent.DeadLetter(
-                            inbound.to().toString(), "a message from " + inbound.from(), String.valueOf(failure.getMessage())));
+                            inbound.to().toString(),
+                            "a message from " + inbound.from(),
+                            String.valueOf(failure.getMessage())));
         }
     }
 }

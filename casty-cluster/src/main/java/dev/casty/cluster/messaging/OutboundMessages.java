@@ -8,8 +8,8 @@ import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.wire.Primitives;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Packer;
-import dev.casty.runtime.host.PendingAsk;
 import dev.casty.runtime.host.Descriptions;
+import dev.casty.runtime.host.PendingAsk;
 import dev.casty.runtime.telemetry.ObservedMessage;
 import dev.casty.spi.Addresses;
 import io.netty.buffer.ByteBuf;
@@ -48,13 +48,14 @@ public final class OutboundMessages {
         long askNumber = pending.add(ask, link.peer(), to, table.reply(number));
         boolean sent = false;
         try {
-            sent = link.send(table.message(number).type(), DeliveryTrailer.headers(ask.headers(), ask.delivery()), out -> {
-                Primitives.writeVarint(out.writeByte(ItemKind.ASK), askNumber);
-                Primitives.writeVarint(out, millis(ask));
-                to.write(out);
-                writeMessage(out, table, number, ask.message());
-                DeliveryTrailer.write(out, ask.delivery());
-            });
+            sent = link.send(
+                    table.message(number).type(), DeliveryTrailer.headers(ask.headers(), ask.delivery()), out -> {
+                        Primitives.writeVarint(out.writeByte(ItemKind.ASK), askNumber);
+                        Primitives.writeVarint(out, millis(ask));
+                        to.write(out);
+                        writeMessage(out, table, number, ask.message());
+                        DeliveryTrailer.write(out, ask.delivery());
+                    });
         } catch (CodecException e) {
             sent = true;
             var text = ask.asked().path() + " was not sent " + Descriptions.name(ask.message()) + ": " + e.getMessage();
@@ -78,9 +79,9 @@ public final class OutboundMessages {
         table.message(number).write(new Packer(out, addresses), message);
         int size = out.writerIndex() - start;
         if (size > limits.maxMessageBytes()) {
-            throw new CodecException(
-                    Descriptions.name(message) + " takes " + size + " bytes, but a message between nodes may have at most "
-                            + limits.maxMessageBytes() + ": split it, or raise maxMessageBytes on all nodes");
+            throw new CodecException(Descriptions.name(message) + " takes " + size
+                    + " bytes, but a message between nodes may have at most " + limits.maxMessageBytes()
+                    + ": split it, or raise maxMessageBytes on all nodes");
         }
     }
 }

@@ -22,7 +22,8 @@ public final class OutboundReplies {
     private final HostedSystem local;
     private final AskFailures failures;
 
-    public OutboundReplies(Loop loop, Addresses addresses, MessageLimits limits, HostedSystem local, AskFailures failures) {
+    public OutboundReplies(
+            Loop loop, Addresses addresses, MessageLimits limits, HostedSystem local, AskFailures failures) {
         this.loop = loop;
         this.addresses = addresses;
         this.limits = limits;

@@ -10,13 +10,13 @@ import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.Member;
 import dev.casty.cluster.MemberEvent;
 import dev.casty.cluster.NodeAddress;
-import dev.casty.cluster.transport.netty.NettyTransport;
 import dev.casty.cluster.transport.Transport;
+import dev.casty.cluster.transport.netty.NettyTransport;
 import dev.casty.cluster.transport.netty.TransportSettings;
 import dev.casty.inspect.Inspector;
-import dev.casty.runtime.spec.DependencyCheck;
 import dev.casty.runtime.host.Platform;
 import dev.casty.runtime.host.SystemConfig;
+import dev.casty.runtime.spec.DependencyCheck;
 import dev.casty.runtime.spec.TypeIndex;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.SystemListener;
@@ -50,7 +50,11 @@ public final class DefaultClusterSystem implements ClusterSystem {
 
     /** Creates a node with listeners that has yet to {@link #join}. */
     public DefaultClusterSystem(
-            ClusterConfig config, Transport transport, Platform platform, TypeIndex types, List<SystemListener> listeners) {
+            ClusterConfig config,
+            Transport transport,
+            Platform platform,
+            TypeIndex types,
+            List<SystemListener> listeners) {
         this(config, transport, platform, types, listeners, false);
     }
 
@@ -68,8 +72,15 @@ public final class DefaultClusterSystem implements ClusterSystem {
         var name = transport.address().toString();
         try {
             var local = new SystemConfig(
-                    name, config.askTimeout(), journal, listeners, config.provisions(), holdsBackgroundWork, config.shutdownTimeout());
-            node = new ClusterNode(new NodeComponents(this, config, local, transport, platform, types, events::publish));
+                    name,
+                    config.askTimeout(),
+                    journal,
+                    listeners,
+                    config.provisions(),
+                    holdsBackgroundWork,
+                    config.shutdownTimeout());
+            node = new ClusterNode(
+                    new NodeComponents(this, config, local, transport, platform, types, events::publish));
         } catch (RuntimeException | Error e) {
             if (journal != null) {
                 journal.closeAfter(e);
@@ -124,8 +135,8 @@ public final class DefaultClusterSystem implements ClusterSystem {
     /** Leaves again gracefully if this application version can't run the actors of the other members. */
     private void requireCompatiblePeers() {
         var local = node.local();
-        long deadline =
-                local.nanoTime() + COMPATIBILITY_WAIT_PERIODS * config.protocolPeriod().toNanos();
+        long deadline = local.nanoTime()
+                + COMPATIBILITY_WAIT_PERIODS * config.protocolPeriod().toNanos();
         while (!node.hasHeardFromOthers() && local.nanoTime() - deadline < 0) {
             local.park(POLL_NANOS);
         }

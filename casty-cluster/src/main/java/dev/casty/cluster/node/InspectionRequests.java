@@ -40,7 +40,12 @@ final class InspectionRequests implements OtherNodes {
      * @param callbacks runs the request handler and completes responses
      * @param supportsInspection whether a peer's Casty version supports inspection requests
      */
-    InspectionRequests(MembershipView view, PeerLinks links, Executor callbacks, MessageLimits limits, Predicate<Peer> supportsInspection) {
+    InspectionRequests(
+            MembershipView view,
+            PeerLinks links,
+            Executor callbacks,
+            MessageLimits limits,
+            Predicate<Peer> supportsInspection) {
         this.view = view;
         this.links = links;
         this.callbacks = callbacks;

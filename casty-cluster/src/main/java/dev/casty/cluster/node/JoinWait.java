@@ -61,7 +61,9 @@ final class JoinWait {
     private boolean isFirst(long waited) {
         long timeoutNanos = config.joinTimeout().toNanos();
         boolean couldHaveBeenFound = waited
-                > Math.min(timeoutNanos, PERIODS_TO_BE_FOUND * config.protocolPeriod().toNanos());
+                > Math.min(
+                        timeoutNanos,
+                        PERIODS_TO_BE_FOUND * config.protocolPeriod().toNanos());
         return couldHaveBeenFound && seeds.isFirst()
                 // An external store may still list dead nodes. Starting alone is safe there, and nodes keep searching.
                 || couldHaveBeenFound && !node.mode().hasFounders() && seeds.mayBeFirst()

@@ -20,7 +20,8 @@ final class JournalOpener implements Journal {
 
     @Override
     public OpenJournal open() {
-        var result = journal instanceof SharedJournal shared ? new SharedJournalView(shared.openShared()) : journal.open();
+        var result =
+                journal instanceof SharedJournal shared ? new SharedJournalView(shared.openShared()) : journal.open();
         opened = result;
         return result;
     }

@@ -29,8 +29,9 @@ record LocalScopeLookup(StateJournal replicated, @Nullable OpenJournal journal) 
         var found = new ArrayList<CompletableFuture<@Nullable String>>();
         ReplicatedName.allOf(name)
                 .filter(each -> !each.key().equals(path))
-                .forEach(each -> found.add(
-                        replicated.peek(each).thenApply(entries -> pathIfType(type, each.key(), replicatedType(entries)))));
+                .forEach(each -> found.add(replicated
+                        .peek(each)
+                        .thenApply(entries -> pathIfType(type, each.key(), replicatedType(entries)))));
         if (journal != null) {
             Stream.of("/" + name, ActorPaths.pathOf(name))
                     .filter(each -> !each.equals(path))

@@ -6,21 +6,21 @@ import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.directory.DirectoryServices;
 import dev.casty.cluster.failure.AskFailures;
-import dev.casty.cluster.link.Relays;
 import dev.casty.cluster.link.PeerLinks;
+import dev.casty.cluster.link.Relays;
 import dev.casty.cluster.membership.MembershipChange;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.membership.SwimSettings;
-import dev.casty.cluster.messaging.RemoteBarriers;
 import dev.casty.cluster.messaging.ExportTable;
 import dev.casty.cluster.messaging.InboundMessages;
 import dev.casty.cluster.messaging.InboundReplies;
-import dev.casty.cluster.messaging.MessageLimits;
 import dev.casty.cluster.messaging.LocalActorLookup;
 import dev.casty.cluster.messaging.LostMessages;
+import dev.casty.cluster.messaging.MessageLimits;
 import dev.casty.cluster.messaging.OutboundMessages;
 import dev.casty.cluster.messaging.OutboundReplies;
 import dev.casty.cluster.messaging.PendingAsks;
+import dev.casty.cluster.messaging.RemoteBarriers;
 import dev.casty.cluster.ownership.OwnershipSettings;
 import dev.casty.cluster.ownership.StartupHold;
 import dev.casty.cluster.routing.ClusteredActorFactory;
@@ -206,7 +206,8 @@ final class NodeComponents {
         transport.identity().setJournalKind(mode.sharesJournal() ? JournalKind.SHARED : JournalKind.OWN);
 
         // Incoming messages.
-        inspection = new InspectionRequests(view, links, platform.callbacks(), limits, replication.storages()::supportsInspection);
+        inspection = new InspectionRequests(
+                view, links, platform.callbacks(), limits, replication.storages()::supportsInspection);
         var actors = new LocalActorLookup(exports, directory.cells(), replication.actors(), handovers::queueFor);
         deadlocks = new DistributedDeadlockDetector(self, loop, links, pending, actors);
         items = new ItemDispatcher(
@@ -346,7 +347,8 @@ final class NodeComponents {
     /** Sets the addresses to contact. Call it before the transport starts. */
     void setSeeds(List<NodeAddress> addresses) {
         var unverified = discovery.unverified();
-        contactAddresses = addresses.stream().filter(each -> !unverified.contains(each)).toList();
+        contactAddresses =
+                addresses.stream().filter(each -> !unverified.contains(each)).toList();
         seeds = new SeedStatus(self.address(), addresses, each -> unverified.contains(each) && discovery.isStale(each));
     }
 

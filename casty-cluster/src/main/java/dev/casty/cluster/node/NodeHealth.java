@@ -63,7 +63,8 @@ final class NodeHealth {
         }
         return joined
                 ? Optional.empty()
-                : Optional.of(new Reason("this node has not joined the cluster yet. " + node.seeds(), startTime, false));
+                : Optional.of(
+                        new Reason("this node has not joined the cluster yet. " + node.seeds(), startTime, false));
     }
 
     private Optional<Reason> startup() {

@@ -3,18 +3,18 @@ package dev.casty.cluster.node;
 import dev.casty.cluster.coordination.EmbeddedAuthority;
 import dev.casty.cluster.eventual.EventualReplication;
 import dev.casty.cluster.hosting.CoordinatedReplication;
-import dev.casty.cluster.storage.PeerStorages;
-import dev.casty.cluster.storage.StorageAnnouncement;
-import dev.casty.cluster.wakeup.SingletonMonitor;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.link.PeerLinks;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.ownership.StoreNetwork;
-import dev.casty.cluster.quorum.ReplicationMessage;
 import dev.casty.cluster.quorum.ReplicationCodec;
+import dev.casty.cluster.quorum.ReplicationMessage;
 import dev.casty.cluster.quorum.Shard;
 import dev.casty.cluster.routing.ProgramCompatibility;
+import dev.casty.cluster.storage.PeerStorages;
+import dev.casty.cluster.storage.StorageAnnouncement;
+import dev.casty.cluster.wakeup.SingletonMonitor;
 import io.netty.buffer.ByteBuf;
 import java.util.Set;
 
@@ -121,9 +121,10 @@ public final class ReplicaNetwork implements StoreNetwork {
             scopes.addCapablePeer(from.peer());
         }
         if (announcement.sharesJournal() != mode.sharesJournal()) {
-            match.recordMismatch("this node keeps its durable actors in " + describeJournal(mode.sharesJournal()) + ", and "
-                    + from.peer().address() + " in " + describeJournal(announcement.sharesJournal())
-                    + ", so two actors could have the same name: give all nodes the same kind of journal");
+            match.recordMismatch(
+                    "this node keeps its durable actors in " + describeJournal(mode.sharesJournal()) + ", and "
+                            + from.peer().address() + " in " + describeJournal(announcement.sharesJournal())
+                            + ", so two actors could have the same name: give all nodes the same kind of journal");
         }
         match.onAnnouncement(from.peer(), item);
         onReachable(announcement.storageId());

@@ -1,5 +1,9 @@
 package dev.casty.cluster.node;
 
+import dev.casty.cluster.Consistency;
+import dev.casty.cluster.NodeAddress;
+import dev.casty.cluster.authority.Authority;
+import dev.casty.cluster.authority.paxos.VoterConfig;
 import dev.casty.cluster.coordination.CoordinationRole;
 import dev.casty.cluster.coordination.EmbeddedAuthority;
 import dev.casty.cluster.coordination.ExternalAuthority;
@@ -16,18 +20,6 @@ import dev.casty.cluster.hosting.ReplicatedEntry;
 import dev.casty.cluster.hosting.ReplicatedJournal;
 import dev.casty.cluster.hosting.ReplicationStrategy;
 import dev.casty.cluster.hosting.StateJournal;
-import dev.casty.cluster.sharedjournal.SharedStateJournal;
-import dev.casty.cluster.storage.GenerationJournal;
-import dev.casty.cluster.storage.PeerStorages;
-import dev.casty.cluster.storage.StaleJournalCheck;
-import dev.casty.cluster.storage.StorageId;
-import dev.casty.cluster.wakeup.PendingWakeUps;
-import dev.casty.cluster.wakeup.ReplicaWaker;
-import dev.casty.cluster.wakeup.SingletonMonitor;
-import dev.casty.cluster.Consistency;
-import dev.casty.cluster.NodeAddress;
-import dev.casty.cluster.authority.Authority;
-import dev.casty.cluster.authority.paxos.VoterConfig;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.link.PeerLinks;
@@ -35,18 +27,26 @@ import dev.casty.cluster.messaging.MessageLimits;
 import dev.casty.cluster.ownership.OwnershipService;
 import dev.casty.cluster.ownership.OwnershipSettings;
 import dev.casty.cluster.ownership.StartupHold;
+import dev.casty.cluster.quorum.ReplicaStore;
 import dev.casty.cluster.quorum.ReplicatedName;
 import dev.casty.cluster.quorum.SharedStateStore;
-import dev.casty.cluster.quorum.ReplicaStore;
 import dev.casty.cluster.routing.ClusteredActorFactory;
 import dev.casty.cluster.routing.EncodedSpec;
 import dev.casty.cluster.routing.HandoverOrdering;
 import dev.casty.cluster.routing.NamedTargets;
 import dev.casty.cluster.routing.ScopeCheck;
 import dev.casty.cluster.routing.TargetContext;
+import dev.casty.cluster.sharedjournal.SharedStateJournal;
+import dev.casty.cluster.storage.GenerationJournal;
+import dev.casty.cluster.storage.PeerStorages;
+import dev.casty.cluster.storage.StaleJournalCheck;
+import dev.casty.cluster.storage.StorageId;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.cluster.transport.Transport;
 import dev.casty.cluster.view.MembershipView;
+import dev.casty.cluster.wakeup.PendingWakeUps;
+import dev.casty.cluster.wakeup.ReplicaWaker;
+import dev.casty.cluster.wakeup.SingletonMonitor;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.journal.Stored;
 import dev.casty.spi.Addresses;
@@ -124,14 +124,17 @@ public final class ReplicationServices {
         storageId = mode.sharesJournal() ? self.uid() : StorageId.readOrCreate(storage, random);
         journal = new GenerationJournal(storage, loop);
         storages = new PeerStorages(self, view);
-        var wakeUps = new PendingWakeUps(this::strategyOf, storages::isActive, context.local()::isWakeUpPostponed, loop);
+        var wakeUps =
+                new PendingWakeUps(this::strategyOf, storages::isActive, context.local()::isWakeUpPostponed, loop);
         waker = new ReplicaWaker(context.local(), storage, wakeUps, loop);
         replicaStore = ReplicaStore.open(journal, loop, ReplicatedEntry::wakeMillis, waker::onStateChanged);
 
         // Coordination.
-        embeddedAuthority = new EmbeddedAuthority(self, storageId, storages, transport, journal, privateJournal != null);
+        embeddedAuthority =
+                new EmbeddedAuthority(self, storageId, storages, transport, journal, privateJournal != null);
         if (mode instanceof StorageMode.External external) {
-            coordination = new ExternalAuthority(external.authority(), journal, loop, transport.identity(), random, name);
+            coordination =
+                    new ExternalAuthority(external.authority(), journal, loop, transport.identity(), random, name);
         } else {
             ExternalAuthority.requireNone(journal, name);
             coordination = embeddedAuthority;
@@ -140,7 +143,8 @@ public final class ReplicationServices {
 
         // Actors.
         if (mode instanceof StorageMode.WithSharedJournal shared) {
-            var states = new SharedStateStore(shared.view().journal(), loop, ReplicatedEntry::wakeMillis, waker::expect);
+            var states =
+                    new SharedStateStore(shared.view().journal(), loop, ReplicatedEntry::wakeMillis, waker::expect);
             actorJournal = new SharedStateJournal(states, this::strategyOf, this::specOf, closing, this::onDeletion);
         } else {
             actorJournal = new ReplicatedJournal(
@@ -148,17 +152,26 @@ public final class ReplicationServices {
         }
         actors = new ReplicatedActors(context, factory, targets, handovers, this::strategyOf, settings, actorJournal);
         var versions = VersionStore.open(journal, loop, waker::onStateChanged);
-        scopeCheck = new ScopeConflictCheck(new LocalScopeLookup(actorJournal, privateJournal), links, view, loop, self);
+        scopeCheck =
+                new ScopeConflictCheck(new LocalScopeLookup(actorJournal, privateJournal), links, view, loop, self);
         // In a shared journal all durable actors have the same scope.
         ScopeCheck check = mode.sharesJournal() ? (path, spec, done) -> done.accept(null) : scopeCheck;
         var activator = new ReplicaActivator(actors, check, loop, self.address(), limits.maxMessageBytes());
         var hints = new OwnerHints();
-        coordinated =
-                new CoordinatedReplication(self.address(), replicaStore, activator, hints, context.local(), embeddedAuthority::unavailableReason);
+        coordinated = new CoordinatedReplication(
+                self.address(), replicaStore, activator, hints, context.local(), embeddedAuthority::unavailableReason);
         eventual = new EventualReplication(storageId, context, view, storages, versions, limits, actors, activator);
         singletons = new SingletonMonitor(loop, replicaStore, coordinated, actorJournal, closing);
         network = new ReplicaNetwork(
-                embeddedAuthority, storages, links, coordinated, eventual, singletons, scopeCheck, factory.compatibility(), mode);
+                embeddedAuthority,
+                storages,
+                links,
+                coordinated,
+                eventual,
+                singletons,
+                scopeCheck,
+                factory.compatibility(),
+                mode);
         locator = new ReplicatedActorLocator(storageId, context, storages, hints, this::strategyOf, addresses, limits);
 
         switch (mode) {
@@ -200,7 +213,17 @@ public final class ReplicationServices {
     private OwnershipService createOwners(Authority registers) {
         var shared = actorJournal.sharedStates();
         var owners = new OwnershipService(
-                storageId, registers, loop, replicaStore, journal, settings, network, actors, shared, this::forgetLocations, hold);
+                storageId,
+                registers,
+                loop,
+                replicaStore,
+                journal,
+                settings,
+                network,
+                actors,
+                shared,
+                this::forgetLocations,
+                hold);
         coordinated.start(owners);
         return owners;
     }
@@ -244,7 +267,13 @@ public final class ReplicationServices {
             owners.bootstrapped(agreed);
         });
         var replacer = new FounderReplacer(
-                storageId, founders, embeddedAuthority, storages, owners::isOnRoster, loop, settings.replaceAfterNanos());
+                storageId,
+                founders,
+                embeddedAuthority,
+                storages,
+                owners::isOnRoster,
+                loop,
+                settings.replaceAfterNanos());
         var readiness = new StartupReadiness(storageId, owners, replacer::isNextCandidate, replacer::hasMajority, loop);
         loop.execute(() -> {
             role.startReplacer(replacer);

@@ -87,7 +87,9 @@ public final class ScopeConflictCheck implements ScopeCheck {
         }
         recipients.add(self);
         queries.put(requestId, new PendingQuery(recipients, callback));
-        var unused = localStates.findInOtherScope(path, type).thenAccept(found -> loop.dispatch(() -> onResponse(requestId, self, found)));
+        var unused = localStates
+                .findInOtherScope(path, type)
+                .thenAccept(found -> loop.dispatch(() -> onResponse(requestId, self, found)));
         if (recipients.size() > 1) {
             loop.schedule(TIMEOUT_NANOS, () -> onTimeout(requestId));
         }
@@ -140,7 +142,8 @@ public final class ScopeConflictCheck implements ScopeCheck {
         long requestId = Primitives.readVarint(item);
         var path = Primitives.readString(item, ReplicationCodec.MAX_KEY_BYTES);
         var type = Primitives.readString(item, EncodedSpec.MAX_TYPE_BYTES);
-        var unused = localStates.findInOtherScope(path, type)
+        var unused = localStates
+                .findInOtherScope(path, type)
                 .thenAccept(found -> from.send(out -> {
                     Primitives.writeVarint(out.writeByte(ItemKind.IN_OTHER_SCOPE), requestId);
                     Primitives.writeString(out, found == null ? "" : found);

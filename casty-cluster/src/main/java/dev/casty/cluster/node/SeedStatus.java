@@ -89,8 +89,8 @@ final class SeedStatus {
     @Override
     public String toString() {
         return others.stream()
-                .map(each ->
-                        each + ": " + (failures.containsKey(each) ? failures.get(each).text() : "no response yet"))
+                .map(each -> each + ": "
+                        + (failures.containsKey(each) ? failures.get(each).text() : "no response yet"))
                 .collect(Collectors.joining("; "));
     }
 }

@@ -5,11 +5,11 @@ import dev.casty.cluster.admission.ClusterIdCheck;
 import dev.casty.cluster.admission.Discovery;
 import dev.casty.cluster.admission.ProcessMarkers;
 import dev.casty.cluster.authority.Authority;
+import dev.casty.cluster.lease.RegisterClient;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.ownership.AddressBook.Listing;
-import dev.casty.cluster.lease.RegisterClient;
-import dev.casty.cluster.transport.Lane;
 import dev.casty.cluster.transport.ConnectFailure;
+import dev.casty.cluster.transport.Lane;
 import dev.casty.journal.OpenSharedJournal;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
@@ -21,8 +21,8 @@ import java.util.function.Consumer;
  * {@code admission} package to the rest of the node. Runs on the event loop.
  */
 final class SharedJournalDiscovery implements PeerDiscovery, Discovery.Membership {
-    private static final ConnectFailure ANOTHER_JOURNAL =
-            new ConnectFailure(ConnectFailure.Kind.NOT_LISTENING, "the node there uses another copy of the shared journal");
+    private static final ConnectFailure ANOTHER_JOURNAL = new ConnectFailure(
+            ConnectFailure.Kind.NOT_LISTENING, "the node there uses another copy of the shared journal");
 
     private final NodeComponents wiring;
     private final OpenSharedJournal journal;

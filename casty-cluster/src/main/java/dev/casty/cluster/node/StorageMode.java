@@ -1,7 +1,7 @@
 package dev.casty.cluster.node;
 
-import dev.casty.cluster.sharedjournal.SharedJournalView;
 import dev.casty.cluster.authority.Authority;
+import dev.casty.cluster.sharedjournal.SharedJournalView;
 import dev.casty.journal.OpenJournal;
 import org.jspecify.annotations.Nullable;
 

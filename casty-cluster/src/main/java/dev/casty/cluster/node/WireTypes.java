@@ -47,8 +47,9 @@ public final class WireTypes {
     }
 
     private static IllegalStateException collision(Named message, Named other) {
-        return new IllegalStateException("the messages " + other + " and " + message + " would both be sent with the ID "
-                + Long.toHexString(StableHash.of(message.name()))
-                + ": rename one of them with @StableName, or remove the unused one from this application");
+        return new IllegalStateException(
+                "the messages " + other + " and " + message + " would both be sent with the ID "
+                        + Long.toHexString(StableHash.of(message.name()))
+                        + ": rename one of them with @StableName, or remove the unused one from this application");
     }
 }

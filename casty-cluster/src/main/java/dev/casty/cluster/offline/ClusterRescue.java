@@ -1,20 +1,20 @@
 package dev.casty.cluster.offline;
 
-import dev.casty.cluster.storage.FailureReceipt;
-import dev.casty.cluster.storage.StaleJournalReset;
-import dev.casty.cluster.storage.StorageId;
 import dev.casty.cluster.authority.Register;
 import dev.casty.cluster.authority.paxos.Acceptor;
 import dev.casty.cluster.authority.paxos.Reconfiguration;
 import dev.casty.cluster.authority.paxos.VoterConfig;
 import dev.casty.cluster.authority.paxos.VoterConfigStore;
-import dev.casty.cluster.ownership.RescueAssignments;
 import dev.casty.cluster.offline.StaleReplicaDetector.Verdict;
-import dev.casty.cluster.quorum.ReplicaState;
-import dev.casty.cluster.quorum.ReplicaHead;
+import dev.casty.cluster.ownership.RescueAssignments;
 import dev.casty.cluster.quorum.OfflineReplica;
+import dev.casty.cluster.quorum.ReplicaHead;
+import dev.casty.cluster.quorum.ReplicaState;
 import dev.casty.cluster.quorum.ReplicatedName;
 import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.storage.FailureReceipt;
+import dev.casty.cluster.storage.StaleJournalReset;
+import dev.casty.cluster.storage.StorageId;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
@@ -137,7 +137,9 @@ final class ClusterRescue {
 
     private List<Long> holdersOf(Shard shard) {
         return holders.computeIfAbsent(
-                shard, any -> RescueAssignments.authoritativeReplicas(Acceptor.highestAccepted(readers, RescueAssignments.register(shard))));
+                shard,
+                any -> RescueAssignments.authoritativeReplicas(
+                        Acceptor.highestAccepted(readers, RescueAssignments.register(shard))));
     }
 
     private void scan(int journalIndex) {
@@ -183,8 +185,10 @@ final class ClusterRescue {
         var epochs = new TreeMap<Shard, Long>();
         actors.forEach((key, survivors) -> epochs.merge(
                 ReplicatedName.parse(key).shard(), survivors.newest().head().epoch(), Math::max));
-        epochs.forEach((shard, epoch) ->
-                writeRegister(storageId, RescueAssignments.register(shard), RescueAssignments.assignSolelyTo(epoch + EPOCH_GAP, storageId)));
+        epochs.forEach((shard, epoch) -> writeRegister(
+                storageId,
+                RescueAssignments.register(shard),
+                RescueAssignments.assignSolelyTo(epoch + EPOCH_GAP, storageId)));
         writeRegister(storageId, Reconfiguration.REGISTER, Reconfiguration.settledValue(next));
         write(first, VoterConfigStore.KEY, VoterConfigStore.entryOf(next));
         write(first, StorageId.KEY, StorageId.entryOf(storageId));
@@ -239,6 +243,7 @@ final class ClusterRescue {
         long present = countPresent(voters.voters()) >= voters.majority()
                 ? countPresent(holdersOf(shard))
                 : survivors.heads().size();
-        return present < shard.replicas() - shard.requiredAcks() + 1 || stale.judge(shard, survivors.heads()) != Verdict.CURRENT;
+        return present < shard.replicas() - shard.requiredAcks() + 1
+                || stale.judge(shard, survivors.heads()) != Verdict.CURRENT;
     }
 }

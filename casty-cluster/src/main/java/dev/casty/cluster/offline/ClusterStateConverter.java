@@ -1,9 +1,9 @@
 package dev.casty.cluster.offline;
 
+import dev.casty.cluster.directory.OfflineBindings;
 import dev.casty.cluster.eventual.VersionStore;
 import dev.casty.cluster.hosting.PlainEntries;
 import dev.casty.cluster.hosting.ReplicatedEntry;
-import dev.casty.cluster.directory.OfflineBindings;
 import dev.casty.cluster.quorum.OfflineReplica;
 import dev.casty.cluster.quorum.ReplicatedName;
 import dev.casty.cluster.quorum.SharedStateStore;
@@ -12,10 +12,10 @@ import dev.casty.cluster.routing.EncodedSpec;
 import dev.casty.journal.Entry;
 import dev.casty.journal.Stored;
 import dev.casty.journal.WakeTime;
-import dev.casty.runtime.journal.TargetJournalKind;
 import dev.casty.runtime.journal.ConvertedState;
 import dev.casty.runtime.journal.StateConverter;
 import dev.casty.runtime.journal.StoredStates;
+import dev.casty.runtime.journal.TargetJournalKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -37,7 +37,10 @@ final class ClusterStateConverter implements StateConverter {
 
     /** A state being converted. If it is not wrapped in the replicated format, its spec may be unknown. */
     private record SourceState(
-            ReplicatedName name, boolean isWrapped, @Nullable EncodedSpec encoded, List<Entry> entries) {}
+            ReplicatedName name,
+            boolean isWrapped,
+            @Nullable EncodedSpec encoded,
+            List<Entry> entries) {}
 
     ClusterStateConverter(List<StoredStates> journals, TargetJournalKind destination) {
         this.destination = destination;
@@ -77,7 +80,8 @@ final class ClusterStateConverter implements StateConverter {
                 ? plain(
                         key.substring(LOCAL_PREFIX.length()),
                         null,
-                        selector.unreplicatedState(journal, key, stored, key, bindings).entries())
+                        selector.unreplicatedState(journal, key, stored, key, bindings)
+                                .entries())
                 : null;
     }
 
@@ -151,7 +155,9 @@ final class ClusterStateConverter implements StateConverter {
         return new ConvertedState(
                 LOCAL_PREFIX + source.name().userName(),
                 ConvertedState.NO_RANGE,
-                encoded != null && PlainEntries.isComplete(encoded) ? PlainEntries.withSpec(entries, encoded) : entries);
+                encoded != null && PlainEntries.isComplete(encoded)
+                        ? PlainEntries.withSpec(entries, encoded)
+                        : entries);
     }
 
     private static List<Entry> plainEntries(SourceState source) {
@@ -163,7 +169,8 @@ final class ClusterStateConverter implements StateConverter {
 
     @Override
     public void finish(Consumer<ConvertedState> sink) {
-        newBindings.write((key, entry) -> sink.accept(new ConvertedState(key, ConvertedState.NO_RANGE, List.of(entry))));
+        newBindings.write(
+                (key, entry) -> sink.accept(new ConvertedState(key, ConvertedState.NO_RANGE, List.of(entry))));
     }
 
     @Override

@@ -1,8 +1,8 @@
 package dev.casty.cluster.offline;
 
+import dev.casty.cluster.admission.ClusterRenaming;
 import dev.casty.cluster.eventual.VersionStore;
 import dev.casty.cluster.hosting.ReplicatedEntry;
-import dev.casty.cluster.admission.ClusterRenaming;
 import dev.casty.cluster.quorum.OfflineReplica;
 import dev.casty.cluster.quorum.ReplicatedName;
 import dev.casty.cluster.quorum.SharedStateStore;
@@ -11,10 +11,10 @@ import dev.casty.cluster.wire.MalformedException;
 import dev.casty.codec.CodecException;
 import dev.casty.journal.Entry;
 import dev.casty.journal.OpenJournal;
-import dev.casty.runtime.journal.TargetJournalKind;
-import dev.casty.runtime.journal.StateForm;
 import dev.casty.runtime.journal.StateConverter;
+import dev.casty.runtime.journal.StateForm;
 import dev.casty.runtime.journal.StoredStates;
+import dev.casty.runtime.journal.TargetJournalKind;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;

@@ -1,11 +1,11 @@
 package dev.casty.cluster.offline;
 
-import dev.casty.cluster.eventual.VersionStore;
 import dev.casty.cluster.directory.OfflineBindings;
+import dev.casty.cluster.eventual.VersionStore;
 import dev.casty.cluster.offline.StaleReplicaDetector.Verdict;
-import dev.casty.cluster.quorum.ReplicaState;
-import dev.casty.cluster.quorum.ReplicaHead;
 import dev.casty.cluster.quorum.OfflineReplica;
+import dev.casty.cluster.quorum.ReplicaHead;
+import dev.casty.cluster.quorum.ReplicaState;
 import dev.casty.cluster.quorum.ReplicatedName;
 import dev.casty.cluster.quorum.Shard;
 import dev.casty.cluster.versions.VectorVersion.Relation;

@@ -1,11 +1,11 @@
 package dev.casty.cluster.offline;
 
-import dev.casty.cluster.storage.StorageId;
 import dev.casty.cluster.authority.paxos.Acceptor;
 import dev.casty.cluster.ownership.RescueAssignments;
 import dev.casty.cluster.quorum.Baseline;
 import dev.casty.cluster.quorum.ReplicaHead;
 import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.storage.StorageId;
 import dev.casty.journal.Stored;
 import java.util.HashMap;
 import java.util.List;
@@ -43,13 +43,16 @@ final class StaleReplicaDetector {
     /** An outdated shard assignment is good enough, because its baseline was complete at the time. */
     private Baseline baseline(Shard shard) {
         return baselines.computeIfAbsent(
-                shard, any -> RescueAssignments.baseline(Acceptor.highestAccepted(journals, RescueAssignments.register(shard))));
+                shard,
+                any -> RescueAssignments.baseline(
+                        Acceptor.highestAccepted(journals, RescueAssignments.register(shard))));
     }
 
     /** Judges an actor by the heads of its replicas, which are keyed by the index of their journal. */
     Verdict judge(Shard shard, Map<Integer, ReplicaHead> heads) {
         var baseline = baseline(shard);
-        if (heads.entrySet().stream().anyMatch(each -> baseline.accepts(storageIds.get(each.getKey()), each.getValue()))) {
+        if (heads.entrySet().stream()
+                .anyMatch(each -> baseline.accepts(storageIds.get(each.getKey()), each.getValue()))) {
             return Verdict.CURRENT;
         }
         // One node would be enough, unless it was restored from a backup. Dropping a live actor is the worse mistake.

@@ -1,9 +1,9 @@
 package dev.casty.cluster.ownership;
 
-import dev.casty.cluster.lease.Lease;
-import dev.casty.cluster.lease.RegisterClient;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.authority.Authority;
+import dev.casty.cluster.lease.Lease;
+import dev.casty.cluster.lease.RegisterClient;
 import dev.casty.cluster.transport.Loop;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

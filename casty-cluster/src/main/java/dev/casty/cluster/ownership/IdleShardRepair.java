@@ -1,7 +1,7 @@
 package dev.casty.cluster.ownership;
 
-import dev.casty.cluster.quorum.Shard;
 import dev.casty.cluster.quorum.ReplicaStore;
+import dev.casty.cluster.quorum.Shard;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.SortedSet;

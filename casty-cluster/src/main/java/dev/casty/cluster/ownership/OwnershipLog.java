@@ -1,8 +1,8 @@
 package dev.casty.cluster.ownership;
 
 import dev.casty.cluster.ownership.OwnershipReport.Move;
-import dev.casty.cluster.quorum.Shard;
 import dev.casty.cluster.quorum.ReplicaStore;
+import dev.casty.cluster.quorum.Shard;
 import dev.casty.cluster.transport.Loop;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,17 +1,17 @@
 package dev.casty.cluster.ownership;
 
+import dev.casty.cluster.authority.Authority;
 import dev.casty.cluster.lease.GenerationMonitor;
 import dev.casty.cluster.lease.LeaseMonitor;
 import dev.casty.cluster.lease.LocalLease;
 import dev.casty.cluster.lease.RegisterClient;
 import dev.casty.cluster.lease.StoreGeneration;
-import dev.casty.cluster.authority.Authority;
 import dev.casty.cluster.quorum.BackupReplica;
-import dev.casty.cluster.quorum.ShardPrimary;
+import dev.casty.cluster.quorum.ReplicaStore;
 import dev.casty.cluster.quorum.ReplicationMessage;
 import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.quorum.ShardPrimary;
 import dev.casty.cluster.quorum.SharedStateStore;
-import dev.casty.cluster.quorum.ReplicaStore;
 import dev.casty.cluster.transport.Loop;
 import java.util.List;
 import java.util.Map;
@@ -100,9 +100,9 @@ public final class OwnershipService implements LocalLease.Listener {
         var policy = new NextOwnerPolicy(self, roster, network);
         var lookups = new PendingOwnerLookups();
         owned = new ShardLifecycle(
-                self, registers, loop, store, settings, network, actors, lease, roster, shared, lookups, log,
-                progress);
-        resolver = new ShardOwnerResolver(self, registers, lease, monitor, generations, policy, network, owned, lookups);
+                self, registers, loop, store, settings, network, actors, lease, roster, shared, lookups, log, progress);
+        resolver =
+                new ShardOwnerResolver(self, registers, lease, monitor, generations, policy, network, owned, lookups);
         rebalancer = new Rebalancer(self, owned, roster, network, actors);
         var table = owned.table();
         drain = new ShardDrain(

@@ -8,7 +8,8 @@ package dev.casty.cluster.ownership;
  * @param replaceAfterNanos how long a node may be unreachable before its replicas are replaced
  * @param drainTimeoutNanos how long actors may take to finish their work before they move to another node
  */
-public record OwnershipSettings(long leaseNanos, long writeTimeoutNanos, long replaceAfterNanos, long drainTimeoutNanos) {
+public record OwnershipSettings(
+        long leaseNanos, long writeTimeoutNanos, long replaceAfterNanos, long drainTimeoutNanos) {
     /** Returns a time that is sufficient for another node to take over this node's shards. */
     public long takeoverNanos() {
         return writeTimeoutNanos + 2 * leaseNanos;

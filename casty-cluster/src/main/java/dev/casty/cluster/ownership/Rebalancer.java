@@ -146,7 +146,10 @@ final class Rebalancer {
         if (placement.isEmpty()) {
             handOver(shard, 0); // No node remains.
         } else if (!replaceReplicas(shard, placement, entry)) {
-            placement.stream().filter(each -> canTakeOver(each, entry)).findFirst().ifPresent(successor -> handOver(shard, successor));
+            placement.stream()
+                    .filter(each -> canTakeOver(each, entry))
+                    .findFirst()
+                    .ifPresent(successor -> handOver(shard, successor));
         }
     }
 }

@@ -1,9 +1,9 @@
 package dev.casty.cluster.ownership;
 
-import dev.casty.cluster.lease.RegisterClient;
 import dev.casty.cluster.authority.Register;
-import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.lease.RegisterClient;
 import dev.casty.cluster.quorum.ReplicaStore;
+import dev.casty.cluster.quorum.Shard;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Predicate;
@@ -67,7 +67,8 @@ final class ReplicaDrain {
 
     private boolean isNeeded(Shard shard, Register register) {
         var assignment = ShardAssignment.of(register);
-        if (!assignment.replicas().contains(self) && !assignment.authoritativeReplicas().contains(self)) {
+        if (!assignment.replicas().contains(self)
+                && !assignment.authoritativeReplicas().contains(self)) {
             return false;
         }
         if (assignment.owner() == self) {

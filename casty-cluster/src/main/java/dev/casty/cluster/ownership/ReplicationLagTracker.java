@@ -41,8 +41,8 @@ public final class ReplicationLagTracker {
         sent.keySet().removeIf(each -> !lag.containsKey(each) && !network.isLive(each));
         lag.keySet().forEach(each -> sent.putIfAbsent(each, 0L));
         var named = new TreeMap<String, Progress>();
-        sent.forEach((store, writes) ->
-                named.put(network.nameOf(store), new Progress(writes, lag.getOrDefault(store, 0L))));
+        sent.forEach(
+                (store, writes) -> named.put(network.nameOf(store), new Progress(writes, lag.getOrDefault(store, 0L))));
         snapshot = named;
     }
 

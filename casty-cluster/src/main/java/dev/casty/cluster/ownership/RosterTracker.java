@@ -1,8 +1,8 @@
 package dev.casty.cluster.ownership;
 
-import dev.casty.cluster.lease.RegisterClient;
 import dev.casty.cluster.HashRing;
 import dev.casty.cluster.authority.Register;
+import dev.casty.cluster.lease.RegisterClient;
 import dev.casty.cluster.quorum.Shard;
 import dev.casty.cluster.transport.Loop;
 import java.util.ArrayList;
@@ -265,7 +265,8 @@ final class RosterTracker {
     /** Returns whether the listed nodes can serve a shard, and none of them expects this node to take part. */
     boolean canDoWithoutThisNode(Shard shard) {
         return !roster.stores().contains(self)
-                && roster.stores().stream().filter(network::isLive).count() >= (shard.isShared() ? 1 : shard.requiredAcks());
+                && roster.stores().stream().filter(network::isLive).count()
+                        >= (shard.isShared() ? 1 : shard.requiredAcks());
     }
 
     /** Returns whether this node has been removed from the roster after {@link #leave}. */

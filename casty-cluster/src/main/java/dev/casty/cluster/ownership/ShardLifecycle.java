@@ -2,13 +2,13 @@ package dev.casty.cluster.ownership;
 
 import dev.casty.cluster.lease.LocalLease;
 import dev.casty.cluster.lease.RegisterClient;
-import dev.casty.cluster.quorum.ShardPrimary;
 import dev.casty.cluster.quorum.FencedPrimary;
-import dev.casty.cluster.quorum.ReplicationMessage;
 import dev.casty.cluster.quorum.QuorumPrimary;
-import dev.casty.cluster.quorum.Shard;
-import dev.casty.cluster.quorum.SharedStateStore;
 import dev.casty.cluster.quorum.ReplicaStore;
+import dev.casty.cluster.quorum.ReplicationMessage;
+import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.quorum.ShardPrimary;
+import dev.casty.cluster.quorum.SharedStateStore;
 import dev.casty.cluster.transport.Loop;
 import java.util.HashMap;
 import java.util.List;
@@ -104,7 +104,8 @@ final class ShardLifecycle implements QuorumPrimary.Effects, FencedPrimary.Effec
         startPrimary(shard, assignment, version, null);
     }
 
-    private void startPrimary(Shard shard, ShardAssignment assignment, long version, @Nullable QuorumPrimary predecessor) {
+    private void startPrimary(
+            Shard shard, ShardAssignment assignment, long version, @Nullable QuorumPrimary predecessor) {
         var owner = shared != null && shard.isShared()
                 ? new FencedPrimary(shard, assignment.epoch(), self, shared, loop, this)
                 : newQuorumPrimary(shard, assignment, predecessor);
@@ -112,8 +113,10 @@ final class ShardLifecycle implements QuorumPrimary.Effects, FencedPrimary.Effec
         owner.start();
     }
 
-    private QuorumPrimary newQuorumPrimary(Shard shard, ShardAssignment assignment, @Nullable QuorumPrimary predecessor) {
-        var replicaSet = new QuorumPrimary.ReplicaSet(self, assignment.replicas(), assignment.previousReplicas(), assignment.baseline());
+    private QuorumPrimary newQuorumPrimary(
+            Shard shard, ShardAssignment assignment, @Nullable QuorumPrimary predecessor) {
+        var replicaSet = new QuorumPrimary.ReplicaSet(
+                self, assignment.replicas(), assignment.previousReplicas(), assignment.baseline());
         var primary = new QuorumPrimary(shard, assignment.epoch(), replicaSet, store, this);
         if (predecessor != null) {
             primary.takeOverFrom(predecessor);
@@ -198,7 +201,9 @@ final class ShardLifecycle implements QuorumPrimary.Effects, FencedPrimary.Effec
     /** Fails the pending lookups of a shard that is slow to open. The primary keeps trying. */
     private void checkOpenTimeout(OwnedShard owned) {
         long now = loop.nanoTime();
-        if (table.contains(owned) && !owned.primary.isOpen() && now - owned.waitingSince > settings.writeTimeoutNanos()) {
+        if (table.contains(owned)
+                && !owned.primary.isOpen()
+                && now - owned.waitingSince > settings.writeTimeoutNanos()) {
             owned.waitingSince = now;
             owned.timedOut = true;
             lookups.complete(owned.primary.shard(), new ShardOwner.Unavailable(owned.primary.whyNotOpen()));

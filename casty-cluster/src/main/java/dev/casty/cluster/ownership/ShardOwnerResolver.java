@@ -1,10 +1,10 @@
 package dev.casty.cluster.ownership;
 
+import dev.casty.cluster.authority.Register;
 import dev.casty.cluster.lease.GenerationMonitor;
 import dev.casty.cluster.lease.LeaseMonitor;
 import dev.casty.cluster.lease.LocalLease;
 import dev.casty.cluster.lease.RegisterClient;
-import dev.casty.cluster.authority.Register;
 import dev.casty.cluster.quorum.Shard;
 import java.util.function.Consumer;
 
@@ -93,7 +93,10 @@ final class ShardOwnerResolver {
             } else if (candidate != self) {
                 lookups.complete(shard, new ShardOwner.Remote(candidate));
             } else if (isOwnedElsewhere(assignment)) {
-                monitor.revokeIfExpired(assignment.owner(), assignment.leaseTerm(), verdict -> onLeaseChecked(shard, assignment, verdict, tries));
+                monitor.revokeIfExpired(
+                        assignment.owner(),
+                        assignment.leaseTerm(),
+                        verdict -> onLeaseChecked(shard, assignment, verdict, tries));
             } else {
                 claim(shard, register.version(), assignment, tries);
             }

@@ -74,8 +74,8 @@ final class SharedShardClaimer {
             remaining.clear();
             retries.clear();
             all.stream()
-                    .filter(each ->
-                            !owned.all().containsKey(each) && policy.nextOwner(each, ShardAssignment.NONE, true) == self)
+                    .filter(each -> !owned.all().containsKey(each)
+                            && policy.nextOwner(each, ShardAssignment.NONE, true) == self)
                     .forEach(remaining::add);
         }
         remaining.addAll(retries);

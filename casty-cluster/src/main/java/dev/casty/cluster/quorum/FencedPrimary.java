@@ -219,8 +219,8 @@ public final class FencedPrimary implements ShardPrimary {
                     receipt.failed(notOwned(key));
                 }
                 case JournalUnavailableException unavailable ->
-                    receipt.failed(new ReplicationException(
-                            "the last write of " + key + " may or may not have been stored: " + unavailable.getMessage()));
+                    receipt.failed(new ReplicationException("the last write of " + key
+                            + " may or may not have been stored: " + unavailable.getMessage()));
                 default -> receipt.failed(cause);
             }
         }

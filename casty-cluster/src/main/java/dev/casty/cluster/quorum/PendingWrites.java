@@ -46,7 +46,8 @@ final class PendingWrites {
         for (var first = waiting.poll(); first != null; first = waiting.poll()) {
             first.receipt()
                     .failed(new ReplicationException("the last write of " + first.key()
-                            + " may or may not have been stored: its node gave up shard " + shard + " because " + reason));
+                            + " may or may not have been stored: its node gave up shard " + shard + " because "
+                            + reason));
         }
     }
 }

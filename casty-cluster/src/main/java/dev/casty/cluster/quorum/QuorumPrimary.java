@@ -1,9 +1,9 @@
 package dev.casty.cluster.quorum;
 
 import dev.casty.cluster.quorum.ReplicationMessage.Ack;
-import dev.casty.cluster.quorum.ReplicationMessage.Response;
 import dev.casty.cluster.quorum.ReplicationMessage.Fetched;
 import dev.casty.cluster.quorum.ReplicationMessage.Heads;
+import dev.casty.cluster.quorum.ReplicationMessage.Response;
 import dev.casty.cluster.quorum.ReplicationMessage.RoundFailed;
 import dev.casty.cluster.quorum.ReplicationMessage.StaleEpoch;
 import dev.casty.journal.Entry;
@@ -338,7 +338,8 @@ public final class QuorumPrimary implements ShardPrimary {
                     + streams.describeUnresponsivePrevious(effects::nameOf)
                     + ". If their journals are lost, use \"casty-journal rescue\" to recover from the remaining copies";
         }
-        return "too few replicas are responding. Start " + laggingReplicas() + ", or wait for other nodes to replace them";
+        return "too few replicas are responding. Start " + laggingReplicas()
+                + ", or wait for other nodes to replace them";
     }
 
     private String laggingReplicas() {
@@ -368,7 +369,9 @@ public final class QuorumPrimary implements ShardPrimary {
         readStored(
                 key,
                 state -> reader.accept(
-                        state.head().equals(ReplicaHead.NONE) ? new ReplicaState(tombstones.head(), state.entries()) : state));
+                        state.head().equals(ReplicaHead.NONE)
+                                ? new ReplicaState(tombstones.head(), state.entries())
+                                : state));
     }
 
     void readStored(String key, Consumer<ReplicaState> reader) {

@@ -56,7 +56,8 @@ public final class ReplicaStore {
         }
     }
 
-    private ReplicaStore(OpenJournal journal, Loop loop, ToLongFunction<Entry> wakeTimes, ObjLongConsumer<String> wakeAt) {
+    private ReplicaStore(
+            OpenJournal journal, Loop loop, ToLongFunction<Entry> wakeTimes, ObjLongConsumer<String> wakeAt) {
         this.journal = journal;
         this.loop = loop;
         this.wakeTimes = wakeTimes;
@@ -90,7 +91,12 @@ public final class ReplicaStore {
         keyState.set(ReplicaRecord.replay(stored));
         if (keyState.head.equals(ReplicaHead.NONE)) {
             // Earlier versions leave such empty records behind.
-            journal.append(STATE_PREFIX + key, stored.sequence() + 1, Entry.Kind.DELETION, new byte[0], new LoopReceipt(durable -> {}));
+            journal.append(
+                    STATE_PREFIX + key,
+                    stored.sequence() + 1,
+                    Entry.Kind.DELETION,
+                    new byte[0],
+                    new LoopReceipt(durable -> {}));
             return;
         }
         shardState(ReplicatedName.parse(key).shard()).keys.put(key, keyState);
@@ -150,12 +156,17 @@ public final class ReplicaStore {
         var shardState = shardState(shard);
         shardState.epoch = Math.max(shardState.epoch, epoch);
         var payload = ByteBufUtil.getBytes(Unpooled.buffer(Long.BYTES).writeLong(shardState.epoch));
-        journal.append(EPOCH_PREFIX + shard, ++shardState.epochRecords, Entry.Kind.SNAPSHOT, payload, new LoopReceipt(durable -> {
-            if (!durable) {
-                reread(shard, shardState);
-            }
-            afterRereads(shardState, () -> written.done(durable));
-        }));
+        journal.append(
+                EPOCH_PREFIX + shard,
+                ++shardState.epochRecords,
+                Entry.Kind.SNAPSHOT,
+                payload,
+                new LoopReceipt(durable -> {
+                    if (!durable) {
+                        reread(shard, shardState);
+                    }
+                    afterRereads(shardState, () -> written.done(durable));
+                }));
     }
 
     private void reread(Shard shard, ShardState shardState) {
@@ -243,7 +254,9 @@ public final class ReplicaStore {
     /** Removes a key from memory and from the journal, without leaving a tombstone. */
     void drop(Shard shard, String key, WriteCallback written) {
         write(shard, key, ReplicaRecord.chunk(ReplicaHead.NONE, true, true, List.of()), written);
-        shardState(shard).keys.computeIfPresent(key, (any, keyState) -> keyState.head.equals(ReplicaHead.NONE) ? null : keyState);
+        shardState(shard)
+                .keys
+                .computeIfPresent(key, (any, keyState) -> keyState.head.equals(ReplicaHead.NONE) ? null : keyState);
     }
 
     private void write(Shard shard, String key, ReplicaRecord record, WriteCallback written) {
@@ -257,12 +270,17 @@ public final class ReplicaStore {
             keyState.head = record.head();
             keyState.deleted = record.deletes();
         }
-        journal.append(STATE_PREFIX + key, ++keyState.records, record.kind(), bytesOf(key, record), new LoopReceipt(durable -> {
-            if (!durable) {
-                reread(shardState, key, shardState.keys.computeIfAbsent(key, any -> keyState));
-            }
-            written.done(durable);
-        }));
+        journal.append(
+                STATE_PREFIX + key,
+                ++keyState.records,
+                record.kind(),
+                bytesOf(key, record),
+                new LoopReceipt(durable -> {
+                    if (!durable) {
+                        reread(shardState, key, shardState.keys.computeIfAbsent(key, any -> keyState));
+                    }
+                    written.done(durable);
+                }));
     }
 
     /** Prefixes the record with the actor's wake-up time, which the journal can't see in the nested entries. */

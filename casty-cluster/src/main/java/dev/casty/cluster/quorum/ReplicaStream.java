@@ -1,11 +1,11 @@
 package dev.casty.cluster.quorum;
 
 import dev.casty.cluster.quorum.ReplicationMessage.Append;
-import dev.casty.cluster.quorum.ReplicationMessage.Write;
 import dev.casty.cluster.quorum.ReplicationMessage.Drop;
 import dev.casty.cluster.quorum.ReplicationMessage.Heads;
 import dev.casty.cluster.quorum.ReplicationMessage.Install;
 import dev.casty.cluster.quorum.ReplicationMessage.StartRound;
+import dev.casty.cluster.quorum.ReplicationMessage.Write;
 import dev.casty.journal.Entry;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -128,7 +128,8 @@ final class ReplicaStream {
         }
         var todo = new TreeSet<>(local.keySet());
         todo.addAll(heads.keySet());
-        todo.removeIf(key -> local.getOrDefault(key, ReplicaHead.NONE).equals(heads.getOrDefault(key, ReplicaHead.NONE)));
+        todo.removeIf(
+                key -> local.getOrDefault(key, ReplicaHead.NONE).equals(heads.getOrDefault(key, ReplicaHead.NONE)));
         differing = todo;
         heads.clear();
         pump();
@@ -159,7 +160,8 @@ final class ReplicaStream {
         primary.readStored(key, state -> {
             if (round == roundAtStart && key.equals(reading)) {
                 reading = null;
-                if (state.head().equals(ReplicaHead.NONE) || primary.storedHead(key).equals(ReplicaHead.NONE)) {
+                if (state.head().equals(ReplicaHead.NONE)
+                        || primary.storedHead(key).equals(ReplicaHead.NONE)) {
                     requeue(key);
                 } else {
                     install(key, state);
@@ -184,7 +186,8 @@ final class ReplicaStream {
             var chunk = chunks.get(at);
             bytes += chunk.stream().mapToInt(each -> each.payload().length).sum();
             boolean last = at == chunks.size() - 1;
-            send(new Install(primary.shard(), primary.epoch(), round, ++index, key, at == 0, last, state.head(), chunk));
+            send(new Install(
+                    primary.shard(), primary.epoch(), round, ++index, key, at == 0, last, state.head(), chunk));
         }
         transfers.add(new Sent(index, bytes));
         bytesInFlight += bytes;
@@ -233,7 +236,9 @@ final class ReplicaStream {
     void acknowledge(long upTo, long now) {
         lastActivity = now;
         acknowledgedIndex = Math.max(acknowledgedIndex, upTo);
-        for (var first = transfers.peek(); first != null && first.index() <= acknowledgedIndex; first = transfers.peek()) {
+        for (var first = transfers.peek();
+                first != null && first.index() <= acknowledgedIndex;
+                first = transfers.peek()) {
             bytesInFlight -= first.bytes();
             transfers.remove();
         }

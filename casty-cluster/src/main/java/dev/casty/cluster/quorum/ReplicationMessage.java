@@ -64,7 +64,8 @@ public sealed interface ReplicationMessage {
     record Heads(Shard shard, long epoch, int round, boolean last, List<KeyHead> heads) implements Response {}
 
     /** A chunk of a requested state. */
-    record Fetched(Shard shard, long epoch, String key, boolean first, boolean last, ReplicaHead head, List<Entry> entries)
+    record Fetched(
+            Shard shard, long epoch, String key, boolean first, boolean last, ReplicaHead head, List<Entry> entries)
             implements Response {}
 
     /** Confirms that all writes of the round up to the index are durable. */

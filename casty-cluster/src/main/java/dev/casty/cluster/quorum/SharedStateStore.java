@@ -43,7 +43,8 @@ public final class SharedStateStore {
      * @param wakeTimes extracts the wake-up time from an actor's last entry
      * @param wakeAt notified of each wake-up time before it is written
      */
-    public SharedStateStore(OpenSharedJournal journal, Loop loop, ToLongFunction<Entry> wakeTimes, LongConsumer wakeAt) {
+    public SharedStateStore(
+            OpenSharedJournal journal, Loop loop, ToLongFunction<Entry> wakeTimes, LongConsumer wakeAt) {
         this.journal = journal;
         this.loop = loop;
         this.wakeTimes = wakeTimes;
@@ -94,7 +95,9 @@ public final class SharedStateStore {
         return journal.readAsync(key)
                 .thenApply(stored -> new Stored(
                         stored.sequence(),
-                        stored.entries().stream().map(SharedStateStore::withoutTime).toList()));
+                        stored.entries().stream()
+                                .map(SharedStateStore::withoutTime)
+                                .toList()));
     }
 
     /** Strips the wake-up time from an entry. */

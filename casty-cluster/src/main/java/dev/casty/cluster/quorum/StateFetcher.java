@@ -35,7 +35,12 @@ final class StateFetcher {
      * @param failed receives the reason if the fetcher can't continue
      */
     StateFetcher(
-            Shard shard, long epoch, ReplicaStore store, QuorumPrimary.Effects effects, Runnable fetched, Consumer<String> failed) {
+            Shard shard,
+            long epoch,
+            ReplicaStore store,
+            QuorumPrimary.Effects effects,
+            Runnable fetched,
+            Consumer<String> failed) {
         this.shard = shard;
         this.epoch = epoch;
         this.store = store;

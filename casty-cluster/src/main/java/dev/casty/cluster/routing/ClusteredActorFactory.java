@@ -17,7 +17,8 @@ public final class ClusteredActorFactory {
     private final Addresses addresses;
     private final ProgramCompatibility compatibility;
 
-    public ClusteredActorFactory(HostedSystem local, TypeIndex types, Addresses addresses, ProgramCompatibility compatibility) {
+    public ClusteredActorFactory(
+            HostedSystem local, TypeIndex types, Addresses addresses, ProgramCompatibility compatibility) {
         this.local = local;
         this.types = types;
         this.addresses = addresses;

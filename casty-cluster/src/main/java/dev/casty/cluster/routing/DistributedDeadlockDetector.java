@@ -1,12 +1,12 @@
 package dev.casty.cluster.routing;
 
 import static dev.casty.cluster.wire.Primitives.readLong;
-import static dev.casty.cluster.wire.Primitives.readVarint;
 import static dev.casty.cluster.wire.Primitives.readPeer;
 import static dev.casty.cluster.wire.Primitives.readString;
-import static dev.casty.cluster.wire.Primitives.writeVarint;
+import static dev.casty.cluster.wire.Primitives.readVarint;
 import static dev.casty.cluster.wire.Primitives.writePeer;
 import static dev.casty.cluster.wire.Primitives.writeString;
+import static dev.casty.cluster.wire.Primitives.writeVarint;
 
 import dev.casty.AskCycleException;
 import dev.casty.cluster.link.ActorAddress;
@@ -17,10 +17,10 @@ import dev.casty.cluster.messaging.LocalActorLookup;
 import dev.casty.cluster.messaging.PendingAsks;
 import dev.casty.cluster.placement.StableHash;
 import dev.casty.cluster.transport.Loop;
-import dev.casty.runtime.host.HostedActor;
 import dev.casty.runtime.host.ActorEndpoint;
-import dev.casty.runtime.host.PendingAsk;
 import dev.casty.runtime.host.Descriptions;
+import dev.casty.runtime.host.HostedActor;
+import dev.casty.runtime.host.PendingAsk;
 import io.netty.buffer.ByteBuf;
 
 /**
@@ -44,7 +44,8 @@ public final class DistributedDeadlockDetector {
     private final PendingAsks pending;
     private final LocalActorLookup actors;
 
-    public DistributedDeadlockDetector(Peer self, Loop loop, PeerLinks links, PendingAsks pending, LocalActorLookup actors) {
+    public DistributedDeadlockDetector(
+            Peer self, Loop loop, PeerLinks links, PendingAsks pending, LocalActorLookup actors) {
         this.self = self;
         this.loop = loop;
         this.links = links;

@@ -10,8 +10,8 @@ import dev.casty.cluster.wire.PayloadCodec;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
-import dev.casty.runtime.spec.PlanCodec;
 import dev.casty.runtime.spec.EncodedArguments;
+import dev.casty.runtime.spec.PlanCodec;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Addresses;
 import io.netty.buffer.ByteBuf;
@@ -125,9 +125,13 @@ public record EncodedSpec(String type, byte[] bytes, boolean bound) {
     private <A> ActorSpec<?> read(ActorType<A, ?> actorType, Unpacker in, Addresses addresses) {
         readPassivation(in);
         var plan = PlanCodec.read(in, actorType);
-        ArgumentTypes.requireReadable(actorType, Unpooled.wrappedBuffer(bytes, in.offset(), bytes.length - in.offset()));
+        ArgumentTypes.requireReadable(
+                actorType, Unpooled.wrappedBuffer(bytes, in.offset(), bytes.length - in.offset()));
         var arguments = new Unpacker(Unpooled.wrappedBuffer(arguments().adaptTo(actorType)), addresses);
-        return ActorSpec.of(actorType, actorType.factory(arguments), out -> out.buffer().writeBytes(bytes))
+        return ActorSpec.of(
+                        actorType,
+                        actorType.factory(arguments),
+                        out -> out.buffer().writeBytes(bytes))
                 .mailbox(plan.mailbox())
                 .stashCapacity(plan.stashCapacity())
                 .durable(plan.durable())

@@ -66,13 +66,14 @@ public final class ProgramCompatibility {
 
     private static @Nullable String incompatibility(ActorType<?, ?> type, Set<String> signatures) {
         for (var each : signatures) {
-            if (ConstructorSignature.bestMatch(type.constructors(), ConstructorSignature.parse(each)).isEmpty()) {
+            if (ConstructorSignature.bestMatch(type.constructors(), ConstructorSignature.parse(each))
+                    .isEmpty()) {
                 return EncodedArguments.mismatchMessage(type.name(), each);
             }
         }
         boolean fitsRemote = type.constructors().stream()
-                .anyMatch(each ->
-                        ConstructorSignature.bestMatch(signatures, ConstructorSignature.parse(each)).isPresent());
+                .anyMatch(each -> ConstructorSignature.bestMatch(signatures, ConstructorSignature.parse(each))
+                        .isPresent());
         return fitsRemote
                 ? null
                 : "nodes of another version need " + signatures + " to create a " + type.name() + ", but no constructor"

@@ -66,8 +66,7 @@ public final class RefCodec implements Addresses {
         switch (actor) {
             case NamedTarget named -> out.packString(named.name());
             case HostedActor cell when ActorPaths.isClustered(cell) -> out.packString(ActorPaths.nameOf(cell));
-            case HostedActor cell
-            when isNodeLocal(cell.path()) && cell.hasLastingPath() -> out.packString(cell.path());
+            case HostedActor cell when isNodeLocal(cell.path()) && cell.hasLastingPath() -> out.packString(cell.path());
             case HostedActor cell -> packActor(out, self, exports.export(cell), cell.path());
             case RemoteTarget remote ->
                 packActor(out, remote.link().peer(), remote.address().number(), remote.path());
@@ -118,7 +117,8 @@ public final class RefCodec implements Addresses {
         var known = context.local().byPath(path, type);
         // Resolve by path if the ref is from an earlier run of this node, or to a child of a clustered actor that now
         // runs here.
-        return peer.address().equals(self.address()) || isInState() && ActorPaths.isClusterPath(path) && known.isTopLevelRunning()
+        return peer.address().equals(self.address())
+                        || isInState() && ActorPaths.isClusterPath(path) && known.isTopLevelRunning()
                 ? known
                 : new RemoteTarget(context, context.links().to(peer), number, path, MessageTable.of(type));
     }

@@ -360,7 +360,9 @@ final class Route {
     synchronized void notFound(Supplier<AskException> error) {
         locating = false;
         confirming = false;
-        for (var pending = leftover.isEmpty() ? waiting : leftover; !pending.isEmpty(); pending = leftover.isEmpty() ? waiting : leftover) {
+        for (var pending = leftover.isEmpty() ? waiting : leftover;
+                !pending.isEmpty();
+                pending = leftover.isEmpty() ? waiting : leftover) {
             target.reject(contentOf(pending.remove()), error);
         }
     }

@@ -2,9 +2,9 @@ package dev.casty.cluster.routing;
 
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
+import dev.casty.runtime.signature.Signatures;
 import dev.casty.runtime.spec.PlanCodec;
 import dev.casty.runtime.spec.StoredSpec;
-import dev.casty.runtime.signature.Signatures;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.time.Duration;

@@ -3,9 +3,9 @@ package dev.casty.cluster.routing;
 import dev.casty.ActorSystem;
 import dev.casty.cluster.link.PeerLinks;
 import dev.casty.cluster.membership.Peer;
-import dev.casty.cluster.messaging.RemoteBarriers;
 import dev.casty.cluster.messaging.OutboundMessages;
 import dev.casty.cluster.messaging.OutboundReplies;
+import dev.casty.cluster.messaging.RemoteBarriers;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.runtime.host.HostedSystem;
 

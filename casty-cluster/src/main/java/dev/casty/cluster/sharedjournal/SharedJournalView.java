@@ -1,21 +1,10 @@
 package dev.casty.cluster.sharedjournal;
-import dev.casty.runtime.journal.ForwardingJournal;
 
 import dev.casty.journal.Due;
-import dev.casty.journal.Entry;
-import dev.casty.journal.Obstacle;
-import dev.casty.journal.OpenJournal;
 import dev.casty.journal.OpenSharedJournal;
-import dev.casty.journal.Receipt;
-import dev.casty.journal.Stored;
-import dev.casty.telemetry.Figure;
-import dev.casty.telemetry.JournalWrite;
-import java.util.List;
-import java.util.Optional;
+import dev.casty.runtime.journal.ForwardingJournal;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**

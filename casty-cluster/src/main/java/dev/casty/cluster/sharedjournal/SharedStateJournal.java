@@ -131,7 +131,8 @@ public final class SharedStateJournal implements StateJournal {
         if (closing.getAsBoolean()) {
             receipt.failed(ReplicatedJournal.unavailable(key, "its node is closing, and nothing was written"));
         } else if (spec == null || stamp == null || lost(key) != null) {
-            receipt.failed(ReplicatedJournal.unavailable(key, "this node no longer owns its shard, and nothing was written"));
+            receipt.failed(
+                    ReplicatedJournal.unavailable(key, "this node no longer owns its shard, and nothing was written"));
         } else {
             return stamp.owner();
         }

@@ -1,18 +1,14 @@
 package dev.casty.cluster.storage;
-import dev.casty.runtime.journal.ForwardingJournal;
 
 import dev.casty.cluster.lease.StoreGeneration;
 import dev.casty.cluster.transport.Loop;
-import dev.casty.journal.Due;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Receipt;
-import dev.casty.journal.Stored;
+import dev.casty.runtime.journal.ForwardingJournal;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 
 /**
@@ -38,7 +34,8 @@ public final class GenerationJournal extends ForwardingJournal implements StoreG
         var stored = journal.read(KEY);
         sequence = stored.sequence();
         if (!stored.entries().isEmpty()) {
-            generation = Unpooled.wrappedBuffer(stored.entries().getLast().payload()).readLong();
+            generation =
+                    Unpooled.wrappedBuffer(stored.entries().getLast().payload()).readLong();
         }
     }
 

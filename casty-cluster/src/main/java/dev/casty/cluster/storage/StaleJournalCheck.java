@@ -46,7 +46,12 @@ public final class StaleJournalCheck {
     }
 
     /** Disables voting unless the journal is new. The transport must be running before {@link #start} is called. */
-    public StaleJournalCheck(long storageId, GenerationJournal journal, Loop loop, CoordinationStore coordinationStore, String nodeName) {
+    public StaleJournalCheck(
+            long storageId,
+            GenerationJournal journal,
+            Loop loop,
+            CoordinationStore coordinationStore,
+            String nodeName) {
         this.storageId = storageId;
         this.journal = journal;
         this.loop = loop;
@@ -72,7 +77,8 @@ public final class StaleJournalCheck {
             accept();
             return;
         }
-        var text = "The journal of " + nodeName + " is stale (generation " + journal.generation() + ", but the cluster has seen "
+        var text = "The journal of " + nodeName + " is stale (generation " + journal.generation()
+                + ", but the cluster has seen "
                 + newest
                 + "); it was probably restored from a backup. This node will not host replicated actors or their"
                 + " replicas. Restart it to resynchronize from the other nodes";

@@ -40,8 +40,7 @@ public final class BlockingTasks implements Executor {
 
     /** Creates a pool that throws when a task is submitted while its queue is full. */
     public static BlockingTasks bounded(String name, int threads, int queue) {
-        return new BlockingTasks(
-                name, threads, new ArrayBlockingQueue<>(queue), new ThreadPoolExecutor.AbortPolicy());
+        return new BlockingTasks(name, threads, new ArrayBlockingQueue<>(queue), new ThreadPoolExecutor.AbortPolicy());
     }
 
     @Override

@@ -21,7 +21,8 @@ public record ConnectFailure(Kind kind, String text) {
         REFUSED
     }
 
-    public static final ConnectFailure NOT_LISTENING = new ConnectFailure(Kind.NOT_LISTENING, "nothing is listening there");
+    public static final ConnectFailure NOT_LISTENING =
+            new ConnectFailure(Kind.NOT_LISTENING, "nothing is listening there");
 
     /** The peer's cluster was bootstrapped separately from this one. */
     public static final ConnectFailure FOUNDED_APART = of(RefusalReason.FOUNDED_APART, "");
@@ -29,7 +30,8 @@ public record ConnectFailure(Kind kind, String text) {
     /** The peer uses a shared journal and this node doesn't, or vice versa. */
     public static final ConnectFailure OTHER_KIND_OF_JOURNAL = of(RefusalReason.OTHER_KIND_OF_JOURNAL, "");
 
-    public static final ConnectFailure UNKNOWN_HOST = new ConnectFailure(Kind.UNKNOWN_HOST, "the host name can't be resolved");
+    public static final ConnectFailure UNKNOWN_HOST =
+            new ConnectFailure(Kind.UNKNOWN_HOST, "the host name can't be resolved");
     public static final ConnectFailure NO_RESPONSE = new ConnectFailure(Kind.NO_RESPONSE, "there is no response");
 
     public static ConnectFailure of(RefusalReason reason, String detail) {

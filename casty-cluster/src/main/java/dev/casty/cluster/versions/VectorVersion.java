@@ -54,8 +54,10 @@ public record VectorVersion(SortedMap<Long, Long> counters, long time, long writ
     }
 
     public Relation relationTo(VectorVersion other) {
-        boolean hasMore = counters.entrySet().stream().anyMatch(each -> each.getValue() > other.counterOf(each.getKey()));
-        boolean hasLess = other.counters.entrySet().stream().anyMatch(each -> each.getValue() > counterOf(each.getKey()));
+        boolean hasMore =
+                counters.entrySet().stream().anyMatch(each -> each.getValue() > other.counterOf(each.getKey()));
+        boolean hasLess =
+                other.counters.entrySet().stream().anyMatch(each -> each.getValue() > counterOf(each.getKey()));
         if (hasMore) {
             return hasLess ? Relation.CONCURRENT : Relation.NEWER;
         }

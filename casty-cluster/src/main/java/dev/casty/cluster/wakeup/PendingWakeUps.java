@@ -1,8 +1,8 @@
 package dev.casty.cluster.wakeup;
 
-import dev.casty.cluster.hosting.ReplicationStrategy;
 import dev.casty.cluster.hosting.ActivationRequest;
 import dev.casty.cluster.hosting.ActivationRequest.Outcome;
+import dev.casty.cluster.hosting.ReplicationStrategy;
 import dev.casty.cluster.quorum.ReplicatedName;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.runtime.host.WakeUpPoller;
@@ -43,7 +43,10 @@ public final class PendingWakeUps {
      * @param isPostponed whether an actor is known not to have been spawned by its parent
      */
     public PendingWakeUps(
-            Function<ReplicatedName, ReplicationStrategy> strategies, LongPredicate isLive, Predicate<String> isPostponed, Loop loop) {
+            Function<ReplicatedName, ReplicationStrategy> strategies,
+            LongPredicate isLive,
+            Predicate<String> isPostponed,
+            Loop loop) {
         this.isPostponed = isPostponed;
         this.strategies = strategies;
         this.isLive = isLive;

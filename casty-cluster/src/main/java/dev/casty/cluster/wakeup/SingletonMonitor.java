@@ -3,9 +3,9 @@ package dev.casty.cluster.wakeup;
 import dev.casty.cluster.hosting.CoordinatedReplication;
 import dev.casty.cluster.hosting.StateJournal;
 import dev.casty.cluster.ownership.ShardOwner;
+import dev.casty.cluster.quorum.ReplicaStore;
 import dev.casty.cluster.quorum.ReplicatedName;
 import dev.casty.cluster.quorum.Shard;
-import dev.casty.cluster.quorum.ReplicaStore;
 import dev.casty.cluster.transport.Loop;
 import java.util.function.BooleanSupplier;
 
@@ -21,7 +21,12 @@ public final class SingletonMonitor {
     private final BooleanSupplier closing;
     private final StateJournal journal;
 
-    public SingletonMonitor(Loop loop, ReplicaStore replicaStore, CoordinatedReplication coordinated, StateJournal journal, BooleanSupplier closing) {
+    public SingletonMonitor(
+            Loop loop,
+            ReplicaStore replicaStore,
+            CoordinatedReplication coordinated,
+            StateJournal journal,
+            BooleanSupplier closing) {
         this.journal = journal;
         this.loop = loop;
         this.replicaStore = replicaStore;
@@ -38,7 +43,11 @@ public final class SingletonMonitor {
     }
 
     public void checkAll() {
-        replicaStore.shards().stream().filter(Shard::isForSingletons).sorted().toList().forEach(this::check);
+        replicaStore.shards().stream()
+                .filter(Shard::isForSingletons)
+                .sorted()
+                .toList()
+                .forEach(this::check);
         journal.findSharedSingletons(this::check);
     }
 
@@ -50,8 +59,9 @@ public final class SingletonMonitor {
         }
         owners.find(shard, owner -> {
             if (owner instanceof ShardOwner.Local(var here)) {
-                here.findKeys(keys ->
-                        keys.stream().filter(SingletonMonitor::isTopLevel).forEach(key -> coordinated.activate(here, key)));
+                here.findKeys(keys -> keys.stream()
+                        .filter(SingletonMonitor::isTopLevel)
+                        .forEach(key -> coordinated.activate(here, key)));
             }
         });
     }

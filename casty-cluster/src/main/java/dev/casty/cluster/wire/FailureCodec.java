@@ -61,7 +61,8 @@ public final class FailureCodec {
 
     /** Returns the message of the {@link RemoteFailure} that represents this exception. */
     public static String textOf(Throwable cause) {
-        return truncate(cause instanceof RemoteFailure ? String.valueOf(cause.getMessage()) : Descriptions.describe(cause));
+        return truncate(
+                cause instanceof RemoteFailure ? String.valueOf(cause.getMessage()) : Descriptions.describe(cause));
     }
 
     private static int kindOf(AskException failure) {

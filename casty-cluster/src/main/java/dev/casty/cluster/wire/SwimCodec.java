@@ -2,23 +2,23 @@ package dev.casty.cluster.wire;
 
 import static dev.casty.cluster.wire.Primitives.readByte;
 import static dev.casty.cluster.wire.Primitives.readLong;
-import static dev.casty.cluster.wire.Primitives.readVarint;
 import static dev.casty.cluster.wire.Primitives.readPeer;
-import static dev.casty.cluster.wire.Primitives.writeVarint;
+import static dev.casty.cluster.wire.Primitives.readVarint;
 import static dev.casty.cluster.wire.Primitives.writePeer;
+import static dev.casty.cluster.wire.Primitives.writeVarint;
 
+import dev.casty.cluster.membership.MemberStatus;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.membership.Rumor;
-import dev.casty.cluster.membership.MemberStatus;
 import dev.casty.cluster.membership.SwimMessage;
 import dev.casty.cluster.membership.SwimMessage.Ack;
 import dev.casty.cluster.membership.SwimMessage.Compare;
 import dev.casty.cluster.membership.SwimMessage.Gossip;
-import dev.casty.cluster.membership.SwimMessage.WrongPeer;
 import dev.casty.cluster.membership.SwimMessage.Nack;
 import dev.casty.cluster.membership.SwimMessage.Ping;
 import dev.casty.cluster.membership.SwimMessage.PingRequest;
 import dev.casty.cluster.membership.SwimMessage.State;
+import dev.casty.cluster.membership.SwimMessage.WrongPeer;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +39,8 @@ public final class SwimCodec {
 
     private static final int MAX_RUMORS = 4096;
     private static final int MAX_DIGESTS = 64;
-    private static final List<MemberStatus> STATUSES = List.of(MemberStatus.ALIVE, MemberStatus.SUSPECT, MemberStatus.FAILED, MemberStatus.LEFT);
+    private static final List<MemberStatus> STATUSES =
+            List.of(MemberStatus.ALIVE, MemberStatus.SUSPECT, MemberStatus.FAILED, MemberStatus.LEFT);
 
     private SwimCodec() {}
 

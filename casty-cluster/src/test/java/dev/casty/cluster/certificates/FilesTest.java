@@ -139,7 +139,8 @@ class FilesTest {
     void bothFilesAreCreatedOrNeither() throws IOException {
         Files.writeString(folder.resolve("authority.pem"), "mine");
 
-        assertThat(ToolRun.of(folder, "ca", "--folder", folder.toString()).status()).isEqualTo(Main.FAILED);
+        assertThat(ToolRun.of(folder, "ca", "--folder", folder.toString()).status())
+                .isEqualTo(Main.FAILED);
 
         assertThat(contents()).isEqualTo(Map.of("authority.pem", "mine"));
     }
@@ -150,7 +151,8 @@ class FilesTest {
         var certs = Files.createDirectory(folder.resolve("certs"));
         Files.createSymbolicLink(certs.resolve("authority.key"), elsewhere);
 
-        assertThat(ToolRun.of(certs, "ca", "--folder", certs.toString()).status()).isEqualTo(Main.FAILED);
+        assertThat(ToolRun.of(certs, "ca", "--folder", certs.toString()).status())
+                .isEqualTo(Main.FAILED);
 
         assertThat(elsewhere).doesNotExist();
     }

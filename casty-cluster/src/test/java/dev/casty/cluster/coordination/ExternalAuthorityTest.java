@@ -1,6 +1,5 @@
 package dev.casty.cluster.coordination;
 
-import dev.casty.cluster.storage.FailureReceipt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,8 +7,9 @@ import dev.casty.cluster.authority.Authority;
 import dev.casty.cluster.authority.Register;
 import dev.casty.cluster.authority.paxos.VoterConfig;
 import dev.casty.cluster.authority.paxos.VoterConfigStore;
-import dev.casty.cluster.simulated.VirtualScheduler;
 import dev.casty.cluster.simulated.SimulatedLoop;
+import dev.casty.cluster.simulated.VirtualScheduler;
+import dev.casty.cluster.storage.FailureReceipt;
 import dev.casty.cluster.transport.ClusterIdentity;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.journal.OpenJournal;

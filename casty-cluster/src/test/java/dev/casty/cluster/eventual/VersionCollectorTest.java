@@ -2,8 +2,8 @@ package dev.casty.cluster.eventual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.casty.cluster.simulated.VirtualScheduler;
 import dev.casty.cluster.simulated.SimulatedLoop;
+import dev.casty.cluster.simulated.VirtualScheduler;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 

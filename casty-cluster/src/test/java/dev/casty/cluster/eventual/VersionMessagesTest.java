@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.messaging.MessageLimits;
-import dev.casty.cluster.simulated.VirtualScheduler;
 import dev.casty.cluster.simulated.LinkedNode;
+import dev.casty.cluster.simulated.VirtualScheduler;
 import dev.casty.cluster.versions.VectorVersion;
 import dev.casty.cluster.versions.VersionedState;
 import dev.casty.cluster.wire.MalformedException;
@@ -38,12 +38,14 @@ class VersionMessagesTest {
         private final List<String> events = new ArrayList<>();
 
         @Override
-        public void fullState(VersionMessages.Sender from, String key, VersionedState theirs, @Nullable VersionedState base) {
+        public void fullState(
+                VersionMessages.Sender from, String key, VersionedState theirs, @Nullable VersionedState base) {
             states.add(theirs);
         }
 
         @Override
-        public void change(VersionMessages.Sender from, String key, VectorVersion before, VectorVersion after, Entry entry) {
+        public void change(
+                VersionMessages.Sender from, String key, VectorVersion before, VectorVersion after, Entry entry) {
             events.add("changed " + entry.payload().length);
         }
 
@@ -83,7 +85,8 @@ class VersionMessagesTest {
         ours.noVersion(there.self(), KEY);
         agenda.runUntil(SECOND);
 
-        assertThat(receiver.events).containsExactly("changed 7", "acknowledged true", "wanted " + KEY, "nothing " + KEY);
+        assertThat(receiver.events)
+                .containsExactly("changed 7", "acknowledged true", "wanted " + KEY, "nothing " + KEY);
     }
 
     @Test

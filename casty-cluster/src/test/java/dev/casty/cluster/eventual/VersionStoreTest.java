@@ -1,10 +1,10 @@
 package dev.casty.cluster.eventual;
 
-import dev.casty.cluster.storage.FailureReceipt;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.casty.cluster.simulated.VirtualScheduler;
 import dev.casty.cluster.simulated.SimulatedLoop;
+import dev.casty.cluster.simulated.VirtualScheduler;
+import dev.casty.cluster.storage.FailureReceipt;
 import dev.casty.cluster.versions.VectorVersion;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalFullException;
@@ -22,8 +22,7 @@ class VersionStoreTest {
 
     private final VirtualScheduler agenda = new VirtualScheduler();
     private final Disk disk = new Disk();
-    private final VersionStore store =
-            VersionStore.open(disk, new SimulatedLoop(agenda), (key, millis) -> {});
+    private final VersionStore store = VersionStore.open(disk, new SimulatedLoop(agenda), (key, millis) -> {});
 
     /** A journal whose disk can be full. */
     private static final class Disk implements OpenJournal {

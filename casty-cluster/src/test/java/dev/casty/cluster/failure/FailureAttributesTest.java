@@ -53,8 +53,8 @@ class FailureAttributesTest {
         var failures = describedBy(any -> STATUS);
 
         for (var thrown : List.of(new NotSerializable(), new IllegalStateException("serializable"))) {
-            assertThat(attributesOf(
-                            failures.readAsRemoteFailure(written(failures, thrown)).toException()))
+            assertThat(attributesOf(failures.readAsRemoteFailure(written(failures, thrown))
+                            .toException()))
                     .isEqualTo(STATUS);
         }
     }

@@ -6,8 +6,8 @@ import dev.casty.cluster.messaging.MessageLimits;
 import dev.casty.cluster.quorum.ReplicatedName;
 import dev.casty.cluster.quorum.Shard;
 import dev.casty.cluster.routing.EncodedSpec;
-import dev.casty.cluster.simulated.VirtualScheduler;
 import dev.casty.cluster.simulated.SimulatedLoop;
+import dev.casty.cluster.simulated.VirtualScheduler;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.Receipt;
@@ -41,7 +41,8 @@ class ReplicatedJournalTest {
         private final List<Entry> entries = new ArrayList<>();
 
         @Override
-        public void activate(ReplicatedName name, ActivationRequest request, Consumer<ActivationRequest.Outcome> asker) {
+        public void activate(
+                ReplicatedName name, ActivationRequest request, Consumer<ActivationRequest.Outcome> asker) {
             throw new UnsupportedOperationException();
         }
 

@@ -2,8 +2,8 @@ package dev.casty.cluster.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.casty.cluster.simulated.VirtualScheduler;
 import dev.casty.cluster.simulated.LinkedNode;
+import dev.casty.cluster.simulated.VirtualScheduler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -2,9 +2,9 @@ package dev.casty.cluster.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.casty.cluster.simulated.VirtualScheduler;
 import dev.casty.cluster.simulated.LinkedNode;
 import dev.casty.cluster.simulated.SimulatedThreads;
+import dev.casty.cluster.simulated.VirtualScheduler;
 import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.PendingAsk;
 import java.util.ArrayList;

@@ -45,8 +45,9 @@ class BoundsTest {
         var swim = new Swim(self, SimulatedCluster.SETTINGS, new SplittableRandom(1), recorder, 0);
         for (int uid = 10; uid < 10 + 2 * MembershipList.MAX_GONE; uid++) {
             var peer = new Peer(SimulatedCluster.address(2), uid);
-            var news =
-                    List.of(new Rumor(peer, MemberStatus.ALIVE, 0, peer.uid()), new Rumor(peer, MemberStatus.LEFT, 0, peer.uid()));
+            var news = List.of(
+                    new Rumor(peer, MemberStatus.ALIVE, 0, peer.uid()),
+                    new Rumor(peer, MemberStatus.LEFT, 0, peer.uid()));
             swim.receive(new SwimMessage.Gossip(friend, news), 0);
         }
         swim.tick(swim.nextDeadline());
@@ -63,7 +64,10 @@ class BoundsTest {
     void rumorsPerMessageAreBounded() {
         var cluster = SimulatedCluster.seeded(1);
         cluster.onSend((node, message) -> assertThat(message.rumors())
-                .hasSizeLessThanOrEqualTo(message instanceof State ? AntiEntropy.MAX_RUMORS_PER_MESSAGE : DisseminationBuffer.MAX_PER_MESSAGE + 1));
+                .hasSizeLessThanOrEqualTo(
+                        message instanceof State
+                                ? AntiEntropy.MAX_RUMORS_PER_MESSAGE
+                                : DisseminationBuffer.MAX_PER_MESSAGE + 1));
         for (int number = 0; number < AntiEntropy.MAX_RUMORS_PER_MESSAGE + 20; number++) {
             cluster.start(number, 0);
         }
@@ -76,7 +80,8 @@ class BoundsTest {
         var host = "n".repeat(255);
         var peer = new Peer(new NodeAddress(host, 65_535), Long.MAX_VALUE);
         var rumor = new Rumor(peer, MemberStatus.LEFT, Integer.MAX_VALUE, Long.MAX_VALUE);
-        var state = new State(peer, MembershipDigest.ALL, java.util.Collections.nCopies(AntiEntropy.MAX_RUMORS_PER_MESSAGE, rumor));
+        var state = new State(
+                peer, MembershipDigest.ALL, java.util.Collections.nCopies(AntiEntropy.MAX_RUMORS_PER_MESSAGE, rumor));
         assertThat(MessageSize.of(state)).isBetween(Transport.MAX_FRAME / 2, Transport.MAX_FRAME * 2 / 3);
     }
 }

@@ -46,7 +46,9 @@ class MembershipDigestTest {
         other.remove(rumor(77, MemberStatus.ALIVE, 0));
         other.add(rumor(77, MemberStatus.ALIVE, 1));
         assertThat(one.differences(other.toCompare()))
-                .isEqualTo(1L << MembershipDigest.bucketOf(rumor(77, MemberStatus.ALIVE, 0).peer()));
+                .isEqualTo(1L
+                        << MembershipDigest.bucketOf(
+                                rumor(77, MemberStatus.ALIVE, 0).peer()));
         assertThat(one.differences(other.total())).isEqualTo(MembershipDigest.ALL);
     }
 

@@ -3,11 +3,11 @@ package dev.casty.cluster.membership;
 import dev.casty.cluster.membership.SwimMessage.Ack;
 import dev.casty.cluster.membership.SwimMessage.Compare;
 import dev.casty.cluster.membership.SwimMessage.Gossip;
-import dev.casty.cluster.membership.SwimMessage.WrongPeer;
 import dev.casty.cluster.membership.SwimMessage.Nack;
 import dev.casty.cluster.membership.SwimMessage.Ping;
 import dev.casty.cluster.membership.SwimMessage.PingRequest;
 import dev.casty.cluster.membership.SwimMessage.State;
+import dev.casty.cluster.membership.SwimMessage.WrongPeer;
 import java.nio.charset.StandardCharsets;
 
 /** Estimates the size of a SWIM message on the network. */

@@ -8,11 +8,11 @@ import dev.casty.cluster.membership.MembershipChange.Kind;
 import dev.casty.cluster.membership.SwimMessage.Ack;
 import dev.casty.cluster.membership.SwimMessage.Compare;
 import dev.casty.cluster.membership.SwimMessage.Gossip;
-import dev.casty.cluster.membership.SwimMessage.WrongPeer;
 import dev.casty.cluster.membership.SwimMessage.Nack;
 import dev.casty.cluster.membership.SwimMessage.Ping;
 import dev.casty.cluster.membership.SwimMessage.PingRequest;
 import dev.casty.cluster.membership.SwimMessage.State;
+import dev.casty.cluster.membership.SwimMessage.WrongPeer;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -231,7 +231,8 @@ class SwimTest {
         var successor = new Peer(OTHER.address(), 77);
         swim.receive(new WrongPeer(successor, OTHER, List.of()), 1);
         assertThat(recorder.changes())
-                .containsExactly(new MembershipChange(Kind.JOINED, successor), new MembershipChange(Kind.FAILED, OTHER));
+                .containsExactly(
+                        new MembershipChange(Kind.JOINED, successor), new MembershipChange(Kind.FAILED, OTHER));
         swim.receive(new WrongPeer(successor, THIRD, List.of()), 2);
         assertThat(members()).contains(THIRD);
     }
@@ -338,6 +339,7 @@ class SwimTest {
         fail(OTHER);
         recorder.sent();
         swim.receive(new Compare(OTHER, digestsOf(SELF, FRIEND, THIRD), List.of()), 4 * SECOND);
-        assertThat(recorder.sent(State.class, OTHER).getFirst().rumors()).contains(rumor(OTHER, MemberStatus.FAILED, 0));
+        assertThat(recorder.sent(State.class, OTHER).getFirst().rumors())
+                .contains(rumor(OTHER, MemberStatus.FAILED, 0));
     }
 }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.link.ActorAddress;
 import dev.casty.cluster.link.ItemKind;
-import dev.casty.cluster.simulated.VirtualScheduler;
 import dev.casty.cluster.simulated.LinkedNode;
+import dev.casty.cluster.simulated.VirtualScheduler;
 import dev.casty.cluster.wire.Primitives;
 import dev.casty.runtime.host.Barrier;
 import io.netty.buffer.Unpooled;

@@ -29,8 +29,10 @@ class SeedStatusTest {
     void aSeedIsTheFirstIfNoOtherSeedIsListening() {
         assertThat(seed(Kind.NOT_LISTENING, Kind.NOT_LISTENING).isFirst()).isTrue();
         assertThat(seed(Kind.NOT_LISTENING, Kind.UNKNOWN_HOST).isFirst()).isFalse();
-        assertThat(seed(Kind.NOT_LISTENING, Kind.UNKNOWN_HOST).isFirstOfThoseKnown()).isTrue();
-        assertThat(seed(Kind.NO_RESPONSE, Kind.UNKNOWN_HOST).isFirstOfThoseKnown()).isFalse();
+        assertThat(seed(Kind.NOT_LISTENING, Kind.UNKNOWN_HOST).isFirstOfThoseKnown())
+                .isTrue();
+        assertThat(seed(Kind.NO_RESPONSE, Kind.UNKNOWN_HOST).isFirstOfThoseKnown())
+                .isFalse();
         assertThat(seed(Kind.NO_RESPONSE, Kind.UNKNOWN_HOST).mayBeFirst()).isTrue();
     }
 

@@ -1,26 +1,26 @@
 package dev.casty.cluster.offline;
 
-import dev.casty.cluster.storage.StorageId;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.authority.Register;
 import dev.casty.cluster.authority.paxos.Acceptor;
 import dev.casty.cluster.authority.paxos.VoterConfig;
 import dev.casty.cluster.authority.paxos.VoterConfigStore;
-import dev.casty.cluster.ownership.TestAssignments;
 import dev.casty.cluster.ownership.RescueAssignments;
+import dev.casty.cluster.ownership.TestAssignments;
 import dev.casty.cluster.quorum.Baseline;
-import dev.casty.cluster.quorum.ReplicaState;
-import dev.casty.cluster.quorum.ReplicaHead;
 import dev.casty.cluster.quorum.OfflineReplica;
+import dev.casty.cluster.quorum.ReplicaHead;
+import dev.casty.cluster.quorum.ReplicaState;
 import dev.casty.cluster.quorum.ReplicatedName;
+import dev.casty.cluster.storage.StorageId;
 import dev.casty.journal.Entry;
 import dev.casty.journal.FileJournal;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Receipt;
-import dev.casty.runtime.journal.offline.FileJournalStates;
 import dev.casty.runtime.journal.StoredStates;
+import dev.casty.runtime.journal.offline.FileJournalStates;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +34,8 @@ class StaleReplicaDetectorTest {
     private static final String ACTOR = "quorum-3:/voucher";
     private static final String KEY = OfflineReplica.PREFIX + ACTOR;
     private static final Entry STATE = new Entry(Entry.Kind.SNAPSHOT, new byte[] {1});
-    private static final Entry OLD_REPLICA = OfflineReplica.entryOf(new ReplicaState(new ReplicaHead(1, 1), List.of(STATE)));
+    private static final Entry OLD_REPLICA =
+            OfflineReplica.entryOf(new ReplicaState(new ReplicaHead(1, 1), List.of(STATE)));
 
     @TempDir
     Path folder;
@@ -46,7 +47,10 @@ class StaleReplicaDetectorTest {
         var lostFounders = List.of(7L, 8L, 9L);
         for (long storageId = 1; storageId <= 4; storageId++) {
             write(storageId, StorageId.KEY, StorageId.entryOf(storageId));
-            write(storageId, VoterConfigStore.KEY, VoterConfigStore.entryOf(new VoterConfig(1, lostFounders, 3, lostFounders)));
+            write(
+                    storageId,
+                    VoterConfigStore.KEY,
+                    VoterConfigStore.entryOf(new VoterConfig(1, lostFounders, 3, lostFounders)));
         }
         write(3, Acceptor.keyOf(register), Acceptor.entryOf(grant, 3));
         write(1, KEY, OLD_REPLICA);

@@ -42,8 +42,7 @@ class NextOwnerPolicyTest {
                 .findFirst()
                 .orElseThrow();
 
-        assertThat(policy.nextOwner(SHARD, opened(6, List.of(6L, other)), true))
-                .isEqualTo(other);
+        assertThat(policy.nextOwner(SHARD, opened(6, List.of(6L, other)), true)).isEqualTo(other);
     }
 
     @Test

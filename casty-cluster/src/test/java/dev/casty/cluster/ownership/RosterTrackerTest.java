@@ -1,12 +1,12 @@
 package dev.casty.cluster.ownership;
 
-import dev.casty.cluster.lease.RegisterClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.authority.Authority;
 import dev.casty.cluster.authority.Register;
-import dev.casty.cluster.simulated.VirtualScheduler;
+import dev.casty.cluster.lease.RegisterClient;
 import dev.casty.cluster.simulated.SimulatedLoop;
+import dev.casty.cluster.simulated.VirtualScheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -13,9 +13,13 @@ class ShardAssignmentTest {
 
     @Test
     void theBaselineIsKeptUntilAnotherEpochOpens() {
-        var later = UNOPENED.open(BASELINE).released().reassign(2, 1, List.of(2L, 3L)).reassign(3, 1, List.of(3L, 4L));
+        var later = UNOPENED.open(BASELINE)
+                .released()
+                .reassign(2, 1, List.of(2L, 3L))
+                .reassign(3, 1, List.of(3L, 4L));
 
-        assertThat(ShardAssignment.of(new Register(1, later.toBytes())).baseline()).isEqualTo(BASELINE);
+        assertThat(ShardAssignment.of(new Register(1, later.toBytes())).baseline())
+                .isEqualTo(BASELINE);
     }
 
     @Test

@@ -1,18 +1,18 @@
 package dev.casty.cluster.ownership;
 
-import dev.casty.cluster.lease.LocalLease;
-import dev.casty.cluster.lease.RegisterClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.authority.Authority;
 import dev.casty.cluster.authority.Register;
+import dev.casty.cluster.lease.LocalLease;
+import dev.casty.cluster.lease.RegisterClient;
 import dev.casty.cluster.quorum.BackupReplica;
-import dev.casty.cluster.quorum.ReplicationMessage;
-import dev.casty.cluster.quorum.ReplicatedName;
-import dev.casty.cluster.quorum.Shard;
 import dev.casty.cluster.quorum.ReplicaStore;
-import dev.casty.cluster.simulated.VirtualScheduler;
+import dev.casty.cluster.quorum.ReplicatedName;
+import dev.casty.cluster.quorum.ReplicationMessage;
+import dev.casty.cluster.quorum.Shard;
 import dev.casty.cluster.simulated.SimulatedLoop;
+import dev.casty.cluster.simulated.VirtualScheduler;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.MemoryJournal;
@@ -114,8 +114,8 @@ class ShardLifecycleTest {
 
     private void send(long store, ReplicationMessage message) {
         if (backups.containsKey(store) && message instanceof ReplicationMessage.Request order) {
-            loop.execute(() ->
-                    backups.get(store).received(order, answer -> owned.received(store, (ReplicationMessage.Response) answer)));
+            loop.execute(() -> backups.get(store)
+                    .received(order, answer -> owned.received(store, (ReplicationMessage.Response) answer)));
         }
     }
 
@@ -154,7 +154,8 @@ class ShardLifecycleTest {
     }
 
     private List<Long> authoritativeStores() {
-        return ShardAssignment.of(registers.get(ShardAssignment.register(SHARD))).authoritativeReplicas();
+        return ShardAssignment.of(registers.get(ShardAssignment.register(SHARD)))
+                .authoritativeReplicas();
     }
 
     @Test

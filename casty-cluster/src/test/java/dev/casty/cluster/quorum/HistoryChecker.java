@@ -65,7 +65,10 @@ final class HistoryChecker {
         detectRecreation(key, history);
         var known = longest.getOrDefault(key, List.of());
         if (history.ids().size() < known.size()) {
-            expect(known, history.ids(), "the change " + history.ids().getLast() + " of " + key + " was acknowledged late");
+            expect(
+                    known,
+                    history.ids(),
+                    "the change " + history.ids().getLast() + " of " + key + " was acknowledged late");
         } else {
             expect(history.ids(), known, "the change " + history.ids().getLast() + " of " + key + " was acknowledged");
             longest.put(key, history.ids());

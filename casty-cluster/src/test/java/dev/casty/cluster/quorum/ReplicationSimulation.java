@@ -110,7 +110,8 @@ final class ReplicationSimulation {
         if (opened.contains(owner.id()) && random.nextInt(3) > 0) {
             replicas.addAll(opened);
         } else {
-            var others = new ArrayList<>(machines.stream().map(SimulatedReplica::id).toList());
+            var others =
+                    new ArrayList<>(machines.stream().map(SimulatedReplica::id).toList());
             others.remove(owner.id());
             Collections.shuffle(others, new Random(random.nextLong()));
             replicas.add(owner.id());
@@ -219,6 +220,8 @@ final class ReplicationSimulation {
     @Override
     public String toString() {
         return grant + ", "
-                + machines.stream().map(each -> each.primary + " " + each.closeReason).toList();
+                + machines.stream()
+                        .map(each -> each.primary + " " + each.closeReason)
+                        .toList();
     }
 }

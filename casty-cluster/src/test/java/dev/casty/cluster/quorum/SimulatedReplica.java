@@ -1,7 +1,7 @@
 package dev.casty.cluster.quorum;
 
-import dev.casty.cluster.quorum.ReplicationMessage.Response;
 import dev.casty.cluster.quorum.ReplicationMessage.Request;
+import dev.casty.cluster.quorum.ReplicationMessage.Response;
 import dev.casty.cluster.simulated.CrashJournal;
 import dev.casty.cluster.simulated.SimulatedLoop;
 import dev.casty.journal.Entry;
@@ -97,7 +97,8 @@ final class SimulatedReplica implements QuorumPrimary.Effects {
                 () -> mine.execute(() -> {
                     if (primary == synced && !synced.isClosed()) {
                         synced.open();
-                        world.keys.forEach(key -> synced.read(key, copy -> world.checker.opened(key, WriteHistory.of(copy))));
+                        world.keys.forEach(
+                                key -> synced.read(key, copy -> world.checker.opened(key, WriteHistory.of(copy))));
                     }
                 }));
     }

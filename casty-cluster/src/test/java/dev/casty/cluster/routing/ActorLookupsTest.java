@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.messaging.MessageLimits;
-import dev.casty.cluster.simulated.VirtualScheduler;
 import dev.casty.cluster.simulated.LinkedNode;
+import dev.casty.cluster.simulated.VirtualScheduler;
 import dev.casty.cluster.wire.Primitives;
 import java.util.ArrayList;
 import java.util.List;

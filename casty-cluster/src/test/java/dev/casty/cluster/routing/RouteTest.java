@@ -2,8 +2,8 @@ package dev.casty.cluster.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.casty.cluster.simulated.VirtualScheduler;
 import dev.casty.cluster.simulated.LinkedNode;
+import dev.casty.cluster.simulated.VirtualScheduler;
 import dev.casty.runtime.host.Barrier;
 import dev.casty.runtime.host.HostedActor;
 import java.lang.reflect.Proxy;

@@ -1,9 +1,9 @@
 package dev.casty.cluster.simulated;
 
 import dev.casty.cluster.NodeAddress;
-import dev.casty.cluster.link.Relays;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.link.PeerLinks;
+import dev.casty.cluster.link.Relays;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.membership.SwimSettings;
 import dev.casty.cluster.transport.Lane;

@@ -2,9 +2,9 @@ package dev.casty.cluster.simulated;
 
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.membership.Peer;
+import dev.casty.cluster.transport.ClusterIdentity;
 import dev.casty.cluster.transport.Lane;
 import dev.casty.cluster.transport.Loop;
-import dev.casty.cluster.transport.ClusterIdentity;
 import dev.casty.cluster.transport.Transport;
 import io.netty.buffer.ByteBuf;
 import java.util.HashMap;
@@ -22,7 +22,8 @@ public final class SimulatedTransport implements Transport {
     private Receiver receiver;
     private boolean cut;
 
-    private SimulatedTransport(VirtualScheduler scheduler, NodeAddress address, Map<NodeAddress, SimulatedTransport> network) {
+    private SimulatedTransport(
+            VirtualScheduler scheduler, NodeAddress address, Map<NodeAddress, SimulatedTransport> network) {
         this.scheduler = scheduler;
         this.address = address;
         this.network = network;

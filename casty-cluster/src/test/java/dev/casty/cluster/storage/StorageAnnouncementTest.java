@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 class StorageAnnouncementTest {
     @Test
     void anAnnouncementSurvivesARoundTrip() {
-        for (var charter : List.of(VoterConfig.NONE, VoterConfig.of(List.of(1L, 2L)).with(3))) {
+        for (var charter :
+                List.of(VoterConfig.NONE, VoterConfig.of(List.of(1L, 2L)).with(3))) {
             var announcement = new StorageAnnouncement(7, true, true, true, true, true, true, true, charter);
             var bytes = Unpooled.buffer();
             announcement.write(bytes);
@@ -22,6 +23,7 @@ class StorageAnnouncementTest {
     @Test
     void anEarlierVersionAnnouncesOnlyItsStorageId() {
         assertThat(StorageAnnouncement.read(Unpooled.buffer().writeLong(7)))
-                .isEqualTo(new StorageAnnouncement(7, false, false, false, false, false, false, false, VoterConfig.NONE));
+                .isEqualTo(
+                        new StorageAnnouncement(7, false, false, false, false, false, false, false, VoterConfig.NONE));
     }
 }

@@ -1,15 +1,15 @@
 package dev.casty.cluster.wakeup;
 
-import dev.casty.cluster.hosting.ReplicationStrategy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.Consistency;
 import dev.casty.cluster.hosting.ActivationRequest;
 import dev.casty.cluster.hosting.ActivationRequest.Outcome;
+import dev.casty.cluster.hosting.ReplicationStrategy;
 import dev.casty.cluster.quorum.ReplicatedName;
 import dev.casty.cluster.quorum.Shard;
-import dev.casty.cluster.simulated.VirtualScheduler;
 import dev.casty.cluster.simulated.SimulatedLoop;
+import dev.casty.cluster.simulated.VirtualScheduler;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import java.time.Duration;

@@ -46,7 +46,8 @@ final class EventHistory implements AutoCloseable {
         try {
             return recent.getOrDefault(Kind.FAILURE, new ArrayDeque<>()).stream()
                     .filter(each -> each.count >= RECURRING_COUNT && each.time >= since)
-                    .sorted(Comparator.comparingLong((RecordedEvent each) -> each.time).reversed())
+                    .sorted(Comparator.comparingLong((RecordedEvent each) -> each.time)
+                            .reversed())
                     .map(each -> new RecurringFailure(each.path, each.description, each.message, each.count))
                     .toList();
         } finally {
@@ -185,7 +186,8 @@ final class EventHistory implements AutoCloseable {
 
     private static RecordedEvent describe(Kind kind, SystemEvent event, long now) {
         return switch (event) {
-            case SystemEvent.DeadLetter e -> new RecordedEvent(kind, e.path(), e.reason(), nameOf(e.message()), "", now);
+            case SystemEvent.DeadLetter e ->
+                new RecordedEvent(kind, e.path(), e.reason(), nameOf(e.message()), "", now);
             case SystemEvent.Unhandled e ->
                 new RecordedEvent(kind, e.path(), "no handler in its current behaviour", nameOf(e.message()), "", now);
             case SystemEvent.ActorFailed e ->
@@ -195,10 +197,13 @@ final class EventHistory implements AutoCloseable {
             case SystemEvent.ActorGaveUp e ->
                 new RecordedEvent(kind, e.path(), "stopped for good: " + e.reason(), "", traceOf(e.cause()), now);
             case SystemEvent.HookFailed e ->
-                new RecordedEvent(kind, e.path(), e.hook() + " threw " + textOf(e.cause()), "", traceOf(e.cause()), now);
-            case SystemEvent.MailboxHighWater e -> new RecordedEvent(kind, e.path(), "falls behind its senders", "", "", now);
+                new RecordedEvent(
+                        kind, e.path(), e.hook() + " threw " + textOf(e.cause()), "", traceOf(e.cause()), now);
+            case SystemEvent.MailboxHighWater e ->
+                new RecordedEvent(kind, e.path(), "falls behind its senders", "", "", now);
             case SystemEvent.VersionOverwritten e ->
-                new RecordedEvent(kind, e.path(), "changes were lost: the other side of a partition wrote last", "", "", now);
+                new RecordedEvent(
+                        kind, e.path(), "changes were lost: the other side of a partition wrote last", "", "", now);
         };
     }
 
@@ -240,7 +245,8 @@ final class EventHistory implements AutoCloseable {
             recent.values().forEach(all::addAll);
             return all.stream()
                     .filter(each -> path.isEmpty() || each.path.equals(path))
-                    .sorted(Comparator.comparingLong((RecordedEvent each) -> each.time).reversed())
+                    .sorted(Comparator.comparingLong((RecordedEvent each) -> each.time)
+                            .reversed())
                     .map(RecordedEvent::toJson)
                     .toList();
         } finally {

@@ -84,7 +84,8 @@ final class Findings {
                 .forEach(each -> warnings.add(finding(
                         "doubtful",
                         each.path() + " has failed " + number(each.count()) + " times"
-                                + (each.message().isEmpty() ? "" : " with " + each.message()) + ": " + each.description(),
+                                + (each.message().isEmpty() ? "" : " with " + each.message()) + ": "
+                                + each.description(),
                         "failure",
                         each.path())));
         return this;

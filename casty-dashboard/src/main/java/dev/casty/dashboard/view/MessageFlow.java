@@ -134,7 +134,9 @@ final class MessageFlow implements AutoCloseable {
             while (!closed && System.nanoTime() - lastRequestNanos < IDLE_TIMEOUT_NANOS) {
                 var window = new Window();
                 var registration = system.listen(window);
-                for (long waited = 0; waited < WINDOW_MILLIS && window.total.sum() < MAX_WINDOW_MESSAGES; waited += POLL_MILLIS) {
+                for (long waited = 0;
+                        waited < WINDOW_MILLIS && window.total.sum() < MAX_WINDOW_MESSAGES;
+                        waited += POLL_MILLIS) {
                     Thread.sleep(POLL_MILLIS);
                 }
                 registration.cancel();

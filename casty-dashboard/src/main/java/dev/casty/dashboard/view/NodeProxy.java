@@ -1,7 +1,7 @@
 package dev.casty.dashboard.view;
 
-import dev.casty.dashboard.web.Response;
 import dev.casty.dashboard.web.Request;
+import dev.casty.dashboard.web.Response;
 import dev.casty.inspect.OtherNodes;
 import java.net.URI;
 import java.net.URLEncoder;

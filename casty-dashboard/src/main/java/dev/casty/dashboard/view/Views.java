@@ -3,8 +3,8 @@ package dev.casty.dashboard.view;
 import static dev.casty.dashboard.view.Json.object;
 
 import dev.casty.ActorSystem;
-import dev.casty.dashboard.web.Response;
 import dev.casty.dashboard.web.Request;
+import dev.casty.dashboard.web.Response;
 import dev.casty.inspect.ActorQuery;
 import dev.casty.inspect.ActorQuery.Order;
 import dev.casty.inspect.ActorReport;

@@ -130,7 +130,8 @@ public final class DashboardServer implements AutoCloseable {
 
     private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
-            var response = accessControl.check(exchange.getRequestMethod(), exchange.getRequestHeaders())
+            var response = accessControl
+                    .check(exchange.getRequestMethod(), exchange.getRequestHeaders())
                     .orElseGet(() -> router.respond(exchange.getRequestURI()));
             var headers = exchange.getResponseHeaders();
             Router.HEADERS.forEach(headers::set);

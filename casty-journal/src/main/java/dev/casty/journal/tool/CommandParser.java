@@ -1,8 +1,10 @@
 package dev.casty.journal.tool;
 
+import dev.casty.journal.tool.Syntax.Parsed;
 import dev.casty.journal.tool.command.Command;
 import dev.casty.journal.tool.command.CopyCommand;
 import dev.casty.journal.tool.command.DeadLetterCommand;
+import dev.casty.journal.tool.command.DeadLetterCommand.Action;
 import dev.casty.journal.tool.command.DeleteCommand;
 import dev.casty.journal.tool.command.ExplainCommand;
 import dev.casty.journal.tool.command.ExportCommand;
@@ -20,8 +22,6 @@ import dev.casty.journal.tool.console.UsageException;
 import dev.casty.journal.tool.location.DatabaseLocation;
 import dev.casty.journal.tool.location.DirectoryLocation;
 import dev.casty.journal.tool.location.JournalLocation;
-import dev.casty.journal.tool.command.DeadLetterCommand.Action;
-import dev.casty.journal.tool.Syntax.Parsed;
 import dev.casty.postgres.journal.StateTables;
 import dev.casty.runtime.journal.StateForm;
 import java.nio.file.InvalidPathException;
@@ -99,7 +99,8 @@ final class CommandParser {
 
     private static Command check(JournalLocation location, boolean explains) {
         return switch (location) {
-            case DirectoryLocation directory -> explains ? new ExplainCommand(directory) : new VerifyDirectoryCommand(directory);
+            case DirectoryLocation directory ->
+                explains ? new ExplainCommand(directory) : new VerifyDirectoryCommand(directory);
             case DatabaseLocation database -> new VerifyDatabaseCommand(database, explains);
         };
     }

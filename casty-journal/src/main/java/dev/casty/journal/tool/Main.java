@@ -1,10 +1,10 @@
 package dev.casty.journal.tool;
 
+import dev.casty.codec.CodecException;
+import dev.casty.journal.JournalException;
 import dev.casty.journal.tool.console.ExitStatus;
 import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.tool.console.UsageException;
-import dev.casty.codec.CodecException;
-import dev.casty.journal.JournalException;
 import dev.casty.runtime.journal.StateForm;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -1,9 +1,9 @@
 package dev.casty.journal.tool;
 
-import dev.casty.journal.tool.console.ExitStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.journal.Entry.Kind;
+import dev.casty.journal.tool.console.ExitStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,5 @@
 package dev.casty.journal.tool;
 
-import dev.casty.journal.tool.console.ExitStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.ActorSystem;
@@ -8,6 +7,7 @@ import dev.casty.depth.Slow;
 import dev.casty.journal.Entry;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.FileJournal;
+import dev.casty.journal.tool.console.ExitStatus;
 import dev.casty.postgres.journal.StateTables;
 import java.io.IOException;
 import java.nio.file.Files;

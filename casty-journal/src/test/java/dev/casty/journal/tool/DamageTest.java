@@ -1,11 +1,11 @@
 package dev.casty.journal.tool;
 
-import dev.casty.journal.tool.console.ExitStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.JournalException;
+import dev.casty.journal.tool.console.ExitStatus;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -1,11 +1,11 @@
 package dev.casty.journal.tool;
 
-import dev.casty.journal.tool.console.ExitStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.ActorSystem;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.FileJournal;
+import dev.casty.journal.tool.console.ExitStatus;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;

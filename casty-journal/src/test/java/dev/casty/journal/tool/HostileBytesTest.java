@@ -1,9 +1,5 @@
 package dev.casty.journal.tool;
 
-import dev.casty.journal.tool.console.ExitStatus;
-import dev.casty.journal.tool.state.ActorState;
-import dev.casty.journal.tool.value.MessagePackFormatter;
-import dev.casty.journal.tool.value.PrintLimits;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
@@ -14,6 +10,10 @@ import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.JournalException;
+import dev.casty.journal.tool.console.ExitStatus;
+import dev.casty.journal.tool.state.ActorState;
+import dev.casty.journal.tool.value.MessagePackFormatter;
+import dev.casty.journal.tool.value.PrintLimits;
 import dev.casty.runtime.tracked.TrackedCollection;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

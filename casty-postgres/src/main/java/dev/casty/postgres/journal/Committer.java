@@ -1,16 +1,16 @@
 package dev.casty.postgres.journal;
 
-import dev.casty.postgres.journal.batch.BatchWrite;
-import dev.casty.postgres.journal.batch.EntryRun;
-import dev.casty.postgres.journal.lease.LeaseLostException;
-import dev.casty.postgres.journal.lease.WriterLease;
-import dev.casty.postgres.journal.lease.WriterSession;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalFullException;
 import dev.casty.journal.JournalUnavailableException;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.Reconnecting;
 import dev.casty.postgres.database.SqlErrorKind;
+import dev.casty.postgres.journal.batch.BatchWrite;
+import dev.casty.postgres.journal.batch.EntryRun;
+import dev.casty.postgres.journal.lease.LeaseLostException;
+import dev.casty.postgres.journal.lease.WriterLease;
+import dev.casty.postgres.journal.lease.WriterSession;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;

@@ -1,5 +1,7 @@
 package dev.casty.postgres.journal;
 
+import dev.casty.journal.JournalException;
+import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.journal.batch.EntryRun;
 import dev.casty.postgres.journal.batch.PendingEntry;
 import dev.casty.postgres.journal.query.DueQuery;
@@ -9,8 +11,6 @@ import dev.casty.postgres.journal.query.StateQuery;
 import dev.casty.postgres.journal.queue.QueuedTask;
 import dev.casty.postgres.journal.queue.TaskQueue;
 import dev.casty.postgres.journal.queue.Threads;
-import dev.casty.journal.JournalException;
-import dev.casty.postgres.database.SqlErrorKind;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,7 +42,8 @@ final class GroupCommitWriter implements AutoCloseable {
             Thread.ofPlatform().name("casty-postgres-writer").daemon().unstarted(this::run);
     private long lastHeartbeat = System.nanoTime();
 
-    GroupCommitWriter(Committer committer, ReaderPool readers, JournalMetrics metrics, WriterHealth health, Duration heartbeat) {
+    GroupCommitWriter(
+            Committer committer, ReaderPool readers, JournalMetrics metrics, WriterHealth health, Duration heartbeat) {
         this.committer = committer;
         this.readers = readers;
         this.metrics = metrics;

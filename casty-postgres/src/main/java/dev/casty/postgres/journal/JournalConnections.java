@@ -1,9 +1,5 @@
 package dev.casty.postgres.journal;
 
-import dev.casty.postgres.journal.lease.Generations;
-import dev.casty.postgres.journal.lease.WriterLease;
-import dev.casty.postgres.journal.lease.WriterSession;
-import dev.casty.postgres.journal.query.Query;
 import dev.casty.journal.JournalException;
 import dev.casty.postgres.database.Connector;
 import dev.casty.postgres.database.Database;
@@ -12,6 +8,10 @@ import dev.casty.postgres.database.Migrator;
 import dev.casty.postgres.database.Reconnecting;
 import dev.casty.postgres.database.SearchPath;
 import dev.casty.postgres.database.SqlErrorKind;
+import dev.casty.postgres.journal.lease.Generations;
+import dev.casty.postgres.journal.lease.WriterLease;
+import dev.casty.postgres.journal.lease.WriterSession;
+import dev.casty.postgres.journal.query.Query;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.casty.postgres.journal;
 
+import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.journal.query.Query;
 import dev.casty.postgres.journal.query.ReaderPool;
-import dev.casty.postgres.database.DatabaseConnection;
 import java.sql.SQLException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;

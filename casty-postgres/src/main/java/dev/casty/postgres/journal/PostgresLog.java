@@ -1,16 +1,5 @@
 package dev.casty.postgres.journal;
 
-import dev.casty.postgres.journal.batch.EntryRun;
-import dev.casty.postgres.journal.batch.PendingEntry;
-import dev.casty.postgres.journal.lease.WriterSession;
-import dev.casty.postgres.journal.query.CountQuery;
-import dev.casty.postgres.journal.query.DueQuery;
-import dev.casty.postgres.journal.query.FenceQuery;
-import dev.casty.postgres.journal.query.KeysQuery;
-import dev.casty.postgres.journal.query.Query;
-import dev.casty.postgres.journal.query.RangeFilter;
-import dev.casty.postgres.journal.query.ReaderPool;
-import dev.casty.postgres.journal.query.StateQuery;
 import dev.casty.journal.Draft;
 import dev.casty.journal.Due;
 import dev.casty.journal.Entry;
@@ -22,6 +11,17 @@ import dev.casty.journal.Stored;
 import dev.casty.postgres.database.Database;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.Reconnecting;
+import dev.casty.postgres.journal.batch.EntryRun;
+import dev.casty.postgres.journal.batch.PendingEntry;
+import dev.casty.postgres.journal.lease.WriterSession;
+import dev.casty.postgres.journal.query.CountQuery;
+import dev.casty.postgres.journal.query.DueQuery;
+import dev.casty.postgres.journal.query.FenceQuery;
+import dev.casty.postgres.journal.query.KeysQuery;
+import dev.casty.postgres.journal.query.Query;
+import dev.casty.postgres.journal.query.RangeFilter;
+import dev.casty.postgres.journal.query.ReaderPool;
+import dev.casty.postgres.journal.query.StateQuery;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.JournalWrite;
 import java.util.List;
@@ -55,7 +55,8 @@ public final class PostgresLog implements OpenJournal {
         readers = new ReaderPool(reader, connections::connect, options.readers(), timeout);
         var sessions = new Reconnecting<>(first, () -> connections.renew(first.lease()));
         committer = new Committer(first, sessions, health, timeout);
-        writer = new GroupCommitWriter(committer, readers, metrics, health, options.lease().dividedBy(HEARTBEATS_PER_LEASE));
+        writer = new GroupCommitWriter(
+                committer, readers, metrics, health, options.lease().dividedBy(HEARTBEATS_PER_LEASE));
         maintenance = new Maintenance(readers, metrics, context);
     }
 

@@ -1,5 +1,11 @@
 package dev.casty.postgres.journal;
 
+import dev.casty.journal.JournalException;
+import dev.casty.journal.JournalFullException;
+import dev.casty.journal.JournalUnavailableException;
+import dev.casty.postgres.database.DatabaseConnection;
+import dev.casty.postgres.database.Reconnecting;
+import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.journal.batch.EntryRun;
 import dev.casty.postgres.journal.batch.PendingEntry;
 import dev.casty.postgres.journal.batch.RegisterWrite;
@@ -9,12 +15,6 @@ import dev.casty.postgres.journal.query.StateQuery;
 import dev.casty.postgres.journal.queue.QueuedTask;
 import dev.casty.postgres.journal.queue.TaskQueue;
 import dev.casty.postgres.journal.queue.Threads;
-import dev.casty.journal.JournalException;
-import dev.casty.journal.JournalFullException;
-import dev.casty.journal.JournalUnavailableException;
-import dev.casty.postgres.database.DatabaseConnection;
-import dev.casty.postgres.database.Reconnecting;
-import dev.casty.postgres.database.SqlErrorKind;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

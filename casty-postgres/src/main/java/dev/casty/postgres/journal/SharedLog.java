@@ -1,9 +1,5 @@
 package dev.casty.postgres.journal;
 
-import dev.casty.postgres.journal.batch.PendingEntry;
-import dev.casty.postgres.journal.query.Query;
-import dev.casty.postgres.journal.query.RangeFilter;
-import dev.casty.postgres.journal.query.StateQuery;
 import dev.casty.journal.Claim;
 import dev.casty.journal.Draft;
 import dev.casty.journal.Due;
@@ -15,6 +11,10 @@ import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
 import dev.casty.postgres.database.Database;
 import dev.casty.postgres.database.Reconnecting;
+import dev.casty.postgres.journal.batch.PendingEntry;
+import dev.casty.postgres.journal.query.Query;
+import dev.casty.postgres.journal.query.RangeFilter;
+import dev.casty.postgres.journal.query.StateQuery;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.JournalWrite;
 import java.util.List;

@@ -1,7 +1,5 @@
 package dev.casty.postgres.journal;
 
-import dev.casty.postgres.journal.batch.StateRows;
-import dev.casty.postgres.journal.query.BatchStateRead;
 import dev.casty.codec.CodecException;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.QueryableState;
@@ -11,6 +9,8 @@ import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.Migrator;
 import dev.casty.postgres.database.Schema;
 import dev.casty.postgres.database.SqlErrorKind;
+import dev.casty.postgres.journal.batch.StateRows;
+import dev.casty.postgres.journal.query.BatchStateRead;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

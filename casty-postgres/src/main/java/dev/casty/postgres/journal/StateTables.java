@@ -73,7 +73,8 @@ public final class StateTables {
         if (user != null) {
             parameters.add("user=" + user);
         }
-        var tables = Tables.configured(tableParameters.getOrDefault("schema", ""), tableParameters.getOrDefault("prefix", ""));
+        var tables = Tables.configured(
+                tableParameters.getOrDefault("schema", ""), tableParameters.getOrDefault("prefix", ""));
         var address = uri.getRawAuthority() == null
                 ? ""
                 : uri.getRawAuthority().substring(user == null ? 0 : user.length() + 1);

@@ -1,11 +1,5 @@
 package dev.casty.postgres.journal;
 
-import dev.casty.postgres.journal.batch.BatchStatement;
-import dev.casty.postgres.journal.batch.EntryRun;
-import dev.casty.postgres.journal.batch.PendingEntry;
-import dev.casty.postgres.journal.batch.RunColumns;
-import dev.casty.postgres.journal.lease.WriterLease;
-import dev.casty.postgres.journal.lease.WriterSession;
 import dev.casty.journal.Claim;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
@@ -15,6 +9,12 @@ import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.Migrator;
 import dev.casty.postgres.database.Schema;
 import dev.casty.postgres.database.SqlErrorKind;
+import dev.casty.postgres.journal.batch.BatchStatement;
+import dev.casty.postgres.journal.batch.EntryRun;
+import dev.casty.postgres.journal.batch.PendingEntry;
+import dev.casty.postgres.journal.batch.RunColumns;
+import dev.casty.postgres.journal.lease.WriterLease;
+import dev.casty.postgres.journal.lease.WriterSession;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package dev.casty.postgres.journal;
 
-import dev.casty.postgres.journal.query.BatchStateRead;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.Stored;
 import dev.casty.postgres.database.Database;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.Migrator;
 import dev.casty.postgres.database.SqlErrorKind;
+import dev.casty.postgres.journal.query.BatchStateRead;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;

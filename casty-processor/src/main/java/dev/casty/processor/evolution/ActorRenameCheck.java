@@ -68,15 +68,16 @@ final class ActorRenameCheck {
     Optional<String> advice() {
         return names.stream()
                 .findFirst()
-                .map(first -> "if it was called " + NameList.format(names) + ", add @StableName(\"" + first + "\") to it;");
+                .map(first ->
+                        "if it was called " + NameList.format(names) + ", add @StableName(\"" + first + "\") to it;");
     }
 
     Optional<Violation> check() {
         return advice().map(advice -> Violation.of(
                         Code.RENAMED_ACTOR,
                         evolution.origin(),
-                        evolution.label() + " is a new durable actor, and " + NameList.format(names) + " no longer exist"
-                                + (names.size() == 1 ? "s" : ""))
+                        evolution.label() + " is a new durable actor, and " + NameList.format(names)
+                                + " no longer exist" + (names.size() == 1 ? "s" : ""))
                 .because("an actor refuses to start from a state that was stored under another class name")
                 .help(
                         advice,

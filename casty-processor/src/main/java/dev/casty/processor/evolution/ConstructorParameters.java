@@ -35,7 +35,8 @@ record ConstructorParameters(Fact line, Map<String, String> types) {
     Optional<ConstructorParameters> best(Collection<ConstructorParameters> constructors) {
         return constructors.stream()
                 .filter(each -> each.isCallableWith(this))
-                .max(Comparator.<ConstructorParameters>comparingLong(this::countUsedBy).thenComparingInt(each -> -each.types.size()));
+                .max(Comparator.<ConstructorParameters>comparingLong(this::countUsedBy)
+                        .thenComparingInt(each -> -each.types.size()));
     }
 
     private boolean isCallableWith(ConstructorParameters sent) {

@@ -5,9 +5,9 @@ import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.schema.ActorFacts;
 import dev.casty.processor.schema.Fact;
 import dev.casty.processor.schema.Schema;
+import dev.casty.processor.schema.SchemaType;
 import dev.casty.processor.schema.StateVersions;
 import dev.casty.processor.schema.Verb;
-import dev.casty.processor.schema.SchemaType;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -22,7 +22,13 @@ import java.util.stream.Stream;
  * @param declarations finds declarations in the source
  * @param file the name of the schema file, for use in messages
  */
-public record Evolution(ActorModel actor, Schema recorded, Schema current, boolean isClustered, DeclarationLookup declarations, String file) {
+public record Evolution(
+        ActorModel actor,
+        Schema recorded,
+        Schema current,
+        boolean isClustered,
+        DeclarationLookup declarations,
+        String file) {
     String subject() {
         return ActorFacts.subject(actor);
     }

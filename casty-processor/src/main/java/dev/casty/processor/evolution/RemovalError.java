@@ -4,8 +4,8 @@ import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.schema.Fact;
-import dev.casty.processor.schema.Verb;
 import dev.casty.processor.schema.SchemaType;
+import dev.casty.processor.schema.Verb;
 import java.util.List;
 
 /**

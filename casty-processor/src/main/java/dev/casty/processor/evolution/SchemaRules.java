@@ -37,7 +37,9 @@ public final class SchemaRules {
         var predecessors = new ActorRenameCheck(evolution, mayBeShared);
         predecessors.check().ifPresent(risks::add);
         return new Findings(
-                incompatibilities, risks, new UpToDateRule(evolution, predecessors).check().toList());
+                incompatibilities,
+                risks,
+                new UpToDateRule(evolution, predecessors).check().toList());
     }
 
     /** Returns the other classes with the actor's stable name, if the actor declares that there may be any. */

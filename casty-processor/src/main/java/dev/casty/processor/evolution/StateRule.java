@@ -6,8 +6,8 @@ import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.schema.Fact;
-import dev.casty.processor.schema.Verb;
 import dev.casty.processor.schema.SchemaType;
+import dev.casty.processor.schema.Verb;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -33,9 +33,7 @@ final class StateRule {
             return Stream.of(formChanged(durable, others.get(0)));
         }
         fields.forEach(each -> compareField(durable, each));
-        new FieldChanges(evolution, subject, subject, Verb.KEEPS)
-                .checkLosses()
-                .ifPresent(types::addRisk);
+        new FieldChanges(evolution, subject, subject, Verb.KEEPS).checkLosses().ifPresent(types::addRisk);
         saved.forEach(each -> evolution
                 .current()
                 .parts(subject, Verb.SAVES)

@@ -5,8 +5,8 @@ import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.schema.Fact;
 import dev.casty.processor.schema.Schema;
-import dev.casty.processor.schema.Verb;
 import dev.casty.processor.schema.SchemaType;
+import dev.casty.processor.schema.Verb;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -158,17 +158,23 @@ final class TypeComparison {
         if (!ContainerKind.areReadable(written, read)) {
             return notConvertible(written, read);
         }
-        if (use.isSent() && ContainerKind.of(written) == ContainerKind.BYTES && ContainerKind.of(read) != ContainerKind.BYTES) {
+        if (use.isSent()
+                && ContainerKind.of(written) == ContainerKind.BYTES
+                && ContainerKind.of(read) != ContainerKind.BYTES) {
             return Optional.of("nodes of the previous version cannot read " + read.label() + " as " + written.label());
         }
         var from = ContainerKind.contents(written);
         var to = ContainerKind.contents(read);
-        if (ContainerKind.isSorted(read) && !ContainerKind.isSorted(written) && !use.isRefilled() && lacksOrder(to.get(0))) {
+        if (ContainerKind.isSorted(read)
+                && !ContainerKind.isSorted(written)
+                && !use.isRefilled()
+                && lacksOrder(to.get(0))) {
             return Optional.of("a " + read.name() + " is restored in natural order, but "
                     + to.get(0).label() + " is not Comparable");
         }
         for (int i = 0; i < from.size(); i++) {
-            boolean isKey = ContainerKind.of(read) == ContainerKind.SET || ContainerKind.of(read) == ContainerKind.MAP && i == 0;
+            boolean isKey = ContainerKind.of(read) == ContainerKind.SET
+                    || ContainerKind.of(read) == ContainerKind.MAP && i == 0;
             var incompatibility = incompatibility(from.get(i), to.get(i), use.ofElement(isKey));
             if (incompatibility.isPresent()) {
                 return incompatibility;

@@ -9,8 +9,8 @@ import dev.casty.processor.report.Code;
 import dev.casty.processor.report.NameList;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.schema.Fact;
-import dev.casty.processor.schema.Verb;
 import dev.casty.processor.schema.SchemaType;
+import dev.casty.processor.schema.Verb;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +54,9 @@ final class UpToDateRule {
     private Violation unknown(String what, List<String> help) {
         return withHelp(
                 Violation.of(
-                        Code.SCHEMA_OUT_OF_DATE, evolution.origin(), evolution.file() + " does not list " + what + " yet"),
+                        Code.SCHEMA_OUT_OF_DATE,
+                        evolution.origin(),
+                        evolution.file() + " does not list " + what + " yet"),
                 help);
     }
 
@@ -116,7 +118,9 @@ final class UpToDateRule {
 
     private static Optional<String> withoutDefault(Fact added, String label) {
         var type = SchemaType.parse(added.type());
-        return added.verb() != Verb.HAS || ValueConversions.isPrimitive(type) || ContainerKind.of(type) == ContainerKind.OPTIONAL
+        return added.verb() != Verb.HAS
+                        || ValueConversions.isPrimitive(type)
+                        || ContainerKind.of(type) == ContainerKind.OPTIONAL
                 ? Optional.empty()
                 : Optional.of("in existing data, " + added.name() + " is null: let the constructor of " + label
                         + " give it a default;");

@@ -1,11 +1,5 @@
 package dev.casty.processor.generate;
 
-import dev.casty.processor.generate.codec.CodecTable;
-import dev.casty.processor.generate.codec.SignatureWriter;
-import dev.casty.processor.generate.codec.ValueCode;
-import dev.casty.processor.generate.output.Erasure;
-import dev.casty.processor.generate.output.RuntimeTypes;
-import dev.casty.processor.generate.output.SourceFile;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
@@ -13,10 +7,16 @@ import com.palantir.javapoet.NameAllocator;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
+import dev.casty.processor.generate.codec.CodecTable;
+import dev.casty.processor.generate.codec.SignatureWriter;
+import dev.casty.processor.generate.codec.ValueCode;
+import dev.casty.processor.generate.output.Erasure;
+import dev.casty.processor.generate.output.RuntimeTypes;
+import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.declaration.Constructor;
-import dev.casty.processor.model.type.SerializationProblem;
 import dev.casty.processor.model.declaration.Parameter;
+import dev.casty.processor.model.type.SerializationProblem;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -123,7 +123,8 @@ final class ArgumentsWriter {
                 .addParameter(RuntimeTypes.PACKER, out);
         ValueCode.suppressCasts(method, parameters.stream().map(Parameter::type));
         parameters.forEach(each -> method.addParameter(each.type(), each.name()));
-        method.addStatement("$T.begin($L, $S, $L)", RuntimeTypes.ARGUMENTS, out, signature(constructor), parameters.size());
+        method.addStatement(
+                "$T.begin($L, $S, $L)", RuntimeTypes.ARGUMENTS, out, signature(constructor), parameters.size());
         for (var each : parameters) {
             method.addStatement(values.writeTo(out, each.type(), CodeBlock.of("$L", each.name())));
         }

@@ -1,16 +1,16 @@
 package dev.casty.processor.generate;
 
-import dev.casty.processor.generate.output.BehaviorNames;
-import dev.casty.processor.generate.output.MemberEmitter;
-import dev.casty.processor.generate.output.MethodModifiers;
-import dev.casty.processor.generate.output.RuntimeTypes;
-import dev.casty.processor.generate.output.SourceFile;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.JavaFile;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
+import dev.casty.processor.generate.output.BehaviorNames;
+import dev.casty.processor.generate.output.MemberEmitter;
+import dev.casty.processor.generate.output.MethodModifiers;
+import dev.casty.processor.generate.output.RuntimeTypes;
+import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Message;
@@ -123,7 +123,8 @@ final class ContextWriter {
     private static void addBehaviors(ActorModel actor, TypeSpec.Builder context) {
         for (var each : BehaviorNames.of(actor)) {
             var behavior = each.model().declaration();
-            var modifiers = MethodModifiers.method(actor.declaration().effectiveVisibility(), behavior.effectiveVisibility());
+            var modifiers =
+                    MethodModifiers.method(actor.declaration().effectiveVisibility(), behavior.effectiveVisibility());
             context.addMethod(change("become", behavior.name(), actor, each.constant(), modifiers));
             context.addMethod(change("replace", behavior.name(), actor, each.constant(), modifiers));
         }

@@ -1,5 +1,13 @@
 package dev.casty.processor.generate;
 
+import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.CodeBlock;
+import com.palantir.javapoet.FieldSpec;
+import com.palantir.javapoet.JavaFile;
+import com.palantir.javapoet.MethodSpec;
+import com.palantir.javapoet.ParameterizedTypeName;
+import com.palantir.javapoet.TypeName;
+import com.palantir.javapoet.TypeSpec;
 import dev.casty.processor.generate.codec.CodecTable;
 import dev.casty.processor.generate.codec.ExceptionsWriter;
 import dev.casty.processor.generate.codec.KotlinDefaults;
@@ -10,14 +18,6 @@ import dev.casty.processor.generate.output.MemberEmitter;
 import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.generate.state.StateWriter;
-import com.palantir.javapoet.ClassName;
-import com.palantir.javapoet.CodeBlock;
-import com.palantir.javapoet.FieldSpec;
-import com.palantir.javapoet.JavaFile;
-import com.palantir.javapoet.MethodSpec;
-import com.palantir.javapoet.ParameterizedTypeName;
-import com.palantir.javapoet.TypeName;
-import com.palantir.javapoet.TypeSpec;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.SupervisionModel.Supervised;
@@ -246,7 +246,8 @@ final class DispatchWriter {
     }
 
     private static TypeName stateType(ActorModel actor) {
-        return ParameterizedTypeName.get(RuntimeTypes.STATE_TYPE, actor.declaration().name());
+        return ParameterizedTypeName.get(
+                RuntimeTypes.STATE_TYPE, actor.declaration().name());
     }
 
     private static void addCodecs(ActorModel actor, KotlinDefaults defaults, TypeSpec.Builder dispatch) {

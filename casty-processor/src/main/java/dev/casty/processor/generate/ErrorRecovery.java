@@ -1,30 +1,30 @@
 package dev.casty.processor.generate;
 
-import dev.casty.processor.generate.output.RuntimeTypes;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeName;
+import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.BehaviorModel;
 import dev.casty.processor.model.BehaviorModel.Case;
 import dev.casty.processor.model.BehaviorModel.Choice;
 import dev.casty.processor.model.BehaviorModel.Handled;
 import dev.casty.processor.model.BehaviorModel.Unhandled;
-import dev.casty.processor.model.declaration.Constructor;
-import dev.casty.processor.model.declaration.Declaration;
-import dev.casty.processor.model.declaration.Declaration.Kind;
 import dev.casty.processor.model.Durability.Transient;
 import dev.casty.processor.model.Hook;
 import dev.casty.processor.model.Message;
 import dev.casty.processor.model.Message.ReplySource;
 import dev.casty.processor.model.Protocol;
-import dev.casty.processor.model.declaration.ProvidedParameter;
 import dev.casty.processor.model.SupervisionModel;
-import dev.casty.processor.model.SupervisionModel.Parsed;
 import dev.casty.processor.model.SupervisionModel.DurationText;
+import dev.casty.processor.model.SupervisionModel.Parsed;
 import dev.casty.processor.model.SupervisionModel.Supervised;
 import dev.casty.processor.model.SupervisionModel.Unspecified;
-import dev.casty.processor.model.type.TypeTable;
+import dev.casty.processor.model.declaration.Constructor;
+import dev.casty.processor.model.declaration.Declaration;
+import dev.casty.processor.model.declaration.Declaration.Kind;
+import dev.casty.processor.model.declaration.ProvidedParameter;
 import dev.casty.processor.model.declaration.Visibility;
+import dev.casty.processor.model.type.TypeTable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -154,7 +154,10 @@ final class ErrorRecovery {
     private List<Hook> hooks() {
         var hooks = new ArrayList<Hook>();
         for (var kind : Hook.Kind.values()) {
-            actor.hooks(kind).stream().filter(ErrorRecovery::isCallableHook).findFirst().ifPresent(hooks::add);
+            actor.hooks(kind).stream()
+                    .filter(ErrorRecovery::isCallableHook)
+                    .findFirst()
+                    .ifPresent(hooks::add);
         }
         return hooks;
     }

@@ -1,15 +1,15 @@
 package dev.casty.processor.generate;
 
+import com.palantir.javapoet.ClassName;
 import dev.casty.processor.generate.codec.KotlinDefaults;
 import dev.casty.processor.generate.output.GeneratedFile;
 import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.generate.state.Detection;
-import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.model.declaration.Declaration;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Durability.Field;
 import dev.casty.processor.model.UnionModel;
+import dev.casty.processor.model.declaration.Declaration;
 import dev.casty.processor.model.declaration.Visibility;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,19 +1,19 @@
 package dev.casty.processor.generate;
 
-import dev.casty.processor.generate.output.BehaviorNames;
-import dev.casty.processor.generate.output.Erasure;
-import dev.casty.processor.generate.output.RuntimeTypes;
-import dev.casty.processor.generate.output.SourceFile;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
+import dev.casty.processor.generate.output.BehaviorNames;
+import dev.casty.processor.generate.output.Erasure;
+import dev.casty.processor.generate.output.RuntimeTypes;
+import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.BehaviorModel.Case;
-import dev.casty.processor.model.BehaviorModel.ReplyMatch;
 import dev.casty.processor.model.BehaviorModel.Handled;
+import dev.casty.processor.model.BehaviorModel.ReplyMatch;
 import dev.casty.processor.model.Handler;
 import dev.casty.processor.model.Reply;
 import java.util.ArrayList;
@@ -120,7 +120,8 @@ final class HandlersWriter {
     // }
     private MethodSpec handle(MethodSpec.Builder method, List<Branch> branches) {
         if (branches.isEmpty()) {
-            return method.addStatement("return $T.UNHANDLED", RuntimeTypes.OUTCOME).build();
+            return method.addStatement("return $T.UNHANDLED", RuntimeTypes.OUTCOME)
+                    .build();
         }
         if (isUnchecked()) {
             method.addAnnotation(SourceFile.suppress(Set.of("unchecked")));
@@ -191,7 +192,8 @@ final class HandlersWriter {
     private CodeBlock body(Handler handler, ReplyMatch fit) {
         var call = CodeBlock.of("receiver.$L($L)", handler.method().name(), arguments.of(handler.method()));
         return switch (handler.reply()) {
-            case Reply.Acknowledgement reply -> ending(call, fit == ReplyMatch.VOID_FALLBACK ? "SILENT" : "ACKNOWLEDGED");
+            case Reply.Acknowledgement reply ->
+                ending(call, fit == ReplyMatch.VOID_FALLBACK ? "SILENT" : "ACKNOWLEDGED");
             case Reply.ViaReplyTo reply -> ending(call, "LATER");
             case Reply.Value reply -> CodeBlock.of("return $L;\n", call);
             case Reply.Stage reply -> CodeBlock.of("return whenDone(context, $L);\n", call);

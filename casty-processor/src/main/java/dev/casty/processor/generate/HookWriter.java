@@ -1,10 +1,10 @@
 package dev.casty.processor.generate;
 
-import dev.casty.processor.generate.output.RuntimeTypes;
-import dev.casty.processor.generate.output.SourceFile;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
+import dev.casty.processor.generate.output.RuntimeTypes;
+import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Hook;
 
@@ -25,8 +25,10 @@ final class HookWriter {
                                     .addParameter(RuntimeTypes.THROWABLE, "cause")
                                     .addParameter(TypeName.get(Object.class), "message")));
                 case POST_RESTART ->
-                    dispatch.addMethod(
-                            call(actor, each, hookMethod("postRestart", actor).addParameter(RuntimeTypes.THROWABLE, "cause")));
+                    dispatch.addMethod(call(
+                            actor,
+                            each,
+                            hookMethod("postRestart", actor).addParameter(RuntimeTypes.THROWABLE, "cause")));
                 case ON_CHILD_FAILURE -> addChildFailed(actor, each, dispatch);
             }
         }

@@ -1,9 +1,9 @@
 package dev.casty.processor.generate;
 
-import dev.casty.processor.generate.output.BehaviorNames;
-import dev.casty.processor.generate.output.CodecNames;
 import com.palantir.javapoet.NameAllocator;
 import com.palantir.javapoet.TypeName;
+import dev.casty.processor.generate.output.BehaviorNames;
+import dev.casty.processor.generate.output.CodecNames;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.declaration.Constructor;
 import dev.casty.processor.model.declaration.ProvidedParameter;
@@ -70,8 +70,8 @@ final class InjectionNames {
                 .filter(each -> !each.getValue().mayBeAbsent())
                 .map(Map.Entry::getKey)
                 .filter(constant -> constructors.stream()
-                        .allMatch(
-                                each -> each.providedParameters().stream().map(this::of).anyMatch(constant::equals)))
+                        .allMatch(each ->
+                                each.providedParameters().stream().map(this::of).anyMatch(constant::equals)))
                 .toList();
     }
 }

@@ -1,8 +1,5 @@
 package dev.casty.processor.generate;
 
-import dev.casty.processor.generate.output.Erasure;
-import dev.casty.processor.generate.output.RuntimeTypes;
-import dev.casty.processor.generate.output.SourceFile;
 import com.palantir.javapoet.ArrayTypeName;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
@@ -14,11 +11,14 @@ import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
 import com.palantir.javapoet.TypeVariableName;
 import com.palantir.javapoet.WildcardTypeName;
+import dev.casty.processor.generate.output.Erasure;
+import dev.casty.processor.generate.output.RuntimeTypes;
+import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.declaration.Constructor;
-import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.declaration.Parameter;
 import dev.casty.processor.model.declaration.ProvidedParameter;
+import dev.casty.processor.model.declaration.TypeNames;
 import java.util.List;
 import java.util.stream.Collectors;
 import javax.lang.model.element.Modifier;

@@ -1,11 +1,11 @@
 package dev.casty.processor.generate;
 
-import dev.casty.processor.generate.output.RuntimeTypes;
 import com.palantir.javapoet.AnnotationSpec;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.JavaFile;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.TypeSpec;
+import dev.casty.processor.generate.output.RuntimeTypes;
 import java.lang.invoke.MethodHandles;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.Modifier;

@@ -1,10 +1,5 @@
 package dev.casty.processor.generate;
 
-import dev.casty.processor.generate.output.Erasure;
-import dev.casty.processor.generate.output.MemberEmitter;
-import dev.casty.processor.generate.output.MethodModifiers;
-import dev.casty.processor.generate.output.RuntimeTypes;
-import dev.casty.processor.generate.output.SourceFile;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.JavaFile;
 import com.palantir.javapoet.MethodSpec;
@@ -12,11 +7,16 @@ import com.palantir.javapoet.ParameterSpec;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
+import dev.casty.processor.generate.output.Erasure;
+import dev.casty.processor.generate.output.MemberEmitter;
+import dev.casty.processor.generate.output.MethodModifiers;
+import dev.casty.processor.generate.output.RuntimeTypes;
+import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.model.declaration.Constructor;
 import dev.casty.processor.model.Message;
-import dev.casty.processor.model.declaration.MessageKind;
 import dev.casty.processor.model.SealedSupertype;
+import dev.casty.processor.model.declaration.Constructor;
+import dev.casty.processor.model.declaration.MessageKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -44,7 +44,8 @@ final class RefWriter {
                         actor.declaration().name())
                 .superclass(RuntimeTypes.GENERATED_REF);
         soleSealedType(actor)
-                .ifPresent(each -> type.addSuperinterface(ParameterizedTypeName.get(RuntimeTypes.RECIPIENT, each.type())));
+                .ifPresent(
+                        each -> type.addSuperinterface(ParameterizedTypeName.get(RuntimeTypes.RECIPIENT, each.type())));
         MemberEmitter.emitAll(RULES, actor, type);
         return file.build(type);
     }
@@ -86,7 +87,8 @@ final class RefWriter {
                 .addJavadoc(
                         "Returns a spec for a {@link $T} with these arguments, to pass to {@code actor(...)}.\n",
                         actorClass)
-                .addModifiers(MethodModifiers.factory(constructor.visibility().narrower(constructor.argumentVisibility())))
+                .addModifiers(
+                        MethodModifiers.factory(constructor.visibility().narrower(constructor.argumentVisibility())))
                 .addModifiers(Modifier.STATIC)
                 .addTypeVariables(constructor.typeVariables())
                 .returns(ParameterizedTypeName.get(
@@ -129,7 +131,8 @@ final class RefWriter {
                 .addJavadoc("Returns the codec for refs of this type.\n")
                 .addModifiers(MethodModifiers.factory(actor.declaration().effectiveVisibility()))
                 .addModifiers(Modifier.STATIC)
-                .returns(ParameterizedTypeName.get(RuntimeTypes.CODEC, actor.ref().name()))
+                .returns(ParameterizedTypeName.get(
+                        RuntimeTypes.CODEC, actor.ref().name()))
                 .addStatement(
                         "return $T.ref(() -> $T.TYPE)",
                         RuntimeTypes.REF_CODECS,
@@ -162,9 +165,10 @@ final class RefWriter {
                         .addAnnotation(Override.class)
                         .build());
             } else {
-                ref.addMethod(
-                        send(each.type(), MethodModifiers.method(actor.declaration().effectiveVisibility(), each.visibility()))
-                                .build());
+                ref.addMethod(send(
+                                each.type(),
+                                MethodModifiers.method(actor.declaration().effectiveVisibility(), each.visibility()))
+                        .build());
             }
         }
     }
@@ -173,8 +177,9 @@ final class RefWriter {
         for (var message : actor.protocol().messages()) {
             var sendModifiers = MethodModifiers.method(actor.declaration().effectiveVisibility(), message.visibility());
             ref.addMethod(send(message.type(), sendModifiers).build());
-            var modifiers =
-                    MethodModifiers.method(actor.declaration().effectiveVisibility(), message.visibility().narrower(message.replyVisibility()));
+            var modifiers = MethodModifiers.method(
+                    actor.declaration().effectiveVisibility(),
+                    message.visibility().narrower(message.replyVisibility()));
             ref.addMethod(ask(message, modifiers, List.of()));
             ref.addMethod(ask(message, modifiers, List.of(TIMEOUT)));
             ref.addMethod(askAsync(message, modifiers, List.of()));

@@ -1,10 +1,10 @@
 package dev.casty.processor.generate;
 
-import dev.casty.processor.generate.output.RuntimeTypes;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.ParameterSpec;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
+import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.type.SerializabilityCheck;
 import java.util.List;

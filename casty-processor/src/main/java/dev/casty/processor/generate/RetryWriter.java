@@ -1,14 +1,14 @@
 package dev.casty.processor.generate;
 
-import dev.casty.processor.generate.output.BehaviorNames;
-import dev.casty.processor.generate.output.CodecNames;
-import dev.casty.processor.generate.output.RuntimeTypes;
-import dev.casty.processor.generate.output.SourceFile;
 import static java.util.stream.Collectors.joining;
 
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.NameAllocator;
 import com.palantir.javapoet.TypeSpec;
+import dev.casty.processor.generate.output.BehaviorNames;
+import dev.casty.processor.generate.output.CodecNames;
+import dev.casty.processor.generate.output.RuntimeTypes;
+import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Handler;
 import dev.casty.processor.model.RetriedMessage;

@@ -1,14 +1,14 @@
 package dev.casty.processor.generate;
 
-import dev.casty.processor.generate.state.Detection;
 import com.palantir.javapoet.TypeName;
 import dev.casty.processor.generate.output.GeneratedFile.Resource;
+import dev.casty.processor.generate.state.Detection;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Durability.BehaviorState;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Durability.Field;
-import dev.casty.processor.model.type.SerializabilityCheck;
 import dev.casty.processor.model.Message;
+import dev.casty.processor.model.type.SerializabilityCheck;
 import dev.casty.processor.model.type.TypeShape;
 import dev.casty.processor.model.type.TypeShape.Custom;
 import dev.casty.processor.model.type.TypeShape.Enumeration;

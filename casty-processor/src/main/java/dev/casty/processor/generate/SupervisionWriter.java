@@ -1,9 +1,9 @@
 package dev.casty.processor.generate;
 
-import dev.casty.processor.generate.output.RuntimeTypes;
 import com.palantir.javapoet.CodeBlock;
-import dev.casty.processor.model.SupervisionModel.Parsed;
+import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.model.SupervisionModel.DurationText;
+import dev.casty.processor.model.SupervisionModel.Parsed;
 import dev.casty.processor.model.SupervisionModel.Supervised;
 import java.time.Duration;
 import java.util.Locale;
@@ -20,7 +20,10 @@ final class SupervisionWriter {
     //         .children(MultiChildStrategy.ONE_FOR_ALL)
     static CodeBlock write(Supervised supervised) {
         var code = CodeBlock.builder()
-                .add("$T.$L()$>$>", RuntimeTypes.SUPERVISION, supervised.strategy().toLowerCase(Locale.ROOT))
+                .add(
+                        "$T.$L()$>$>",
+                        RuntimeTypes.SUPERVISION,
+                        supervised.strategy().toLowerCase(Locale.ROOT))
                 .add("\n.maxRestarts($L)", supervised.maxRestarts().value())
                 .add("\n.within($L)", duration(supervised.within().value()));
         if (!of(supervised.max().value()).isZero()) {

@@ -1,9 +1,5 @@
 package dev.casty.processor.generate;
 
-import dev.casty.processor.generate.output.Erasure;
-import dev.casty.processor.generate.output.MethodModifiers;
-import dev.casty.processor.generate.output.RuntimeTypes;
-import dev.casty.processor.generate.output.SourceFile;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.JavaFile;
@@ -12,14 +8,18 @@ import com.palantir.javapoet.NameAllocator;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
+import dev.casty.processor.generate.output.Erasure;
+import dev.casty.processor.generate.output.MethodModifiers;
+import dev.casty.processor.generate.output.RuntimeTypes;
+import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.model.declaration.Declaration;
-import dev.casty.processor.model.declaration.GeneratedName;
 import dev.casty.processor.model.Message;
 import dev.casty.processor.model.SealedSupertype;
 import dev.casty.processor.model.UnionModel;
 import dev.casty.processor.model.UnionModel.ActorMember;
 import dev.casty.processor.model.UnionModel.NestedUnion;
+import dev.casty.processor.model.declaration.Declaration;
+import dev.casty.processor.model.declaration.GeneratedName;
 import dev.casty.processor.model.declaration.Visibility;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -41,7 +41,8 @@ final class UnionRefWriter {
     }
 
     /** A member of the union, as a field of its ref. */
-    private record Field(ClassName type, String name, boolean isUnion, Visibility visibility, List<ActorModel> actors) {}
+    private record Field(
+            ClassName type, String name, boolean isUnion, Visibility visibility, List<ActorModel> actors) {}
 
     // @Generated("dev.casty.processor")
     // final class ObserverRef extends GeneratedUnion {
@@ -72,16 +73,18 @@ final class UnionRefWriter {
         var fields = new ArrayList<Field>();
         for (var member : union.members()) {
             if (member instanceof ActorMember(var actor, var origin)) {
-                fields.add(field(actor.declaration(), actor.ref(), false, List.of(ErrorRecovery.of(actor, false)), names));
+                fields.add(
+                        field(actor.declaration(), actor.ref(), false, List.of(ErrorRecovery.of(actor, false)), names));
             } else if (member instanceof NestedUnion(var nested, var origin)) {
-                var actors =
-                        nested.actors().map(each -> ErrorRecovery.of(each, false)).toList();
+                var actors = nested.actors()
+                        .map(each -> ErrorRecovery.of(each, false))
+                        .toList();
                 fields.add(field(nested.declaration(), nested.ref(), true, actors, names));
             }
         }
         return fields.stream()
-                .filter(each ->
-                        ErrorRecovery.isAccessibleFrom(union.declaration().name().packageName(), each.type(), each.visibility()))
+                .filter(each -> ErrorRecovery.isAccessibleFrom(
+                        union.declaration().name().packageName(), each.type(), each.visibility()))
                 .toList();
     }
 
@@ -120,7 +123,9 @@ final class UnionRefWriter {
     //     return new ObserverRef(logger, metrics);
     // }
     private void addFactory(TypeSpec.Builder type) {
-        var visibility = fields.stream().map(Field::visibility).reduce(union.declaration().effectiveVisibility(), Visibility::narrower);
+        var visibility = fields.stream()
+                .map(Field::visibility)
+                .reduce(union.declaration().effectiveVisibility(), Visibility::narrower);
         var factory = MethodSpec.methodBuilder("of")
                 .addJavadoc("Returns a union of these refs.\n")
                 .addModifiers(MethodModifiers.factory(visibility))
@@ -150,7 +155,8 @@ final class UnionRefWriter {
                 .addJavadoc("Returns the codec for refs of this type.\n")
                 .addModifiers(MethodModifiers.factory(union.declaration().effectiveVisibility()))
                 .addModifiers(Modifier.STATIC)
-                .returns(ParameterizedTypeName.get(RuntimeTypes.CODEC, union.ref().name()))
+                .returns(ParameterizedTypeName.get(
+                        RuntimeTypes.CODEC, union.ref().name()))
                 .addStatement(
                         "return $T.union($T.of($L), union -> $T.of($L), members -> new $T($L))",
                         RuntimeTypes.REF_CODECS,
@@ -172,7 +178,8 @@ final class UnionRefWriter {
     //     return List.of(logger, metrics);
     // }
     private void addMembers(TypeSpec.Builder type) {
-        var method = SourceFile.overriding("members", ParameterizedTypeName.get(RuntimeTypes.LIST, RuntimeTypes.ACTOR_REF));
+        var method =
+                SourceFile.overriding("members", ParameterizedTypeName.get(RuntimeTypes.LIST, RuntimeTypes.ACTOR_REF));
         type.addMethod(
                 fields.stream().anyMatch(Field::isUnion)
                         ? flattened(method).build()
@@ -244,8 +251,8 @@ final class UnionRefWriter {
         if (!isReplyAccessible(message)) {
             return;
         }
-        var modifiers =
-                MethodModifiers.method(union.declaration().effectiveVisibility(), message.visibility().narrower(message.replyVisibility()));
+        var modifiers = MethodModifiers.method(
+                union.declaration().effectiveVisibility(), message.visibility().narrower(message.replyVisibility()));
         type.addMethod(ask(field, message, modifiers, false));
         type.addMethod(ask(field, message, modifiers, true));
         type.addMethod(askAsync(field, message, modifiers, false));

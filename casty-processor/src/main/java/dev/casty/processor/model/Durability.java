@@ -1,12 +1,12 @@
 package dev.casty.processor.model;
 
+import com.palantir.javapoet.TypeName;
 import dev.casty.processor.model.declaration.Constructor;
 import dev.casty.processor.model.declaration.Declaration;
 import dev.casty.processor.model.declaration.Method;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.declaration.Parameter;
 import dev.casty.processor.model.declaration.Visibility;
-import com.palantir.javapoet.TypeName;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -98,7 +98,8 @@ public sealed interface Durability {
             return callable().stream()
                     .filter(each -> each.parameters().stream()
                             .allMatch(parameter -> field(parameter).isPresent()))
-                    .min(Comparator.<Constructor>comparingInt(each -> lostFields(each).size())
+                    .min(Comparator.<Constructor>comparingInt(
+                                    each -> lostFields(each).size())
                             .thenComparingInt(each -> each.parameters().size()));
         }
 

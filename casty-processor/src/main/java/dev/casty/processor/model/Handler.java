@@ -1,9 +1,9 @@
 package dev.casty.processor.model;
 
+import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.declaration.Method;
 import dev.casty.processor.model.declaration.Parameter;
 import dev.casty.processor.model.declaration.TypeNames;
-import com.palantir.javapoet.ClassName;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +32,9 @@ public record Handler(
     /** Returns the method name with the message type, such as {@code closed(CartMessage)}. */
     public String label() {
         return method.name()
-                + messages().stream().map(each -> TypeNames.of(each.type())).collect(Collectors.joining(", ", "(", ")"));
+                + messages().stream()
+                        .map(each -> TypeNames.of(each.type()))
+                        .collect(Collectors.joining(", ", "(", ")"));
     }
 
     /** Returns whether generated code can call the handler. */

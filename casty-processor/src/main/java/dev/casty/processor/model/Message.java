@@ -1,10 +1,10 @@
 package dev.casty.processor.model;
 
+import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.TypeName;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.declaration.Visibility;
-import com.palantir.javapoet.ClassName;
-import com.palantir.javapoet.TypeName;
 
 /**
  * Describes a message class that an actor accepts, and its reply type.

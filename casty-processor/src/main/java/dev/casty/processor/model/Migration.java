@@ -1,10 +1,10 @@
 package dev.casty.processor.model;
 
-import dev.casty.processor.model.declaration.Method;
-import dev.casty.processor.model.type.TypeTable;
 import com.palantir.javapoet.TypeName;
+import dev.casty.processor.model.declaration.Method;
 import dev.casty.processor.model.type.TypeShape.Component;
 import dev.casty.processor.model.type.TypeShape.Product;
+import dev.casty.processor.model.type.TypeTable;
 import java.util.List;
 
 /**

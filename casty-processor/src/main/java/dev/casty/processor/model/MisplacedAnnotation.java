@@ -17,10 +17,12 @@ public sealed interface MisplacedAnnotation {
             implements MisplacedAnnotation {}
 
     /** A hook in a behavior. Hooks belong to the actor. */
-    record HookInBehavior(String annotation, String method, Declaration holder, Origin origin) implements MisplacedAnnotation {}
+    record HookInBehavior(String annotation, String method, Declaration holder, Origin origin)
+            implements MisplacedAnnotation {}
 
     /** A {@code @SaveState} or {@code @LoadState} method in an actor that is not durable. */
-    record UnusedStateMethod(String annotation, String method, Declaration holder, Origin origin) implements MisplacedAnnotation {}
+    record UnusedStateMethod(String annotation, String method, Declaration holder, Origin origin)
+            implements MisplacedAnnotation {}
 
     /**
      * A {@code @Queryable} annotation outside a durable actor.
@@ -29,10 +31,12 @@ public sealed interface MisplacedAnnotation {
      * @param holder that class, or the class that declares the field
      * @param isActor whether the holder is a non-durable actor
      */
-    record MisplacedQueryable(String name, Declaration holder, boolean isActor, Origin origin) implements MisplacedAnnotation {}
+    record MisplacedQueryable(String name, Declaration holder, boolean isActor, Origin origin)
+            implements MisplacedAnnotation {}
 
     /** An annotation that requires {@code @Actor} on the same class. */
-    record AnnotationWithoutActor(String annotation, Declaration holder, Origin origin) implements MisplacedAnnotation {}
+    record AnnotationWithoutActor(String annotation, Declaration holder, Origin origin)
+            implements MisplacedAnnotation {}
 
     /** A {@code @Retry} annotation on a method that neither has {@code @On} nor overrides a handler. */
     record MisplacedRetry(String method, Declaration holder, Origin origin) implements MisplacedAnnotation {}

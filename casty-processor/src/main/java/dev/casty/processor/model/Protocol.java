@@ -1,9 +1,9 @@
 package dev.casty.processor.model;
 
+import com.palantir.javapoet.TypeName;
 import dev.casty.processor.model.declaration.MessageKind;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.declaration.TypeNames;
-import com.palantir.javapoet.TypeName;
 import java.util.List;
 
 /**

@@ -1,10 +1,10 @@
 package dev.casty.processor.model;
 
-import dev.casty.processor.model.declaration.Origin;
 import com.palantir.javapoet.ClassName;
-import dev.casty.processor.model.SupervisionModel.Parsed;
 import dev.casty.processor.model.SupervisionModel.DurationText;
+import dev.casty.processor.model.SupervisionModel.Parsed;
 import dev.casty.processor.model.SupervisionModel.Value;
+import dev.casty.processor.model.declaration.Origin;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.casty.processor.model;
 
-import dev.casty.processor.model.declaration.Visibility;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeName;
+import dev.casty.processor.model.declaration.Visibility;
 
 /**
  * A sealed type whose instances are all messages of an actor.

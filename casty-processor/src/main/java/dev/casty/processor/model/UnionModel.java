@@ -1,9 +1,9 @@
 package dev.casty.processor.model;
 
+import com.palantir.javapoet.TypeName;
 import dev.casty.processor.model.declaration.Declaration;
 import dev.casty.processor.model.declaration.GeneratedName;
 import dev.casty.processor.model.declaration.Origin;
-import com.palantir.javapoet.TypeName;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;

@@ -1,5 +1,11 @@
 package dev.casty.processor.read;
 
+import com.palantir.javapoet.ClassName;
+import dev.casty.processor.model.ActorModel;
+import dev.casty.processor.model.Protocol;
+import dev.casty.processor.model.Protocol.Member;
+import dev.casty.processor.model.declaration.MessageKind;
+import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.Declarations;
@@ -20,12 +26,6 @@ import dev.casty.processor.read.handler.RetryReader;
 import dev.casty.processor.read.type.ExceptionReader;
 import dev.casty.processor.read.type.TypeReader;
 import dev.casty.processor.read.type.TypeTableReader;
-import com.palantir.javapoet.ClassName;
-import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.model.declaration.MessageKind;
-import dev.casty.processor.model.declaration.Origin;
-import dev.casty.processor.model.Protocol;
-import dev.casty.processor.model.Protocol.Member;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,16 +1,16 @@
 package dev.casty.processor.read;
 
-import dev.casty.processor.read.element.Annotations;
-import dev.casty.processor.read.element.Declarations;
-import dev.casty.processor.read.element.KnownTypes;
-import dev.casty.processor.read.type.TypeReader;
-import dev.casty.processor.read.type.TypeTableReader;
 import dev.casty.processor.model.declaration.Constructor;
 import dev.casty.processor.model.declaration.MessageKind;
 import dev.casty.processor.model.declaration.Parameter;
 import dev.casty.processor.model.declaration.Parameter.Role;
 import dev.casty.processor.model.declaration.ProvidedParameter;
 import dev.casty.processor.model.declaration.Visibility;
+import dev.casty.processor.read.element.Annotations;
+import dev.casty.processor.read.element.Declarations;
+import dev.casty.processor.read.element.KnownTypes;
+import dev.casty.processor.read.type.TypeReader;
+import dev.casty.processor.read.type.TypeTableReader;
 import java.util.ArrayList;
 import java.util.List;
 import javax.lang.model.element.AnnotationMirror;

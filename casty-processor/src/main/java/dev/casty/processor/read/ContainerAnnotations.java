@@ -1,7 +1,7 @@
 package dev.casty.processor.read;
 
-import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.model.IgnoredAnnotation.Purpose;
+import dev.casty.processor.read.element.Compilation;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

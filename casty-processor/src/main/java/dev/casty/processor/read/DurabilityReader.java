@@ -1,5 +1,15 @@
 package dev.casty.processor.read;
 
+import com.palantir.javapoet.ClassName;
+import dev.casty.processor.model.Durability;
+import dev.casty.processor.model.Durability.BehaviorState;
+import dev.casty.processor.model.Durability.Durable;
+import dev.casty.processor.model.Durability.Exclude;
+import dev.casty.processor.model.Durability.Field;
+import dev.casty.processor.model.Durability.Transient;
+import dev.casty.processor.model.declaration.Origin;
+import dev.casty.processor.model.declaration.Visibility;
+import dev.casty.processor.model.type.JdkTypes;
 import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.Declarations;
@@ -11,16 +21,6 @@ import dev.casty.processor.read.handler.MethodReader;
 import dev.casty.processor.read.type.TypeReader;
 import dev.casty.processor.read.type.TypeTableReader;
 import dev.casty.processor.read.type.TypeUse;
-import com.palantir.javapoet.ClassName;
-import dev.casty.processor.model.Durability;
-import dev.casty.processor.model.Durability.BehaviorState;
-import dev.casty.processor.model.Durability.Durable;
-import dev.casty.processor.model.Durability.Exclude;
-import dev.casty.processor.model.Durability.Field;
-import dev.casty.processor.model.Durability.Transient;
-import dev.casty.processor.model.type.JdkTypes;
-import dev.casty.processor.model.declaration.Origin;
-import dev.casty.processor.model.declaration.Visibility;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -50,7 +50,8 @@ final class DurabilityReader {
         this.table = table;
     }
 
-    Durability read(TypeHierarchy hierarchy, List<TypeElement> behaviors, List<Members.Member> members, MethodReader methods) {
+    Durability read(
+            TypeHierarchy hierarchy, List<TypeElement> behaviors, List<Members.Member> members, MethodReader methods) {
         return Annotations.find(actor, KnownTypes.DURABLE)
                 .map(each -> read(
                         each,

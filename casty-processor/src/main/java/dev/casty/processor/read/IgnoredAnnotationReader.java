@@ -1,13 +1,13 @@
 package dev.casty.processor.read;
 
+import dev.casty.processor.model.IgnoredAnnotation;
+import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.NestedBehaviors;
 import dev.casty.processor.read.element.Suppressions;
 import dev.casty.processor.read.element.TypeHierarchy;
-import dev.casty.processor.model.IgnoredAnnotation;
-import dev.casty.processor.model.declaration.Origin;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,8 +1,8 @@
 package dev.casty.processor.read;
 
+import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.StableNames;
-import dev.casty.processor.model.declaration.Origin;
 import java.util.Optional;
 import java.util.function.Predicate;
 import javax.lang.model.element.TypeElement;

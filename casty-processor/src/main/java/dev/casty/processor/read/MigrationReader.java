@@ -1,17 +1,17 @@
 package dev.casty.processor.read;
 
+import com.palantir.javapoet.ClassName;
+import dev.casty.processor.model.Migration;
+import dev.casty.processor.model.MisplacedMigration;
+import dev.casty.processor.model.declaration.Declaration;
+import dev.casty.processor.model.declaration.Origin;
+import dev.casty.processor.model.declaration.Parameter.Role;
 import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Declarations;
 import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.handler.MethodReader;
 import dev.casty.processor.read.type.TypeReader;
 import dev.casty.processor.read.type.TypeTableReader;
-import com.palantir.javapoet.ClassName;
-import dev.casty.processor.model.declaration.Declaration;
-import dev.casty.processor.model.Migration;
-import dev.casty.processor.model.MisplacedMigration;
-import dev.casty.processor.model.declaration.Origin;
-import dev.casty.processor.model.declaration.Parameter.Role;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,24 +1,24 @@
 package dev.casty.processor.read;
 
-import dev.casty.processor.read.element.Annotations;
-import dev.casty.processor.read.element.Declarations;
-import dev.casty.processor.read.element.KnownTypes;
-import dev.casty.processor.read.element.Members;
-import dev.casty.processor.read.element.NestedBehaviors;
-import dev.casty.processor.read.element.TypeHierarchy;
 import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.Hook;
-import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.MisplacedAnnotation;
-import dev.casty.processor.model.MisplacedAnnotation.HookInBehavior;
 import dev.casty.processor.model.MisplacedAnnotation.AnnotationWithoutActor;
 import dev.casty.processor.model.MisplacedAnnotation.BehaviorOutsideActor;
+import dev.casty.processor.model.MisplacedAnnotation.HookInBehavior;
 import dev.casty.processor.model.MisplacedAnnotation.MethodOutsideActor;
 import dev.casty.processor.model.MisplacedAnnotation.MisplacedProvided;
 import dev.casty.processor.model.MisplacedAnnotation.MisplacedQueryable;
 import dev.casty.processor.model.MisplacedAnnotation.MisplacedRetry;
 import dev.casty.processor.model.MisplacedAnnotation.NotACodec;
 import dev.casty.processor.model.MisplacedAnnotation.UnusedStateMethod;
+import dev.casty.processor.model.declaration.Origin;
+import dev.casty.processor.read.element.Annotations;
+import dev.casty.processor.read.element.Declarations;
+import dev.casty.processor.read.element.KnownTypes;
+import dev.casty.processor.read.element.Members;
+import dev.casty.processor.read.element.NestedBehaviors;
+import dev.casty.processor.read.element.TypeHierarchy;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -48,7 +48,8 @@ public final class MisplacedAnnotationReader {
     private static final List<ClassName> ACTOR_ONLY =
             Stream.of(HOOKS, STATE_METHODS).flatMap(List::stream).toList();
 
-    private static final List<ClassName> REQUIRE_ACTOR = List.of(KnownTypes.DURABLE, KnownTypes.SUPERVISED, KnownTypes.QUERYABLE);
+    private static final List<ClassName> REQUIRE_ACTOR =
+            List.of(KnownTypes.DURABLE, KnownTypes.SUPERVISED, KnownTypes.QUERYABLE);
 
     private MisplacedAnnotationReader() {}
 
@@ -119,7 +120,8 @@ public final class MisplacedAnnotationReader {
     private static Stream<MisplacedAnnotation> misplacedIn(TypeElement type) {
         var nested = Stream.concat(
                 codecTargets(type).flatMap(MisplacedAnnotationReader::codecs),
-                ElementFilter.typesIn(type.getEnclosedElements()).stream().flatMap(MisplacedAnnotationReader::misplacedIn));
+                ElementFilter.typesIn(type.getEnclosedElements()).stream()
+                        .flatMap(MisplacedAnnotationReader::misplacedIn));
         if (Annotations.anyUnknown(type)) {
             return nested;
         }
@@ -174,19 +176,21 @@ public final class MisplacedAnnotationReader {
                 .flatMap(annotation -> Annotations.values(annotation, "value").stream()
                         .filter(each -> each.getValue() instanceof DeclaredType type
                                 && type.getKind() == TypeKind.DECLARED
-                                && !TypeHierarchy.of((TypeElement) type.asElement()).contains(KnownTypes.CODEC))
+                                && !TypeHierarchy.of((TypeElement) type.asElement())
+                                        .contains(KnownTypes.CODEC))
                         .map(each -> new NotACodec(each.getValue().toString(), Origin.of(user, annotation, each))));
     }
 
     private static Stream<MisplacedAnnotation> annotations(TypeElement type) {
         return REQUIRE_ACTOR.stream()
                 .flatMap(name -> Annotations.find(type, name).stream()
-                        .map(each ->
-                                new AnnotationWithoutActor(name.simpleName(), Declarations.read(type), Origin.of(type, each))));
+                        .map(each -> new AnnotationWithoutActor(
+                                name.simpleName(), Declarations.read(type), Origin.of(type, each))));
     }
 
     private static Stream<MisplacedAnnotation> methods(TypeElement type) {
-        if (!type.getModifiers().contains(Modifier.FINAL) || !TypeHierarchy.of(type).isResolved()) {
+        if (!type.getModifiers().contains(Modifier.FINAL)
+                || !TypeHierarchy.of(type).isResolved()) {
             return Stream.empty();
         }
         boolean behavior = NestedBehaviors.isBehavior(type);

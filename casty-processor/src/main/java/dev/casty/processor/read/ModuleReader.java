@@ -1,7 +1,7 @@
 package dev.casty.processor.read;
 
-import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.ProvidesDirective;
+import dev.casty.processor.model.declaration.Origin;
 import java.util.stream.Collectors;
 import javax.lang.model.element.ModuleElement;
 import javax.lang.model.element.TypeElement;

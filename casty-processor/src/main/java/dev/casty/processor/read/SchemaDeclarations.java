@@ -1,12 +1,12 @@
 package dev.casty.processor.read;
 
+import com.palantir.javapoet.ClassName;
 import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.KotlinClass;
 import dev.casty.processor.read.element.StableNames;
 import dev.casty.processor.read.element.TypeHierarchy;
-import com.palantir.javapoet.ClassName;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;

@@ -1,12 +1,12 @@
 package dev.casty.processor.read;
 
+import com.palantir.javapoet.ClassName;
+import dev.casty.processor.model.declaration.Method;
+import dev.casty.processor.model.declaration.Parameter.Role;
 import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.Members;
 import dev.casty.processor.read.handler.MethodReader;
 import dev.casty.processor.read.type.TypeTableReader;
-import com.palantir.javapoet.ClassName;
-import dev.casty.processor.model.declaration.Method;
-import dev.casty.processor.model.declaration.Parameter.Role;
 import java.util.List;
 
 /** Reads an actor's {@code @SaveState} and {@code @LoadState} methods. */

@@ -1,15 +1,15 @@
 package dev.casty.processor.read;
 
-import dev.casty.processor.read.element.Annotations;
-import dev.casty.processor.read.element.DurationParser;
-import dev.casty.processor.read.element.KnownTypes;
-import dev.casty.processor.read.type.TypeReader;
-import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.SupervisionModel;
 import dev.casty.processor.model.SupervisionModel.DurationText;
 import dev.casty.processor.model.SupervisionModel.Supervised;
 import dev.casty.processor.model.SupervisionModel.Unspecified;
 import dev.casty.processor.model.SupervisionModel.Value;
+import dev.casty.processor.model.declaration.Origin;
+import dev.casty.processor.read.element.Annotations;
+import dev.casty.processor.read.element.DurationParser;
+import dev.casty.processor.read.element.KnownTypes;
+import dev.casty.processor.read.type.TypeReader;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;

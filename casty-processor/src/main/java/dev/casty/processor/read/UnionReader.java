@@ -1,5 +1,13 @@
 package dev.casty.processor.read;
 
+import com.palantir.javapoet.ClassName;
+import dev.casty.processor.model.UnionModel;
+import dev.casty.processor.model.UnionModel.ActorMember;
+import dev.casty.processor.model.UnionModel.Circular;
+import dev.casty.processor.model.UnionModel.InvalidMember;
+import dev.casty.processor.model.UnionModel.Member;
+import dev.casty.processor.model.UnionModel.NestedUnion;
+import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.Declarations;
@@ -8,14 +16,6 @@ import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.ShadowedNames;
 import dev.casty.processor.read.type.TypeReader;
 import dev.casty.processor.read.type.TypeUse;
-import com.palantir.javapoet.ClassName;
-import dev.casty.processor.model.declaration.Origin;
-import dev.casty.processor.model.UnionModel;
-import dev.casty.processor.model.UnionModel.ActorMember;
-import dev.casty.processor.model.UnionModel.Circular;
-import dev.casty.processor.model.UnionModel.Member;
-import dev.casty.processor.model.UnionModel.NestedUnion;
-import dev.casty.processor.model.UnionModel.InvalidMember;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

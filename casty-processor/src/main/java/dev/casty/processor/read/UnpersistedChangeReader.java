@@ -1,5 +1,10 @@
 package dev.casty.processor.read;
 
+import com.palantir.javapoet.ClassName;
+import dev.casty.processor.model.ActorModel;
+import dev.casty.processor.model.Durability.Durable;
+import dev.casty.processor.model.Durability.Field;
+import dev.casty.processor.model.UnpersistedChange;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.Suppressions;
 import dev.casty.processor.read.element.TypeHierarchy;
@@ -7,11 +12,6 @@ import dev.casty.processor.read.source.FieldUses;
 import dev.casty.processor.read.source.SourceFiles;
 import dev.casty.processor.read.source.SourceMember;
 import dev.casty.processor.read.source.Tokens;
-import com.palantir.javapoet.ClassName;
-import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.model.Durability.Durable;
-import dev.casty.processor.model.Durability.Field;
-import dev.casty.processor.model.UnpersistedChange;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;

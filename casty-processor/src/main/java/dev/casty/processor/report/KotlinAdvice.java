@@ -62,7 +62,8 @@ final class KotlinAdvice {
         }
         if (element.getKind() == ElementKind.METHOD
                 && (code == Code.STATIC_HANDLER || code == Code.MISPLACED_ANNOTATION && isInCompanion(element))) {
-            return replaced(violation, violation.summary()).help("move it from the companion object to the actor's class");
+            return replaced(violation, violation.summary())
+                    .help("move it from the companion object to the actor's class");
         }
         if (code == Code.INNER_ACTOR) {
             return replaced(violation, violation.summary())

@@ -37,7 +37,8 @@ public final class Reporter {
 
     private void print(Kind kind, Violation violation) {
         var origin = violation.origin();
-        messager.printMessage(kind, DiagnosticFormatter.of(violation), origin.element(), origin.annotation(), origin.value());
+        messager.printMessage(
+                kind, DiagnosticFormatter.of(violation), origin.element(), origin.annotation(), origin.value());
     }
 
     /** Prints a violation as a note. It gets no position, because tools would show it as a problem there. */

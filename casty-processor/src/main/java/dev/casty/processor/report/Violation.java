@@ -13,7 +13,12 @@ import java.util.List;
  * @param withSnippet suggested code, with the indentation it needs
  */
 public record Violation(
-        Code code, Origin origin, String summary, List<String> details, List<String> helpLines, List<String> withSnippet) {
+        Code code,
+        Origin origin,
+        String summary,
+        List<String> details,
+        List<String> helpLines,
+        List<String> withSnippet) {
     public Violation {
         details = List.copyOf(details);
         helpLines = List.copyOf(helpLines);

@@ -1,5 +1,7 @@
 package dev.casty.processor.validate;
 
+import dev.casty.processor.model.ActorModel;
+import dev.casty.processor.report.Violation;
 import dev.casty.processor.validate.actor.ActorClassRule;
 import dev.casty.processor.validate.actor.ActorConstructorRule;
 import dev.casty.processor.validate.actor.AmbiguousNameRule;
@@ -34,8 +36,6 @@ import dev.casty.processor.validate.state.MigrationMethodRule;
 import dev.casty.processor.validate.state.QueryableRule;
 import dev.casty.processor.validate.state.StableNameRule;
 import dev.casty.processor.validate.state.StateMethodRule;
-import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.report.Violation;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -44,7 +44,8 @@ import java.util.stream.Stream;
  * because they would report follow-up errors.
  */
 public final class ActorValidator {
-    private static final List<Rule<ActorModel>> CLASS_RULES = List.of(new ActorClassRule(), new KotlinDeclarationRule());
+    private static final List<Rule<ActorModel>> CLASS_RULES =
+            List.of(new ActorClassRule(), new KotlinDeclarationRule());
 
     private static final List<Rule<ActorModel>> MEMBER_RULES = List.of(
             new GeneratedNameRule(),

@@ -4,11 +4,11 @@ import com.palantir.javapoet.TypeName;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Durability.Field;
-import dev.casty.processor.model.type.SerializabilityCheck;
 import dev.casty.processor.model.KotlinProblem;
-import dev.casty.processor.model.type.KotlinType.Derived;
-import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.declaration.Method;
+import dev.casty.processor.model.declaration.TypeNames;
+import dev.casty.processor.model.type.KotlinType.Derived;
+import dev.casty.processor.model.type.SerializabilityCheck;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import java.util.List;
@@ -45,7 +45,8 @@ public final class KotlinWarnings {
             return Stream.empty();
         }
         var fields = Stream.concat(
-                durable.persisted().stream(), durable.behaviors().stream().flatMap(each -> each.restoredFields().stream()));
+                durable.persisted().stream(),
+                durable.behaviors().stream().flatMap(each -> each.restoredFields().stream()));
         return Stream.concat(fields.map(Field::type), durable.saves().stream().map(Method::returnType));
     }
 

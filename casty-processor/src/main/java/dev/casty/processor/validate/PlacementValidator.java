@@ -2,9 +2,9 @@ package dev.casty.processor.validate;
 
 import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.MisplacedAnnotation;
-import dev.casty.processor.model.MisplacedAnnotation.HookInBehavior;
 import dev.casty.processor.model.MisplacedAnnotation.AnnotationWithoutActor;
 import dev.casty.processor.model.MisplacedAnnotation.BehaviorOutsideActor;
+import dev.casty.processor.model.MisplacedAnnotation.HookInBehavior;
 import dev.casty.processor.model.MisplacedAnnotation.MethodOutsideActor;
 import dev.casty.processor.model.MisplacedAnnotation.MisplacedProvided;
 import dev.casty.processor.model.MisplacedAnnotation.MisplacedQueryable;
@@ -26,8 +26,10 @@ public final class PlacementValidator {
         var reported = new HashSet<ClassName>();
         return annotations.stream()
                 .filter(each -> switch (each) {
-                    case MethodOutsideActor misplaced -> reported.add(misplaced.holder().name());
-                    case UnusedStateMethod unsaved -> reported.add(unsaved.holder().name());
+                    case MethodOutsideActor misplaced ->
+                        reported.add(misplaced.holder().name());
+                    case UnusedStateMethod unsaved ->
+                        reported.add(unsaved.holder().name());
                     default -> true;
                 })
                 .map(PlacementValidator::violation)
@@ -144,10 +146,12 @@ public final class PlacementValidator {
 
     private static String provisionHelp(MisplacedProvided misplaced, String holder) {
         if (misplaced.isActor()) {
-            return "take " + misplaced.parameter() + " in the constructor of " + holder + ", and store it in a final field";
+            return "take " + misplaced.parameter() + " in the constructor of " + holder
+                    + ", and store it in a final field";
         }
         return misplaced.isBehavior()
                 ? "take " + misplaced.parameter() + " in the constructor of the actor, and pass it to " + holder
-                : "take " + misplaced.parameter() + " in the constructor of the actor and pass it on, or remove @Provided";
+                : "take " + misplaced.parameter()
+                        + " in the constructor of the actor and pass it on, or remove @Provided";
     }
 }

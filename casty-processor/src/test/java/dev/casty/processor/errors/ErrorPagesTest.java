@@ -80,7 +80,8 @@ class ErrorPagesTest {
     @ParameterizedTest
     @MethodSource("compiled")
     void fixedCodeCompilesWithoutAWarning(Code code) {
-        List<CompilerMessage> diagnostics = ErrorPage.of(code).fixed().javac(folder, "-Xlint:all,-processing", "-Werror");
+        List<CompilerMessage> diagnostics =
+                ErrorPage.of(code).fixed().javac(folder, "-Xlint:all,-processing", "-Werror");
         assertThat(diagnostics).as(UserCode.format(diagnostics)).isEmpty();
     }
 }

@@ -9,7 +9,9 @@ import org.junit.jupiter.api.Test;
 
 class DiagnosticFormatterTest {
     private static final Origin ANYWHERE = Origin.of((Element) Proxy.newProxyInstance(
-            DiagnosticFormatterTest.class.getClassLoader(), new Class<?>[] {Element.class}, (proxy, method, arguments) -> null));
+            DiagnosticFormatterTest.class.getClassLoader(),
+            new Class<?>[] {Element.class},
+            (proxy, method, arguments) -> null));
 
     @Test
     void theSummaryIsTheFirstLineAndTheSnippetKeepsItsIndentation() {

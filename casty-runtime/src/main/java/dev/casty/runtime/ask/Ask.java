@@ -7,14 +7,14 @@ import dev.casty.ReplyTo;
 import dev.casty.SystemEvent;
 import dev.casty.UnhandledMessageException;
 import dev.casty.runtime.event.EventBus;
-import dev.casty.runtime.host.DeferredEffect;
+import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.AskFailure;
 import dev.casty.runtime.host.AsyncFailure;
-import dev.casty.runtime.host.ActorEndpoint;
+import dev.casty.runtime.host.DeferredEffect;
+import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.host.PendingAsk;
 import dev.casty.runtime.host.PermanentFailure;
 import dev.casty.runtime.host.StateLostException;
-import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.mailbox.Envelope;
 import dev.casty.runtime.telemetry.ObservedMessage;
 import java.lang.invoke.MethodHandles;
@@ -254,8 +254,8 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
     @Override
     public final void fail(Throwable cause) {
         Objects.requireNonNull(cause, "cause");
-        var text =
-                asked.path() + " answered " + Descriptions.name(message()) + " with a failure: " + Descriptions.describe(cause);
+        var text = asked.path() + " answered " + Descriptions.name(message()) + " with a failure: "
+                + Descriptions.describe(cause);
         asked.whenDurable(new RefusalReply(this, text, cause));
     }
 
@@ -310,7 +310,8 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
             var reason = hasCallerGivenUp()
                     ? "a reply to " + Descriptions.name(message()) + " of " + asked.path()
                             + ", but the asker has stopped waiting"
-                    : "a reply to " + Descriptions.name(message()) + " of " + asked.path() + ", which was answered before";
+                    : "a reply to " + Descriptions.name(message()) + " of " + asked.path()
+                            + ", which was answered before";
             events().publish(new SystemEvent.DeadLetter("/asker", reply, reason));
         }
     }

@@ -80,7 +80,8 @@ public final class BlockingAsk extends TimedAsk implements BooleanSupplier {
     }
 
     static String timeoutMessage(Ask ask, Duration timeout) {
-        return ask.asked().path() + " did not answer " + Descriptions.name(ask.message()) + " within " + timeout.toMillis()
+        return ask.asked().path() + " did not answer " + Descriptions.name(ask.message()) + " within "
+                + timeout.toMillis()
                 + " ms. It may still be handling this message or an earlier one; use a longer timeout, or askAsync";
     }
 

@@ -2,9 +2,9 @@ package dev.casty.runtime.ask;
 
 import dev.casty.AskException;
 import dev.casty.AskTimeoutException;
-import dev.casty.runtime.dispatch.WakeUpBatch;
 import dev.casty.runtime.dispatch.Dispatcher;
 import dev.casty.runtime.dispatch.TaskRunner;
+import dev.casty.runtime.dispatch.WakeUpBatch;
 import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.telemetry.ObservedMessage;

@@ -2,8 +2,8 @@ package dev.casty.runtime.ask;
 
 import dev.casty.AskCycleException;
 import dev.casty.runtime.host.ActorEndpoint;
-import dev.casty.runtime.host.PendingAsk;
 import dev.casty.runtime.host.Descriptions;
+import dev.casty.runtime.host.PendingAsk;
 import java.util.ArrayList;
 import java.util.List;
 

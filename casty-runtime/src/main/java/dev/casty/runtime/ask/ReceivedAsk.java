@@ -3,9 +3,9 @@ package dev.casty.runtime.ask;
 import dev.casty.AskException;
 import dev.casty.runtime.dispatch.TaskRunner;
 import dev.casty.runtime.event.EventBus;
-import dev.casty.runtime.host.RemoteCaller;
-import dev.casty.runtime.host.HostedActor;
 import dev.casty.runtime.host.ActorEndpoint;
+import dev.casty.runtime.host.HostedActor;
+import dev.casty.runtime.host.RemoteCaller;
 import org.jspecify.annotations.Nullable;
 
 /** The mailbox element for an ask that came from another node. It passes the outcome to a {@link RemoteCaller}. */

@@ -1,7 +1,5 @@
 package dev.casty.runtime.cell;
 
-import dev.casty.runtime.spawn.Reactivation;
-import dev.casty.runtime.spawn.SpawnRules;
 import dev.casty.ActorRef;
 import dev.casty.ActorSpec;
 import dev.casty.Behavior;
@@ -26,6 +24,8 @@ import dev.casty.runtime.mailbox.Envelope;
 import dev.casty.runtime.mailbox.LinkedQueue;
 import dev.casty.runtime.mailbox.QueueNode;
 import dev.casty.runtime.send.ReceivingCell;
+import dev.casty.runtime.spawn.Reactivation;
+import dev.casty.runtime.spawn.SpawnRules;
 import dev.casty.runtime.telemetry.ObservedMessage;
 import dev.casty.runtime.timer.Timers;
 import dev.casty.spi.ActorType;

@@ -1,6 +1,5 @@
 package dev.casty.runtime.cell;
 
-import dev.casty.runtime.spawn.SpawnRules;
 import dev.casty.ActorRef;
 import dev.casty.ActorSpec;
 import dev.casty.Behavior;
@@ -11,6 +10,7 @@ import dev.casty.runtime.ask.FutureAsk;
 import dev.casty.runtime.behavior.BehaviorStack;
 import dev.casty.runtime.effects.ActorEffects;
 import dev.casty.runtime.effects.EffectMessage;
+import dev.casty.runtime.spawn.SpawnRules;
 import dev.casty.runtime.timer.ReceiveTimeout;
 import dev.casty.runtime.timer.Timers;
 import dev.casty.spi.ActorCell;

@@ -95,7 +95,9 @@ public record CellInspection(
             return 0;
         }
         int mailboxSize = actor.mailboxSize(ActorSummary.MOST_COUNTED);
-        return isHandling && mailboxSize > 0 && !actor.isBounded() && actor.current() != null ? mailboxSize - 1 : mailboxSize;
+        return isHandling && mailboxSize > 0 && !actor.isBounded() && actor.current() != null
+                ? mailboxSize - 1
+                : mailboxSize;
     }
 
     /** Returns the mailbox's capacity, or 0 if it is unbounded. */

@@ -1,6 +1,5 @@
 package dev.casty.runtime.cell;
 
-import dev.casty.runtime.spawn.Reactivation;
 import dev.casty.runtime.ask.BlockingAsk;
 import dev.casty.runtime.behavior.Stash;
 import dev.casty.runtime.durable.Persistence;
@@ -8,6 +7,7 @@ import dev.casty.runtime.effects.ActorEffects;
 import dev.casty.runtime.effects.TransientReceiver;
 import dev.casty.runtime.host.ForwardingAddress;
 import dev.casty.runtime.mailbox.BoundedQueue;
+import dev.casty.runtime.spawn.Reactivation;
 import dev.casty.runtime.timer.ReceiveTimeout;
 import dev.casty.runtime.timer.Timers;
 import org.jspecify.annotations.Nullable;

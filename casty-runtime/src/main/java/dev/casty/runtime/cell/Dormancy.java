@@ -1,6 +1,5 @@
 package dev.casty.runtime.cell;
 
-import dev.casty.runtime.spawn.Reactivation;
 import dev.casty.ActorSpec;
 import dev.casty.runtime.ask.DeliveredMessage;
 import dev.casty.runtime.host.Barrier;
@@ -9,6 +8,7 @@ import dev.casty.runtime.host.ForwardingAddress;
 import dev.casty.runtime.host.PendingAsk;
 import dev.casty.runtime.host.StateMergeRequest;
 import dev.casty.runtime.host.Watcher;
+import dev.casty.runtime.spawn.Reactivation;
 import dev.casty.runtime.timer.ReceiveTimeout;
 import dev.casty.spi.ActorType;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.casty.runtime.cell;
 
-import dev.casty.runtime.spawn.SpawnRules;
 import dev.casty.ActorSystem;
 import dev.casty.codec.Surroundings;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.effects.SystemEffects;
 import dev.casty.runtime.send.SenderSystem;
+import dev.casty.runtime.spawn.SpawnRules;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Target;
 import java.util.List;

@@ -10,11 +10,11 @@ import dev.casty.runtime.durable.Persistence;
 import dev.casty.runtime.effects.EffectMessage;
 import dev.casty.runtime.effects.TransientReceiver;
 import dev.casty.runtime.host.Barrier;
-import dev.casty.runtime.host.StateMergeRequest;
 import dev.casty.runtime.host.Descriptions;
+import dev.casty.runtime.host.StateMergeRequest;
 import dev.casty.runtime.mailbox.Envelope;
-import dev.casty.runtime.telemetry.ObservedMessage;
 import dev.casty.runtime.telemetry.MessageCounterTable;
+import dev.casty.runtime.telemetry.ObservedMessage;
 import dev.casty.runtime.timer.ReceiveTimeout;
 import dev.casty.runtime.timer.StashedTimerMessage;
 import dev.casty.runtime.timer.Timer;
@@ -134,8 +134,8 @@ final class HandlerInvoker {
         }
         Lifecycle.rollBack(cell, thrown);
         if (ask != null) {
-            var text =
-                    cell.path() + " failed while handling " + Descriptions.name(message) + ": " + Descriptions.describe(thrown);
+            var text = cell.path() + " failed while handling " + Descriptions.name(message) + ": "
+                    + Descriptions.describe(thrown);
             Replier.fail(cell, ask, () -> new ActorFailedException(text, thrown));
         }
         cell.enterHook();
@@ -289,7 +289,11 @@ final class HandlerInvoker {
      *
      * @param last the result of the previous call in this turn, which saves a lookup if the class is the same
      */
-    static MessageCounterTable.@Nullable Counter count(Object element, ActorType<?, ?> type, MessageCounterTable counters, MessageCounterTable.@Nullable Counter last) {
+    static MessageCounterTable.@Nullable Counter count(
+            Object element,
+            ActorType<?, ?> type,
+            MessageCounterTable counters,
+            MessageCounterTable.@Nullable Counter last) {
         if (last != null && last.isOf(element.getClass())) {
             last.increment();
             return last;

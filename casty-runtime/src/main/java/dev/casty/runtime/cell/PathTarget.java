@@ -1,15 +1,15 @@
 package dev.casty.runtime.cell;
 
-import dev.casty.runtime.send.Sending;
 import dev.casty.ActorStoppedException;
 import dev.casty.ActorSystem;
 import dev.casty.SystemEvent;
 import dev.casty.runtime.ask.Ask;
 import dev.casty.runtime.ask.BlockingAsk;
 import dev.casty.runtime.host.DeferredEffect;
+import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.host.HostedPath;
 import dev.casty.runtime.host.Watcher;
-import dev.casty.runtime.host.Descriptions;
+import dev.casty.runtime.send.Sending;
 import dev.casty.runtime.telemetry.ObservedMessage;
 import dev.casty.spi.ActorType;
 import java.time.Duration;

@@ -2,8 +2,8 @@ package dev.casty.runtime.cell;
 
 import dev.casty.codec.CodecException;
 import dev.casty.runtime.durable.Persistence;
-import dev.casty.runtime.spec.StoredSpec;
 import dev.casty.runtime.spawn.WritableFactory;
+import dev.casty.runtime.spec.StoredSpec;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -31,7 +31,8 @@ sealed interface SystemMessage {
      * @param own the decision of the child's own policy
      * @param ifRestarted the decision that applies if the parent chooses a restart
      */
-    record ChildFailed(Cell child, ActorFailure failure, SupervisionDecision own, SupervisionDecision ifRestarted) implements SystemMessage {}
+    record ChildFailed(Cell child, ActorFailure failure, SupervisionDecision own, SupervisionDecision ifRestarted)
+            implements SystemMessage {}
 
     record Verdict(ActorFailure failure, SupervisionDecision decision) implements SystemMessage {}
 

@@ -1,7 +1,7 @@
 package dev.casty.runtime.durable;
 
-import dev.casty.runtime.durable.fields.StateTracker;
 import dev.casty.Behavior;
+import dev.casty.runtime.durable.fields.StateTracker;
 import java.util.Arrays;
 import java.util.List;
 

@@ -1,9 +1,9 @@
 package dev.casty.runtime.durable;
 
-import dev.casty.runtime.durable.format.ChangeEntry;
 import dev.casty.journal.Draft;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.QueryableState;
+import dev.casty.runtime.durable.format.ChangeEntry;
 import dev.casty.runtime.host.DeferredEffect;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +54,8 @@ final class CoalescedEntry implements Draft {
     }
 
     /** Replaces the changes with a superset. Returns false if the entry is full or is already being written. */
-    synchronized boolean coalesce(ChangeEntry merged, @Nullable QueryableState newState, List<DeferredEffect> newEffects) {
+    synchronized boolean coalesce(
+            ChangeEntry merged, @Nullable QueryableState newState, List<DeferredEffect> newEffects) {
         if (changes == null || size == MAX_CHANGES || !merged.isSmall()) {
             return false;
         }

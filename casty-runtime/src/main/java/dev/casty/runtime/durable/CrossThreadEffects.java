@@ -114,7 +114,10 @@ final class CrossThreadEffects {
     void whenDurable(DeferredEffect effect) {
         long now = step;
         // The order of the reads matters. The step is read again because entry numbers are reused after a rejection.
-        if (!isHandling(now) && appender.lastChange() <= appender.lastDurable() && now == step && ownershipLoss() == null) {
+        if (!isHandling(now)
+                && appender.lastChange() <= appender.lastDurable()
+                && now == step
+                && ownershipLoss() == null) {
             effect.release();
             return;
         }
@@ -128,7 +131,8 @@ final class CrossThreadEffects {
             var lost = ownershipLoss();
             if (lost != null) {
                 effect.refuse(EffectQueue.WRITE_FAILED, lost);
-            } else if (submission.step >= firstValidStep && (wasBlocked || appender.lastChange() <= appender.lastDurable())) {
+            } else if (submission.step >= firstValidStep
+                    && (wasBlocked || appender.lastChange() <= appender.lastDurable())) {
                 effect.release();
             } else {
                 effect.refuse(EffectQueue.WRITE_FAILED, cause());

@@ -20,7 +20,9 @@ public interface EffectHolder {
 
     /** Returns the holder whose handler is running on the current thread, or null if effects are not being deferred. */
     static @Nullable EffectHolder current() {
-        return InUse.inUse && TaskRunner.currentTask() instanceof EffectHolder holder && holder.isHolding() ? holder : null;
+        return InUse.inUse && TaskRunner.currentTask() instanceof EffectHolder holder && holder.isHolding()
+                ? holder
+                : null;
     }
 
     /** Enables {@link #current}. Called before a durable actor first runs. */

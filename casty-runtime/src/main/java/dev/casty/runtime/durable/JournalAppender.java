@@ -1,12 +1,12 @@
 package dev.casty.runtime.durable;
 
-import dev.casty.runtime.durable.format.ChangeEntry;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.QueryableState;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.dispatch.Dispatcher;
+import dev.casty.runtime.durable.format.ChangeEntry;
 import dev.casty.runtime.host.DeferredEffect;
 import dev.casty.runtime.host.StateLostException;
 import java.util.List;
@@ -68,7 +68,11 @@ final class JournalAppender {
     }
 
     private void append(
-            String path, Entry.Kind kind, byte[] payload, @Nullable QueryableState state, List<DeferredEffect> effects) {
+            String path,
+            Entry.Kind kind,
+            byte[] payload,
+            @Nullable QueryableState state,
+            List<DeferredEffect> effects) {
         latest = null;
         var entry = newEntry(null, state, effects);
         journal.append(path, lastAppended, kind, payload, entry);
@@ -90,7 +94,8 @@ final class JournalAppender {
         lastChange = lastAppended;
     }
 
-    private CoalescedEntry newEntry(@Nullable ChangeEntry changes, @Nullable QueryableState state, List<DeferredEffect> effects) {
+    private CoalescedEntry newEntry(
+            @Nullable ChangeEntry changes, @Nullable QueryableState state, List<DeferredEffect> effects) {
         outstandingReceipts.incrementAndGet();
         return new CoalescedEntry(this, ++lastAppended, changes, state, effects);
     }

@@ -1,10 +1,10 @@
 package dev.casty.runtime.durable;
 
+import dev.casty.codec.Packer;
+import dev.casty.journal.Entry;
 import dev.casty.runtime.durable.fields.StateTracker;
 import dev.casty.runtime.durable.format.StateEncoder;
 import dev.casty.runtime.durable.parts.StateParts;
-import dev.casty.codec.Packer;
-import dev.casty.journal.Entry;
 import dev.casty.spi.StateType;
 import java.util.List;
 import java.util.function.Consumer;

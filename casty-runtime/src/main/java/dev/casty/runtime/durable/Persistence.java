@@ -1,10 +1,10 @@
 package dev.casty.runtime.durable;
 
-import dev.casty.runtime.durable.fields.StateTracker;
 import dev.casty.StateException;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.dispatch.Dispatcher;
+import dev.casty.runtime.durable.fields.StateTracker;
 import dev.casty.runtime.host.DeferredEffect;
 import dev.casty.spi.Restored;
 import dev.casty.spi.StateType;

@@ -50,7 +50,8 @@ final class SnapshotWriter {
      *
      * @param onEncoded called on any thread when a background snapshot is ready for {@link #writeIfEncoded()}
      */
-    SnapshotWriter(String key, OpenJournal journal, JournalAppender appender, Dispatcher dispatcher, Runnable onEncoded) {
+    SnapshotWriter(
+            String key, OpenJournal journal, JournalAppender appender, Dispatcher dispatcher, Runnable onEncoded) {
         this.key = key;
         this.journal = journal;
         this.appender = appender;

@@ -1,10 +1,10 @@
 package dev.casty.runtime.durable;
 
-import dev.casty.runtime.durable.fields.StateTracker;
-import dev.casty.runtime.durable.format.ChangeEntry;
 import dev.casty.journal.Entry;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.QueryableState;
+import dev.casty.runtime.durable.fields.StateTracker;
+import dev.casty.runtime.durable.format.ChangeEntry;
 import dev.casty.runtime.host.DeferredEffect;
 import java.util.List;
 import java.util.function.Supplier;
@@ -21,7 +21,12 @@ final class StateWriter {
     private final SnapshotWriter snapshots;
     private boolean stored;
 
-    StateWriter(PersistentActor actor, String key, OpenJournal journal, JournalAppender appender, SnapshotWriter snapshots) {
+    StateWriter(
+            PersistentActor actor,
+            String key,
+            OpenJournal journal,
+            JournalAppender appender,
+            SnapshotWriter snapshots) {
         this.actor = actor;
         this.key = key;
         this.journal = journal;

@@ -2,8 +2,8 @@ package dev.casty.runtime.effects;
 
 import dev.casty.runtime.ask.DeliveredMessage;
 import dev.casty.runtime.durable.parts.StateParts;
-import dev.casty.runtime.host.WakeUpPoller;
 import dev.casty.runtime.host.Descriptions;
+import dev.casty.runtime.host.WakeUpPoller;
 import dev.casty.spi.GeneratedRef;
 import java.time.Instant;
 import java.util.Optional;

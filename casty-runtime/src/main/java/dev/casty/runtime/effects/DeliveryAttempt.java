@@ -1,8 +1,8 @@
 package dev.casty.runtime.effects;
 
 import dev.casty.runtime.ask.DeliveredMessage;
-import dev.casty.runtime.host.DeliveryPosition;
 import dev.casty.runtime.host.DeferredEffect;
+import dev.casty.runtime.host.DeliveryPosition;
 import dev.casty.runtime.host.HostedActor;
 import dev.casty.runtime.telemetry.ObservedMessage;
 import java.util.Objects;

@@ -2,12 +2,12 @@ package dev.casty.runtime.effects;
 
 import dev.casty.NoReplyException;
 import dev.casty.codec.CodecException;
-import dev.casty.runtime.durable.parts.Outbox;
 import dev.casty.runtime.durable.parts.DeliverySequence;
+import dev.casty.runtime.durable.parts.Outbox;
 import dev.casty.runtime.durable.parts.StoredMessage;
 import dev.casty.runtime.effects.DeliveryAttempt.Result;
-import dev.casty.runtime.host.DeferredEffect;
 import dev.casty.runtime.host.ActorEndpoint;
+import dev.casty.runtime.host.DeferredEffect;
 import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.telemetry.ObservedMessage;
 import dev.casty.spi.GeneratedRef;

@@ -23,7 +23,8 @@ public interface ReceiverLocator {
      * @param storedSpec the encoded spec from which a new instance may be created, or null
      * @param found called once, on any thread
      */
-    void locate(ActorEndpoint receiver, ActorType<?, ?> type, byte @Nullable [] storedSpec, Consumer<ActorEndpoint> found);
+    void locate(
+            ActorEndpoint receiver, ActorType<?, ?> type, byte @Nullable [] storedSpec, Consumer<ActorEndpoint> found);
 
     /** Like {@link #locate}, but avoids creating an instance. */
     void locateForBookkeeping(

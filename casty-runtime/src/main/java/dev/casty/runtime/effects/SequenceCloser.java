@@ -4,8 +4,8 @@ import dev.casty.ActorFailedException;
 import dev.casty.ActorStoppedException;
 import dev.casty.runtime.ask.DeliveredMessage;
 import dev.casty.runtime.durable.parts.DeliverySequence;
-import dev.casty.runtime.host.DeliveryPosition;
 import dev.casty.runtime.host.ActorEndpoint;
+import dev.casty.runtime.host.DeliveryPosition;
 import dev.casty.runtime.retry.AttemptHistory;
 import org.jspecify.annotations.Nullable;
 
@@ -81,7 +81,8 @@ final class SequenceCloser {
                 return;
             }
             attempts = attempts.missed(activation.nanoTime(), activation.system.random());
-            new ActivationTimer(activation, () -> retry(receiver, isGone)).setWithin(attempts.waitNanos(activation.nanoTime()));
+            new ActivationTimer(activation, () -> retry(receiver, isGone))
+                    .setWithin(attempts.waitNanos(activation.nanoTime()));
         }
 
         private void retry(ActorEndpoint receiver, boolean isGone) {

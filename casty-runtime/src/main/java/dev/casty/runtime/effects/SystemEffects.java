@@ -3,9 +3,9 @@ package dev.casty.runtime.effects;
 import dev.casty.Cancellable;
 import dev.casty.Health;
 import dev.casty.runtime.event.EventBus;
+import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.host.Platform;
 import dev.casty.runtime.host.WakeUpGate;
-import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.time.Clock;
 import dev.casty.runtime.time.Scheduler;
 import dev.casty.spi.ActorType;
@@ -101,7 +101,8 @@ public final class SystemEffects {
         if (!discardedResults.contains(handler) && discardedResults.add(handler)) {
             events.warn(
                     receiver.actorClass(),
-                    receiver.name() + " returned a value for a delivered " + Descriptions.name(message) + ". The value is"
+                    receiver.name() + " returned a value for a delivered " + Descriptions.name(message)
+                            + ". The value is"
                             + " discarded, because a durable receiver does not reply; deliver a message back if the"
                             + " sender needs it");
         }

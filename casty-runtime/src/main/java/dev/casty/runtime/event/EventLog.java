@@ -1,9 +1,9 @@
 package dev.casty.runtime.event;
-import java.time.Duration;
-import dev.casty.runtime.time.RateLimit;
 
 import dev.casty.SystemEvent;
 import dev.casty.runtime.time.Clock;
+import dev.casty.runtime.time.RateLimit;
+import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import org.slf4j.Logger;

@@ -27,7 +27,8 @@ public record Platform(
     /** Returns the production platform, with this many workers. */
     public static Platform production(String system, int workers) {
         var pool = new WorkerPool(system, workers);
-        return new Platform(System::nanoTime, new ThreadScheduler(system), pool, pool::executeCallback, new SharedRandom());
+        return new Platform(
+                System::nanoTime, new ThreadScheduler(system), pool, pool::executeCallback, new SharedRandom());
     }
 
     /** Whether this is the production platform and not a simulation. */

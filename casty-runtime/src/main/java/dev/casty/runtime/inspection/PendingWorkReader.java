@@ -39,9 +39,18 @@ final class PendingWorkReader {
         }
         var pending = reminders.pending();
         return new PendingWork(
-                pending.stream().limit(MAX_SHOWN).map(PendingWorkReader::reminder).toList(),
-                pendingDeliveries.stream().limit(MAX_SHOWN).map(PendingWorkReader::delivery).toList(),
-                deadLetters.stream().limit(MAX_SHOWN).map(PendingWorkReader::delivery).toList(),
+                pending.stream()
+                        .limit(MAX_SHOWN)
+                        .map(PendingWorkReader::reminder)
+                        .toList(),
+                pendingDeliveries.stream()
+                        .limit(MAX_SHOWN)
+                        .map(PendingWorkReader::delivery)
+                        .toList(),
+                deadLetters.stream()
+                        .limit(MAX_SHOWN)
+                        .map(PendingWorkReader::delivery)
+                        .toList(),
                 omitted(pending) + omitted(pendingDeliveries) + omitted(deadLetters));
     }
 

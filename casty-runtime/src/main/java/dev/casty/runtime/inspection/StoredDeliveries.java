@@ -4,10 +4,10 @@ import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.codec.ValueType;
 import dev.casty.journal.WakeTime;
+import dev.casty.runtime.durable.parts.DeliverySequence;
 import dev.casty.runtime.durable.parts.Outbox;
 import dev.casty.runtime.durable.parts.OutboxEntry;
 import dev.casty.runtime.durable.parts.OutboxFormat;
-import dev.casty.runtime.durable.parts.DeliverySequence;
 import dev.casty.runtime.durable.parts.StateParts;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -72,7 +72,9 @@ public final class StoredDeliveries {
 
     /** Returns the dead letters. */
     public List<Message> deadLetters() {
-        return outboxDeadLetters().map(each -> message(each.entry(), each.reason())).toList();
+        return outboxDeadLetters()
+                .map(each -> message(each.entry(), each.reason()))
+                .toList();
     }
 
     private Stream<DeliverySequence.DeadLetter> outboxDeadLetters() {

@@ -4,8 +4,8 @@ import dev.casty.codec.CodecException;
 import dev.casty.codec.Unpacker;
 import dev.casty.runtime.durable.format.FormatGuard;
 import dev.casty.runtime.durable.parts.StateParts;
-import dev.casty.runtime.tracked.RawEdits;
 import dev.casty.runtime.signature.Signatures;
+import dev.casty.runtime.tracked.RawEdits;
 import io.netty.buffer.Unpooled;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
@@ -145,7 +145,8 @@ public final class StoredState {
     /** Whether the entries are the tombstone of a deleted state. */
     public boolean isTombstone() {
         var tombstone = fields.get(ReservedFields.TOMBSTONE);
-        return tombstone != null && StateParts.read(ReservedFields.TOMBSTONE, tombstone).isDeleted();
+        return tombstone != null
+                && StateParts.read(ReservedFields.TOMBSTONE, tombstone).isDeleted();
     }
 
     /** Returns the type signature of a field or of the behaviors. */

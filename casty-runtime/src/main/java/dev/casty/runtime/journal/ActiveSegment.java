@@ -1,16 +1,16 @@
 package dev.casty.runtime.journal;
 
+import dev.casty.journal.Entry;
+import dev.casty.journal.JournalException;
+import dev.casty.journal.JournalFullException;
+import dev.casty.journal.Receipt;
+import dev.casty.journal.WakeTime;
 import dev.casty.runtime.journal.index.IndexedKey;
 import dev.casty.runtime.journal.index.KeyIndex;
 import dev.casty.runtime.journal.segment.RecordFormat;
 import dev.casty.runtime.journal.segment.RecordPosition;
 import dev.casty.runtime.journal.segment.Segment;
 import dev.casty.runtime.journal.segment.SyncMark;
-import dev.casty.journal.Entry;
-import dev.casty.journal.JournalException;
-import dev.casty.journal.JournalFullException;
-import dev.casty.journal.Receipt;
-import dev.casty.journal.WakeTime;
 import dev.casty.runtime.storage.DiskFullException;
 import dev.casty.runtime.storage.Storage;
 import java.io.IOException;
@@ -64,12 +64,16 @@ final class ActiveSegment {
 
     /** A buffered record. Copies, and pieces that don't complete their entry, have no receipt. */
     private record Staged(
-            IndexedKey indexed, RecordPosition position, @Nullable Receipt receipt, long wakeMillis) {}
+            IndexedKey indexed,
+            RecordPosition position,
+            @Nullable Receipt receipt,
+            long wakeMillis) {}
 
     /** The wake time of a record that leaves its actor's wake time unchanged. */
     private static final long WAKE_TIME_UNCHANGED = Long.MIN_VALUE;
 
-    ActiveSegment(Storage storage, SpareSegment spare, SyncMark mark, JournalRecovery recovery, FileJournalHealth health) {
+    ActiveSegment(
+            Storage storage, SpareSegment spare, SyncMark mark, JournalRecovery recovery, FileJournalHealth health) {
         this.storage = storage;
         this.spare = spare;
         this.mark = mark;
@@ -101,14 +105,16 @@ final class ActiveSegment {
     // ---- Building a batch. Callers reserve space for each record first.
 
     /** Adds a record that holds a complete entry to the batch. */
-    void putEntry(IndexedKey indexed, Entry.Kind kind, long number, byte[] key, byte[] payload, @Nullable Receipt receipt) {
+    void putEntry(
+            IndexedKey indexed, Entry.Kind kind, long number, byte[] key, byte[] payload, @Nullable Receipt receipt) {
         int start = buffer.position();
         RecordFormat.putEntry(buffer, kind, number, key, payload);
         stage(indexed, start, receipt, WakeTime.of(payload));
     }
 
     /** Adds a record that holds the next piece of a large entry to the batch. */
-    void putPiece(IndexedKey indexed, LogWriter.Append append, long number, int piece, ByteBuffer remaining, int length) {
+    void putPiece(
+            IndexedKey indexed, LogWriter.Append append, long number, int piece, ByteBuffer remaining, int length) {
         int start = buffer.position();
         RecordFormat.putPiece(buffer, append.kind(), number, append.keyBytes(), piece, remaining, length);
         if (remaining.hasRemaining()) {
@@ -173,7 +179,8 @@ final class ActiveSegment {
     void reserve(int bytes, boolean hasWakeTime) throws IOException {
         if (hasWakeTime) {
             boolean needsNewFormat = segments.isEmpty() || segments.getLast().format() != Segment.WAKE_TIME_FORMAT;
-            lastWakeTimeSegment = needsNewFormat ? nextNumber() : segments.getLast().number();
+            lastWakeTimeSegment =
+                    needsNewFormat ? nextNumber() : segments.getLast().number();
             if (needsNewFormat) {
                 roll();
             }
@@ -308,8 +315,9 @@ final class ActiveSegment {
             sealed = true;
         }
         long number = nextNumber();
-        boolean hasWakeTime =
-                lastWakeTimeSegment > 0 && (lastWakeTimeSegment == number || lastWakeTimeSegment >= segments.getFirst().number());
+        boolean hasWakeTime = lastWakeTimeSegment > 0
+                && (lastWakeTimeSegment == number
+                        || lastWakeTimeSegment >= segments.getFirst().number());
         segments.add(spare.use(number, hasWakeTime ? Segment.WAKE_TIME_FORMAT : Segment.FIRST_FORMAT));
         batchOffset = Segment.HEADER_BYTES;
         lastCrc = Segment.firstCrc(number);

@@ -1,5 +1,6 @@
 package dev.casty.runtime.journal;
 
+import dev.casty.journal.JournalFullException;
 import dev.casty.runtime.journal.index.KeyIndex;
 import dev.casty.runtime.journal.segment.DamagedRecordException;
 import dev.casty.runtime.journal.segment.RecordFormat;
@@ -7,7 +8,6 @@ import dev.casty.runtime.journal.segment.RecordPosition;
 import dev.casty.runtime.journal.segment.Segment;
 import dev.casty.runtime.journal.segment.SegmentIterator;
 import dev.casty.runtime.journal.segment.SegmentReadBuffer;
-import dev.casty.journal.JournalFullException;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.Deque;

@@ -1,7 +1,5 @@
 package dev.casty.runtime.journal;
 
-import dev.casty.runtime.journal.index.KeyIndex;
-import dev.casty.runtime.journal.segment.SyncMark;
 import dev.casty.inspect.JournalSummary;
 import dev.casty.journal.Draft;
 import dev.casty.journal.Due;
@@ -11,6 +9,8 @@ import dev.casty.journal.Obstacle;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
+import dev.casty.runtime.journal.index.KeyIndex;
+import dev.casty.runtime.journal.segment.SyncMark;
 import dev.casty.runtime.storage.Storage;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.JournalWrite;

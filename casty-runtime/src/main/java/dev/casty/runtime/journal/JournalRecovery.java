@@ -1,5 +1,7 @@
 package dev.casty.runtime.journal;
 
+import dev.casty.journal.JournalException;
+import dev.casty.journal.WakeTime;
 import dev.casty.runtime.journal.index.IndexedKey;
 import dev.casty.runtime.journal.index.KeyIndex;
 import dev.casty.runtime.journal.segment.RecordFormat;
@@ -7,8 +9,6 @@ import dev.casty.runtime.journal.segment.RecordPosition;
 import dev.casty.runtime.journal.segment.RecoveryScan;
 import dev.casty.runtime.journal.segment.Segment;
 import dev.casty.runtime.journal.segment.SyncMark;
-import dev.casty.journal.JournalException;
-import dev.casty.journal.WakeTime;
 import dev.casty.runtime.storage.Storage;
 import java.io.Closeable;
 import java.io.IOException;

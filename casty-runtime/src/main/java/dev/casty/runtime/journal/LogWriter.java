@@ -1,10 +1,5 @@
 package dev.casty.runtime.journal;
 
-import dev.casty.runtime.journal.index.IndexedKey;
-import dev.casty.runtime.journal.index.KeyIndex;
-import dev.casty.runtime.journal.segment.RecordFormat;
-import dev.casty.runtime.journal.segment.Segment;
-import dev.casty.runtime.journal.segment.SyncMark;
 import dev.casty.inspect.JournalSummary;
 import dev.casty.journal.Due;
 import dev.casty.journal.Entry;
@@ -13,6 +8,11 @@ import dev.casty.journal.JournalFullException;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
 import dev.casty.journal.WakeTime;
+import dev.casty.runtime.journal.index.IndexedKey;
+import dev.casty.runtime.journal.index.KeyIndex;
+import dev.casty.runtime.journal.segment.RecordFormat;
+import dev.casty.runtime.journal.segment.Segment;
+import dev.casty.runtime.journal.segment.SyncMark;
 import dev.casty.runtime.storage.Storage;
 import java.io.Closeable;
 import java.io.IOException;
@@ -69,7 +69,8 @@ final class LogWriter {
         segments = recovery.segments;
         // Segments may have been larger in an earlier run, and their records must still fit when they are copied.
         int size = Math.max(
-                segmentBytes, index.longestRecord(segmentBytes - ActiveSegment.OVERHEAD_BYTES) + ActiveSegment.OVERHEAD_BYTES);
+                segmentBytes,
+                index.longestRecord(segmentBytes - ActiveSegment.OVERHEAD_BYTES) + ActiveSegment.OVERHEAD_BYTES);
         maxRecordBytes = ActiveSegment.maxRecordBytes(size, MIN_RECORDS);
         int maxBytes = size - ActiveSegment.OVERHEAD_BYTES - RecordFormat.pieceOverheadBytes(0) - MIN_PIECE_BYTES;
         maxKeyBytes = Math.min(Short.MAX_VALUE, maxBytes);
@@ -140,7 +141,8 @@ final class LogWriter {
             if (indexed.needsLeadingDeletion(sequence)) {
                 putEntry(indexed, Entry.Kind.DELETION, sequence - 1, append.keyBytes(), EMPTY, null);
             }
-            int maxBytes = Math.max(MIN_PIECE_BYTES, maxRecordBytes - RecordFormat.pieceOverheadBytes(append.keyBytes().length));
+            int maxBytes = Math.max(
+                    MIN_PIECE_BYTES, maxRecordBytes - RecordFormat.pieceOverheadBytes(append.keyBytes().length));
             if (append.payload().length <= maxBytes) {
                 putEntry(indexed, append.kind(), sequence, append.keyBytes(), append.payload(), append.receipt());
             } else {
@@ -244,7 +246,8 @@ final class LogWriter {
     }
 
     private boolean canCompact() {
-        return compaction.shouldRun() && (!spare.isFull() || spare.isComplete() || active.freeBytes() >= compaction.requiredBytes());
+        return compaction.shouldRun()
+                && (!spare.isFull() || spare.isComplete() || active.freeBytes() >= compaction.requiredBytes());
     }
 
     private boolean canFillSpare() {

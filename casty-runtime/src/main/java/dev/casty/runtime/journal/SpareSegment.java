@@ -1,7 +1,7 @@
 package dev.casty.runtime.journal;
 
-import dev.casty.runtime.journal.segment.Segment;
 import dev.casty.journal.JournalFullException;
+import dev.casty.runtime.journal.segment.Segment;
 import dev.casty.runtime.storage.DiskFullException;
 import dev.casty.runtime.storage.Storage;
 import dev.casty.runtime.storage.StorageFile;

@@ -2,8 +2,8 @@ package dev.casty.runtime.json;
 
 import dev.casty.codec.Unpacker;
 import dev.casty.journal.QueryableState;
-import dev.casty.runtime.signature.TypeShape;
 import dev.casty.runtime.signature.Signatures;
+import dev.casty.runtime.signature.TypeShape;
 import dev.casty.spi.QueryableFields;
 import dev.casty.spi.StateType;
 import io.netty.buffer.Unpooled;

@@ -2,8 +2,8 @@ package dev.casty.runtime.json;
 
 import dev.casty.codec.Unpacker;
 import dev.casty.codec.ValueType;
-import dev.casty.runtime.signature.TypeShape;
 import dev.casty.runtime.signature.JdkValues;
+import dev.casty.runtime.signature.TypeShape;
 import dev.casty.runtime.signature.ValueWalker;
 import java.math.BigDecimal;
 import java.math.BigInteger;

@@ -1,12 +1,12 @@
 package dev.casty.runtime.signature;
 
 import dev.casty.codec.CodecException;
+import dev.casty.runtime.signature.TypeShape.Composite;
 import dev.casty.runtime.signature.TypeShape.Elements;
 import dev.casty.runtime.signature.TypeShape.Encoded;
 import dev.casty.runtime.signature.TypeShape.Entries;
-import dev.casty.runtime.signature.TypeShape.Composite;
-import dev.casty.runtime.signature.TypeShape.Unknown;
 import dev.casty.runtime.signature.TypeShape.Scalar;
+import dev.casty.runtime.signature.TypeShape.Unknown;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -20,7 +20,8 @@ public final class Signatures {
      */
     public static void requireReadable(String written, String read) {
         if (!written.equals(read)) {
-            new CompatibilityCheck().compare(new SignatureReader(written, 0).read(), new SignatureReader(read, 0).read());
+            new CompatibilityCheck()
+                    .compare(new SignatureReader(written, 0).read(), new SignatureReader(read, 0).read());
         }
     }
 
@@ -38,7 +39,9 @@ public final class Signatures {
     /** Splits concatenated signatures. */
     public static List<String> split(String text) {
         var all = new ArrayList<String>();
-        for (int position = 0; position < text.length(); position += all.getLast().length()) {
+        for (int position = 0;
+                position < text.length();
+                position += all.getLast().length()) {
             all.add(text.substring(position, end(text, position)));
         }
         return all;

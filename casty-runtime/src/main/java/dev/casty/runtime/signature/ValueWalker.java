@@ -34,8 +34,10 @@ public abstract class ValueWalker<T extends @Nullable Object> {
             when JdkValues.supports(value.letter()) ->
                 in.tryNil() ? literal("null") : jdkValue(JdkValues.read(value.letter(), in));
             case TypeShape.Elements elements when in.nextType() == ValueType.ARRAY -> readArray(elements);
-            case TypeShape.Entries entries when in.nextType() == ValueType.MAP -> readMap(cursor -> map(entries, cursor));
-            case TypeShape.Composite parts when in.nextType() == ValueType.MAP -> readMap(cursor -> parts(parts, cursor));
+            case TypeShape.Entries entries
+            when in.nextType() == ValueType.MAP -> readMap(cursor -> map(entries, cursor));
+            case TypeShape.Composite parts
+            when in.nextType() == ValueType.MAP -> readMap(cursor -> parts(parts, cursor));
             default -> readUntyped();
         };
     }

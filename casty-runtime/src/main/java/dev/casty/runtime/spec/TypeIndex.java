@@ -42,7 +42,9 @@ public final class TypeIndex {
     /** Returns the types that have injected dependencies. Loads no class if there are none. */
     static List<ActorType<?, ?>> withDependencies() {
         var loaders = loaders();
-        return ActorListings.anyHasDependencies(loaders) ? new ActorListings(loaders, provided(loaders)).withDependencies() : List.of();
+        return ActorListings.anyHasDependencies(loaders)
+                ? new ActorListings(loaders, provided(loaders)).withDependencies()
+                : List.of();
     }
 
     /**

@@ -37,8 +37,8 @@ public final class FailureHistory {
             restarts.removeFirst();
         }
         if (supervision.maxRestarts() <= MAX_RECORDED && restarts.size() >= supervision.maxRestarts()) {
-            return new SupervisionDecision.Stop("it was restarted " + restarts.size() + " times within " + supervision.within()
-                    + ", which is its limit");
+            return new SupervisionDecision.Stop("it was restarted " + restarts.size() + " times within "
+                    + supervision.within() + ", which is its limit");
         }
         boolean quiet = consecutiveFailures > 0 && now - runningSince >= within;
         return new SupervisionDecision.Restart(backoff(supervision, quiet ? 0 : consecutiveFailures, random));

@@ -14,13 +14,13 @@ import dev.casty.runtime.dispatch.Dispatcher;
 import dev.casty.runtime.effects.ActorEffects;
 import dev.casty.runtime.effects.SystemEffects;
 import dev.casty.runtime.event.EventBus;
-import dev.casty.runtime.host.SystemHost;
 import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.Platform;
 import dev.casty.runtime.host.SystemConfig;
-import dev.casty.runtime.spec.TypeIndex;
+import dev.casty.runtime.host.SystemHost;
 import dev.casty.runtime.host.WakeUpGate;
 import dev.casty.runtime.host.WakeUpPoller;
+import dev.casty.runtime.spec.TypeIndex;
 import dev.casty.runtime.telemetry.SystemListeners;
 import dev.casty.runtime.time.Clock;
 import dev.casty.runtime.time.Scheduler;
@@ -110,7 +110,8 @@ final class CellEnvironment implements Environment {
     }
 
     WakeUpPoller newWakeUpPoller(OpenJournal polled, Consumer<String> wake) {
-        return new WakeUpPoller(polled, platform.clock(), platform.scheduler(), platform.callbacks(), effects.wakeControl(), wake);
+        return new WakeUpPoller(
+                polled, platform.clock(), platform.scheduler(), platform.callbacks(), effects.wakeControl(), wake);
     }
 
     /** A key that is not a local path belongs to the host. */
@@ -284,7 +285,9 @@ final class CellEnvironment implements Environment {
 
     /** Reads, for inspection only, a state that the host stores. */
     CompletableFuture<Stored> readForInspection(String path) {
-        return host == null ? CompletableFuture.completedFuture(new Stored(0, List.of())) : host.readForInspection(path);
+        return host == null
+                ? CompletableFuture.completedFuture(new Stored(0, List.of()))
+                : host.readForInspection(path);
     }
 
     @Override

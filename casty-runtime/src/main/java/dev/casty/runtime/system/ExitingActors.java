@@ -28,7 +28,9 @@ final class ExitingActors {
         refresh();
         return paths.isEmpty()
                 ? topLevel
-                : topLevel.stream().filter(each -> !containsExiting(each.path())).toList();
+                : topLevel.stream()
+                        .filter(each -> !containsExiting(each.path()))
+                        .toList();
     }
 
     /** Whether only exiting actors and their ancestors are left. */

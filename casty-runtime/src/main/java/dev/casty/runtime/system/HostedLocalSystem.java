@@ -5,27 +5,27 @@ import dev.casty.AskException;
 import dev.casty.ReplyTo;
 import dev.casty.SystemEvent;
 import dev.casty.journal.OpenJournal;
-import dev.casty.runtime.ask.ReceivedAsk;
 import dev.casty.runtime.ask.DeliveredMessage;
-import dev.casty.runtime.send.Sending;
+import dev.casty.runtime.ask.ReceivedAsk;
 import dev.casty.runtime.cell.Cell;
 import dev.casty.runtime.cell.PathTarget;
-import dev.casty.runtime.spawn.Reactivation;
-import dev.casty.runtime.spawn.SpawnRules;
 import dev.casty.runtime.dispatch.WakeUpBatch;
-import dev.casty.runtime.host.DeliveryPosition;
-import dev.casty.runtime.host.RemoteCaller;
-import dev.casty.runtime.host.DeferredEffect;
-import dev.casty.runtime.host.AskFailure;
-import dev.casty.runtime.host.SystemHost;
-import dev.casty.runtime.host.HostedSystem;
-import dev.casty.runtime.host.AsyncFailure;
 import dev.casty.runtime.host.ActorEndpoint;
+import dev.casty.runtime.host.AskFailure;
+import dev.casty.runtime.host.AsyncFailure;
+import dev.casty.runtime.host.DeferredEffect;
+import dev.casty.runtime.host.DeliveryPosition;
+import dev.casty.runtime.host.HostedSystem;
 import dev.casty.runtime.host.PendingAsk;
 import dev.casty.runtime.host.PermanentFailure;
 import dev.casty.runtime.host.Platform;
+import dev.casty.runtime.host.RemoteCaller;
 import dev.casty.runtime.host.SystemConfig;
+import dev.casty.runtime.host.SystemHost;
 import dev.casty.runtime.host.WakeUpPoller;
+import dev.casty.runtime.send.Sending;
+import dev.casty.runtime.spawn.Reactivation;
+import dev.casty.runtime.spawn.SpawnRules;
 import dev.casty.runtime.telemetry.SystemListeners;
 import dev.casty.spi.ActorType;
 import java.time.Duration;
@@ -120,7 +120,8 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
     }
 
     @Override
-    public PendingAsk receivedDelivery(Object message, ActorEndpoint asked, RemoteCaller sender, DeliveryPosition number) {
+    public PendingAsk receivedDelivery(
+            Object message, ActorEndpoint asked, RemoteCaller sender, DeliveryPosition number) {
         return new DeliveredMessage(
                 message,
                 asked,

@@ -11,16 +11,16 @@ import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.cell.Cell;
 import dev.casty.runtime.cell.Environment;
 import dev.casty.runtime.cell.PathTarget;
-import dev.casty.runtime.spawn.SpawnRules;
 import dev.casty.runtime.cell.TopLevelActors;
 import dev.casty.runtime.dispatch.TaskRunner;
-import dev.casty.runtime.jfr.RecordingMonitor;
-import dev.casty.runtime.host.SystemHost;
-import dev.casty.runtime.spec.DependencyCheck;
-import dev.casty.runtime.host.ScopedSpecAdapter;
 import dev.casty.runtime.host.Platform;
+import dev.casty.runtime.host.ScopedSpecAdapter;
 import dev.casty.runtime.host.SystemConfig;
+import dev.casty.runtime.host.SystemHost;
 import dev.casty.runtime.host.WakeUpPoller;
+import dev.casty.runtime.jfr.RecordingMonitor;
+import dev.casty.runtime.spawn.SpawnRules;
+import dev.casty.runtime.spec.DependencyCheck;
 import dev.casty.runtime.telemetry.SystemListeners;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.telemetry.Figure;
@@ -52,7 +52,8 @@ public sealed class LocalSystem implements ActorSystem permits HostedLocalSystem
         this.config = config;
         this.platform = platform;
         this.journal = journal;
-        listeners = new SystemListeners(platform.clock(), platform.scheduler(), platform.callbacks(), config.listeners());
+        listeners =
+                new SystemListeners(platform.clock(), platform.scheduler(), platform.callbacks(), config.listeners());
         recordings = platform.isProduction() ? new RecordingMonitor(listeners::add) : null;
         if (journal != null) {
             journal.onWrite(listeners::journalWritten);

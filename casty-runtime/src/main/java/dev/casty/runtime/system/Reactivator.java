@@ -3,12 +3,12 @@ package dev.casty.runtime.system;
 import dev.casty.codec.CodecException;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.cell.Cell;
-import dev.casty.runtime.spawn.Reactivation;
 import dev.casty.runtime.cell.TopLevelActors;
 import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.runtime.host.WakeUpGate;
-import dev.casty.runtime.spec.StoredSpec;
 import dev.casty.runtime.inspection.StoredState;
+import dev.casty.runtime.spawn.Reactivation;
+import dev.casty.runtime.spec.StoredSpec;
 import dev.casty.spi.ActorType;
 import java.time.Duration;
 import java.util.List;
@@ -118,7 +118,8 @@ final class Reactivator {
         read(
                 path,
                 stored -> {
-                    var own = StateParts.read(stored.entries()).activationRecord().bytes();
+                    var own =
+                            StateParts.read(stored.entries()).activationRecord().bytes();
                     var chosen = own != null ? own : storedSpec;
                     if (chosen != null) {
                         spawn(path, chosen, !below.isEmpty());

@@ -121,7 +121,8 @@ final class SystemInspector implements Inspector {
         }
         var inspection = new CompletableFuture<CellInspection>();
         CellInspection.request(actor, inspection);
-        var timeout = platform.scheduler().schedule(RESPONSE_TIMEOUT_NANOS, () -> inspection.complete(CellInspection.NONE));
+        var timeout =
+                platform.scheduler().schedule(RESPONSE_TIMEOUT_NANOS, () -> inspection.complete(CellInspection.NONE));
         return inspection.thenApplyAsync(
                 found -> {
                     timeout.cancel();

@@ -161,7 +161,8 @@ final class SystemShutdown {
         stopping.set(true);
         actors.removePassivated();
         actors.all().forEach(Cell::requestStop);
-        boolean interrupted = !awaitNoActors(start + limitNanos - platform.clock().nanoTime());
+        boolean interrupted =
+                !awaitNoActors(start + limitNanos - platform.clock().nanoTime());
         if (interrupted) {
             log().warn(
                             "{}: interrupting the actors that have not stopped within {} ms: {}. Raise shutdownTimeout"
@@ -171,7 +172,10 @@ final class SystemShutdown {
                             remainingActors());
             platform.dispatcher().interruptRunning();
             if (!awaitNoActors(INTERRUPTED_NANOS)) {
-                log().error("{}: closed, but these actors are still running despite the interrupt: {}", name, remainingActors());
+                log().error(
+                                "{}: closed, but these actors are still running despite the interrupt: {}",
+                                name,
+                                remainingActors());
             }
         }
         closingThread = null;

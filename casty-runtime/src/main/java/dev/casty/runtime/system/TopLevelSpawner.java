@@ -3,9 +3,9 @@ package dev.casty.runtime.system;
 import dev.casty.ActorSpec;
 import dev.casty.runtime.cell.Cell;
 import dev.casty.runtime.cell.Environment;
+import dev.casty.runtime.cell.TopLevelActors;
 import dev.casty.runtime.spawn.Reactivation;
 import dev.casty.runtime.spawn.SpawnRules;
-import dev.casty.runtime.cell.TopLevelActors;
 import org.jspecify.annotations.Nullable;
 
 /** Spawns top-level actors, or returns the existing actor with the requested name. Thread-safe. */

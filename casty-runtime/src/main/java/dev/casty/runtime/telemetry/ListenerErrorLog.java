@@ -1,9 +1,7 @@
 package dev.casty.runtime.telemetry;
-import java.time.Duration;
-import dev.casty.runtime.time.RateLimit;
 
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
+import dev.casty.runtime.time.RateLimit;
+import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -18,7 +18,8 @@ public final class MessageListeners {
     /** Null if every message is reported. */
     private final @Nullable MessageSampler sampler;
 
-    MessageListeners(MessageListener[] listeners, Clock clock, ListenerErrorLog errorLog, @Nullable MessageSampler sampler) {
+    MessageListeners(
+            MessageListener[] listeners, Clock clock, ListenerErrorLog errorLog, @Nullable MessageSampler sampler) {
         this.listeners = listeners;
         this.clock = clock;
         this.errorLog = errorLog;

@@ -35,7 +35,8 @@ public final class NotificationQueue {
                 executor.execute(this::drain);
             }
         } catch (RejectedExecutionException closed) {
-            LoggerFactory.getLogger(NotificationQueue.class).debug("A notification was dropped, because the system is closed");
+            LoggerFactory.getLogger(NotificationQueue.class)
+                    .debug("A notification was dropped, because the system is closed");
         }
     }
 

@@ -44,7 +44,8 @@ public final class SystemListeners implements SystemListener {
     }
 
     /** Creates a registry with initial listeners. Without a scheduler, messages are not sampled. */
-    public SystemListeners(Clock clock, @Nullable Scheduler scheduler, Executor callbacks, List<SystemListener> initial) {
+    public SystemListeners(
+            Clock clock, @Nullable Scheduler scheduler, Executor callbacks, List<SystemListener> initial) {
         this.clock = clock;
         this.scheduler = scheduler;
         notifications = new NotificationQueue(
@@ -116,7 +117,8 @@ public final class SystemListeners implements SystemListener {
         stopSampling();
         messages = next;
         if (before != null || next != null) {
-            ListenerEpoch.change(countActive(next) - countActive(before), countUnsampled(next) - countUnsampled(before));
+            ListenerEpoch.change(
+                    countActive(next) - countActive(before), countUnsampled(next) - countUnsampled(before));
         }
     }
 

@@ -1,9 +1,9 @@
 package dev.casty.runtime.tracked;
 
-import dev.casty.runtime.tracked.edit.EditLog;
-import dev.casty.runtime.tracked.edit.EditReader;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
+import dev.casty.runtime.tracked.edit.EditLog;
+import dev.casty.runtime.tracked.edit.EditReader;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -76,8 +76,9 @@ public final class EditRecorder implements Recorder {
     public <K extends @Nullable Object, V extends @Nullable Object> @Nullable Map<K, V> map(
             @Nullable Map<K, V> map, Codec<K> key, Codec<V> value) {
         var own = map instanceof TrackedMap<K, V> existing ? existing.viewFor(this) : map;
-        var wrapper =
-                own == null || !isTrackable(own) ? own : wrapOnce(own, each -> new TrackedMap<>(each, key, value, this));
+        var wrapper = own == null || !isTrackable(own)
+                ? own
+                : wrapOnce(own, each -> new TrackedMap<>(each, key, value, this));
         hasForeignCodec = wrapper instanceof TrackedMap<K, V> recorded
                 && (recorded.keyCodec() != key || recorded.valueCodec() != value);
         return wrapper;

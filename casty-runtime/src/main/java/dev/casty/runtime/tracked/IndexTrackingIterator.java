@@ -10,7 +10,8 @@ final class IndexTrackingIterator<E> implements Iterator<E> {
     private int next;
     private int last;
 
-    private IndexTrackingIterator(IndexTrackedCollection<E, ?> collection, Iterator<E> delegate, boolean descending, int first) {
+    private IndexTrackingIterator(
+            IndexTrackedCollection<E, ?> collection, Iterator<E> delegate, boolean descending, int first) {
         this.collection = collection;
         this.delegate = delegate;
         this.descending = descending;

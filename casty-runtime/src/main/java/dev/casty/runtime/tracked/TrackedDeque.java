@@ -1,11 +1,11 @@
 package dev.casty.runtime.tracked;
 
+import dev.casty.codec.Codec;
 import dev.casty.runtime.tracked.edit.Edit;
 import dev.casty.runtime.tracked.edit.EditLog;
 import dev.casty.runtime.tracked.edit.EditReader;
 import dev.casty.runtime.tracked.edit.IndexPredicate;
 import dev.casty.runtime.tracked.edit.IndexedEdit;
-import dev.casty.codec.Codec;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -15,7 +15,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A deque that records its edits by index. The JDK's default reversed view calls these methods too. */
-final class TrackedDeque<E> extends IndexTrackedCollection<E, Deque<E>> implements Deque<E>, TrackedElements<E, Deque<E>> {
+final class TrackedDeque<E> extends IndexTrackedCollection<E, Deque<E>>
+        implements Deque<E>, TrackedElements<E, Deque<E>> {
     private final Codec<E> codec;
     private final @Nullable EditRecorder owner;
     private final EditLog<Codec<E>> edits = new EditLog<>();

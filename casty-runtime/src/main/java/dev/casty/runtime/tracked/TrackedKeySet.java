@@ -16,7 +16,8 @@ final class TrackedKeySet<K> extends AbstractTrackedSet<K> {
 
     @Override
     public Iterator<K> iterator() {
-        return new KeyTrackingIterator<>(delegate.iterator(), Function.identity(), Function.identity(), map::recordRemove);
+        return new KeyTrackingIterator<>(
+                delegate.iterator(), Function.identity(), Function.identity(), map::recordRemove);
     }
 
     @Override

@@ -1,11 +1,11 @@
 package dev.casty.runtime.tracked;
 
+import dev.casty.codec.Codec;
 import dev.casty.runtime.tracked.edit.Edit;
 import dev.casty.runtime.tracked.edit.EditLog;
 import dev.casty.runtime.tracked.edit.EditReader;
 import dev.casty.runtime.tracked.edit.IndexPredicate;
 import dev.casty.runtime.tracked.edit.IndexedEdit;
-import dev.casty.codec.Codec;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.casty.runtime.tracked;
 
+import dev.casty.codec.Codec;
+import dev.casty.codec.Codecs;
+import dev.casty.codec.Packer;
 import dev.casty.runtime.tracked.edit.Edit;
 import dev.casty.runtime.tracked.edit.EditLog;
 import dev.casty.runtime.tracked.edit.EditReader;
 import dev.casty.runtime.tracked.edit.MapEdit;
-import dev.casty.codec.Codec;
-import dev.casty.codec.Codecs;
-import dev.casty.codec.Packer;
 import java.util.AbstractMap;
 import java.util.Collection;
 import java.util.Map;
@@ -299,7 +299,8 @@ final class TrackedMap<K, V>
         return recordComputed(key, storedKey, delegate.merge(key, value, observer), observer);
     }
 
-    private @Nullable V recordComputed(K key, @Nullable K storedKey, @Nullable V value, ComputeObserver<?, V, V> observer) {
+    private @Nullable V recordComputed(
+            K key, @Nullable K storedKey, @Nullable V value, ComputeObserver<?, V, V> observer) {
         if (observer.hasRemoved()) {
             recordRemove(storedKey);
         } else if (value != null && observer.hasPut(value)) {

@@ -19,7 +19,8 @@ final class TrackedMapValues<K, V> extends ElementTrackedCollection<V, Collectio
 
     @Override
     public Iterator<V> iterator() {
-        return new KeyTrackingIterator<>(entries.entrySet().iterator(), Map.Entry::getKey, Map.Entry::getValue, map::recordRemove);
+        return new KeyTrackingIterator<>(
+                entries.entrySet().iterator(), Map.Entry::getKey, Map.Entry::getValue, map::recordRemove);
     }
 
     @Override

@@ -1,12 +1,12 @@
 package dev.casty.runtime.tracked;
 
+import dev.casty.codec.Codec;
+import dev.casty.codec.Codecs;
+import dev.casty.codec.Packer;
 import dev.casty.runtime.tracked.edit.Edit;
 import dev.casty.runtime.tracked.edit.EditLog;
 import dev.casty.runtime.tracked.edit.EditReader;
 import dev.casty.runtime.tracked.edit.SetEdit;
-import dev.casty.codec.Codec;
-import dev.casty.codec.Codecs;
-import dev.casty.codec.Packer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
@@ -37,7 +37,8 @@ final class TrackedSet<E> extends AbstractTrackedSet<E> implements TrackedElemen
 
     @Override
     public Iterator<E> iterator() {
-        return new KeyTrackingIterator<>(delegate.iterator(), Function.identity(), Function.identity(), this::recordRemove);
+        return new KeyTrackingIterator<>(
+                delegate.iterator(), Function.identity(), Function.identity(), this::recordRemove);
     }
 
     /** Leaves the removal to the delegate, because some sets support bulk removal but not removal by iterator. */

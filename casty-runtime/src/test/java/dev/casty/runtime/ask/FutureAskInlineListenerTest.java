@@ -121,7 +121,8 @@ class FutureAskInlineListenerTest {
         var other = new FutureAsk("question", new FakeActor("/a"), new FakeSystem(events, callbacks::add));
         var unused = other.future().thenApply(reply -> reply);
 
-        assertThat(((FutureAsk.Reply) other.future()).continueWith(new RecordingListener())).isFalse();
+        assertThat(((FutureAsk.Reply) other.future()).continueWith(new RecordingListener()))
+                .isFalse();
     }
 
     // ---- user code also holds the future

@@ -35,7 +35,8 @@ class CallbackBatchTest {
 
     @Test
     void everyCallbackRunsOnceAcrossSeveralBatches() throws InterruptedException {
-        var numbers = IntStream.range(0, 3 * CallbackBatch.LARGE_CAPACITY).boxed().toList();
+        var numbers =
+                IntStream.range(0, 3 * CallbackBatch.LARGE_CAPACITY).boxed().toList();
 
         callTogether(numbers.stream().<Runnable>map(each -> () -> ran.add(each)).toArray(Runnable[]::new));
 

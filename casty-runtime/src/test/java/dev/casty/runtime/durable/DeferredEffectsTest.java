@@ -25,7 +25,8 @@ class DeferredEffectsTest {
     private final List<String> world = new ArrayList<>();
     private final SlowJournal journal = new SlowJournal();
     private final JournalAppender appends = new JournalAppender(journal, new ManualDispatcher(), () -> {});
-    private final DeferredEffects effects = new DeferredEffects("/cart", journal, appends, new SettleRequest(new StubActor()));
+    private final DeferredEffects effects =
+            new DeferredEffects("/cart", journal, appends, new SettleRequest(new StubActor()));
 
     @Test
     void aHandlersEffectsWaitForItsChange() {

@@ -2,8 +2,8 @@ package dev.casty.runtime.effects;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.casty.runtime.durable.parts.Outbox;
 import dev.casty.runtime.durable.parts.DeliverySequence;
+import dev.casty.runtime.durable.parts.Outbox;
 import dev.casty.runtime.durable.parts.StoredMessage;
 import java.util.List;
 import java.util.Objects;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.runtime.ask.DeliveredMessage;
 import dev.casty.runtime.event.EventBus;
-import dev.casty.runtime.host.DeliveryPosition;
 import dev.casty.runtime.host.ActorEndpoint;
+import dev.casty.runtime.host.DeliveryPosition;
 import dev.casty.runtime.host.PendingAsk;
 import java.util.ArrayList;
 import java.util.List;

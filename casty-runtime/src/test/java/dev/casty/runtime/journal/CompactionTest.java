@@ -1,9 +1,9 @@
 package dev.casty.runtime.journal;
 
-import dev.casty.runtime.journal.segment.Segment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.journal.Entry.Kind;
+import dev.casty.runtime.journal.segment.Segment;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 

@@ -1,6 +1,5 @@
 package dev.casty.runtime.journal;
 
-import dev.casty.runtime.journal.segment.Segment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.fail;
@@ -12,6 +11,7 @@ import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalFullException;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Receipt;
+import dev.casty.runtime.journal.segment.Segment;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;

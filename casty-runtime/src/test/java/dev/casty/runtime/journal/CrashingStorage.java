@@ -175,7 +175,8 @@ public final class CrashingStorage implements Storage {
                                 .flatMap(bytes -> Stream.of(true, false).map(all -> {
                                     var found = new CrashingStorage();
                                     kept.forEach((name, disk) -> found.put(
-                                            name, name.equals(torn) ? bytes : all ? disk.seenAfterCrash() : disk.durable));
+                                            name,
+                                            name.equals(torn) ? bytes : all ? disk.seenAfterCrash() : disk.durable));
                                     return found;
                                 }))));
     }
@@ -375,8 +376,9 @@ public final class CrashingStorage implements Storage {
         }
 
         private void checkRoom(long end) throws IOException {
-            long used =
-                    names.values().stream().mapToLong(each -> each.visible.length).sum();
+            long used = names.values().stream()
+                    .mapToLong(each -> each.visible.length)
+                    .sum();
             if (end > disk.visible.length && used + end - disk.visible.length > capacity) {
                 throw new DiskFullException("No space left on device");
             }

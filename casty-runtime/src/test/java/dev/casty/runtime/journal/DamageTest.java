@@ -1,13 +1,13 @@
 package dev.casty.runtime.journal;
 
-import dev.casty.runtime.journal.segment.RecordFormat;
-import dev.casty.runtime.journal.segment.Segment;
-import dev.casty.runtime.journal.segment.SyncMark;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.depth.Depth;
 import dev.casty.journal.JournalException;
+import dev.casty.runtime.journal.segment.RecordFormat;
+import dev.casty.runtime.journal.segment.Segment;
+import dev.casty.runtime.journal.segment.SyncMark;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

@@ -1,7 +1,5 @@
 package dev.casty.runtime.journal;
 
-import dev.casty.runtime.journal.index.KeyIndex;
-import dev.casty.runtime.journal.segment.RecordPosition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Depth;
@@ -11,6 +9,8 @@ import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Receipt;
+import dev.casty.runtime.journal.index.KeyIndex;
+import dev.casty.runtime.journal.segment.RecordPosition;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

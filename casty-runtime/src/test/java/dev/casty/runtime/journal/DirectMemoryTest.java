@@ -1,10 +1,10 @@
 package dev.casty.runtime.journal;
 
-import dev.casty.runtime.journal.offline.JournalInspection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.FileJournal;
+import dev.casty.runtime.journal.offline.JournalInspection;
 import java.io.IOException;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;

@@ -1,6 +1,5 @@
 package dev.casty.runtime.journal;
 
-import dev.casty.journal.Receipt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -11,6 +10,7 @@ import dev.casty.journal.FileJournal;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalFullException;
 import dev.casty.journal.OpenJournal;
+import dev.casty.journal.Receipt;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package dev.casty.runtime.journal;
 
-import dev.casty.runtime.journal.segment.Segment;
-import dev.casty.runtime.journal.segment.SyncMark;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.Stored;
+import dev.casty.runtime.journal.segment.Segment;
+import dev.casty.runtime.journal.segment.SyncMark;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package dev.casty.runtime.journal;
 
+import dev.casty.journal.Entry.Kind;
+import dev.casty.journal.JournalException;
 import dev.casty.runtime.journal.segment.RecordFormat;
 import dev.casty.runtime.journal.segment.Segment;
 import dev.casty.runtime.journal.segment.SyncMark;
-import dev.casty.journal.Entry.Kind;
-import dev.casty.journal.JournalException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

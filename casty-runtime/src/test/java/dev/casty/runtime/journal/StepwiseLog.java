@@ -1,9 +1,9 @@
 package dev.casty.runtime.journal;
 
-import dev.casty.runtime.journal.segment.SyncMark;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
+import dev.casty.runtime.journal.segment.SyncMark;
 import dev.casty.runtime.storage.Storage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,5 @@
 package dev.casty.runtime.journal;
 
-import dev.casty.runtime.journal.index.KeyIndex;
-import dev.casty.runtime.journal.segment.Segment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Depth;
@@ -12,6 +10,8 @@ import dev.casty.journal.JournalException;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.WakeTime;
+import dev.casty.runtime.journal.index.KeyIndex;
+import dev.casty.runtime.journal.segment.Segment;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

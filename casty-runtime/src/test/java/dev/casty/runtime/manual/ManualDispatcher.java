@@ -1,8 +1,8 @@
 package dev.casty.runtime.manual;
 
 import dev.casty.runtime.dispatch.Dispatcher;
-import dev.casty.runtime.dispatch.TaskRunner;
 import dev.casty.runtime.dispatch.Task;
+import dev.casty.runtime.dispatch.TaskRunner;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

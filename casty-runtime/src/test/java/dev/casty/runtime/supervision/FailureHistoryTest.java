@@ -186,7 +186,8 @@ class FailureHistoryTest {
                                 .filter(time -> at - time < within)
                                 .count();
                         var decision = tested.decide(supervision, now, random);
-                        assertThat(decision instanceof SupervisionDecision.Restart).isEqualTo(inWindow < limit);
+                        assertThat(decision instanceof SupervisionDecision.Restart)
+                                .isEqualTo(inWindow < limit);
                         if (decision instanceof SupervisionDecision.Restart) {
                             restarts.add(now);
                             assertThat(tested.restarted(supervision, now, 0)).isEqualTo((int) inWindow + 1);

@@ -58,7 +58,9 @@ final class Calls {
             .read("getValue()", (entry, in) -> entry.getValue())
             .read("hashCode()", (entry, in) -> entry.hashCode())
             .read("equals(Object)", (entry, in) -> entry.equals(new SimpleEntry<>(entry)))
-            .edit("setValue(Object)", (entry, in) -> entry.setValue(RandomArguments.interned(RandomArguments.value(in.random))));
+            .edit(
+                    "setValue(Object)",
+                    (entry, in) -> entry.setValue(RandomArguments.interned(RandomArguments.value(in.random))));
 
     static final Operations<Collection<Object>> COLLECTION = new Operations<Collection<Object>>(Collection.class)
             .read("size()", (c, in) -> c.size())

@@ -123,15 +123,18 @@ record CollectionKind<T>(
     }
 
     private static CollectionKind<List<Object>> list(String name, Function<Collection<Object>, List<Object>> create) {
-        return new CollectionKind<>(name, Calls.LIST, create, list -> TrackedCollection.ofList(list, NUMBER), list -> list);
+        return new CollectionKind<>(
+                name, Calls.LIST, create, list -> TrackedCollection.ofList(list, NUMBER), list -> list);
     }
 
     private static CollectionKind<Set<Object>> set(String name, Function<Collection<Object>, Set<Object>> create) {
         return new CollectionKind<>(name, Calls.SET, create, set -> TrackedCollection.ofSet(set, NUMBER), set -> set);
     }
 
-    private static CollectionKind<Deque<Object>> deque(String name, Function<Collection<Object>, Deque<Object>> create) {
-        return new CollectionKind<>(name, Calls.DEQUE, create, deque -> TrackedCollection.ofDeque(deque, NUMBER), deque -> deque);
+    private static CollectionKind<Deque<Object>> deque(
+            String name, Function<Collection<Object>, Deque<Object>> create) {
+        return new CollectionKind<>(
+                name, Calls.DEQUE, create, deque -> TrackedCollection.ofDeque(deque, NUMBER), deque -> deque);
     }
 
     /** {@code LinkedList} has its own reversed view, which behaves differently from the default one. */

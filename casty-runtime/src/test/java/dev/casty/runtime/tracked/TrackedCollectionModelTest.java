@@ -96,7 +96,9 @@ class TrackedCollectionModelTest {
             assertThat(result).as("%s", this).isEqualTo(expected);
             same(recorded);
             if (kind.operations().isRead(call) || calls.size() == 1 && plain.equals(replica) && isRefusal(result)) {
-                assertThat(((TrackedCollection) recorded).isEdited()).as("%s", this).isEqualTo(edited);
+                assertThat(((TrackedCollection) recorded).isEdited())
+                        .as("%s", this)
+                        .isEqualTo(edited);
             }
         }
 

@@ -27,7 +27,8 @@ public enum AuthorityRule {
     /** A write with the wrong expected version has no effect, and returns the register's current content. */
     AN_OLD_VERSION_CHANGES_NOTHING(authority -> {
         change(authority, 0, "a");
-        Check.equal("the result of a write with an old version", new Register(1, bytes("a")), change(authority, 0, "b"));
+        Check.equal(
+                "the result of a write with an old version", new Register(1, bytes("a")), change(authority, 0, "b"));
         Check.equal(
                 "the result of a write with a future version", new Register(1, bytes("a")), change(authority, 2, "c"));
         Check.equal("the register after the rejected writes", new Register(1, bytes("a")), read(authority));

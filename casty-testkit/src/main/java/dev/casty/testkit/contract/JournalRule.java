@@ -150,7 +150,8 @@ public enum JournalRule {
                         .thenAccept(any -> notified.add(number));
             }
         });
-        Check.equal("the order of the receipts", IntStream.range(0, 1000).boxed().toList(), List.copyOf(notified));
+        Check.equal(
+                "the order of the receipts", IntStream.range(0, 1000).boxed().toList(), List.copyOf(notified));
     }),
 
     /** Only one actor system at a time can have the journal open. */
@@ -208,7 +209,8 @@ public enum JournalRule {
                 open.appendWaking("/soon", 1, 1_000);
                 open.appendWaking("/changed", 1, 1_000);
                 open.append("/changed", 2, Kind.CHANGE, "never");
-                Check.equal("the due keys before any wake-up time", new Due(List.of(), 1_000), open.due(999, 9_000, 10));
+                Check.equal(
+                        "the due keys before any wake-up time", new Due(List.of(), 1_000), open.due(999, 9_000, 10));
                 Check.equal("the first due keys", new Due(List.of("/soon"), 3_000), open.due(2_000, 9_000, 10));
                 Check.equal("the next due keys", new Due(List.of("/late"), 9_000), open.due(3_000, 9_500, 1));
                 open.append("/soon", 2, Kind.CHANGE, "done");

@@ -33,7 +33,8 @@ record JournalTester(OpenJournal journal) {
         requireAcknowledged(key, sequence, append(key, sequence, Kind.CHANGE, WakeTime.put(wakeMillis, bytes("x"))));
     }
 
-    private static void requireAcknowledged(String key, long sequence, CompletableFuture<Optional<JournalException>> result) {
+    private static void requireAcknowledged(
+            String key, long sequence, CompletableFuture<Optional<JournalException>> result) {
         Check.get(result).ifPresent(cause -> {
             throw new AssertionError("entry " + sequence + " of " + key + " was rejected: " + cause, cause);
         });

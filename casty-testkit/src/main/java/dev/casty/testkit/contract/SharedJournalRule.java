@@ -122,7 +122,8 @@ public enum SharedJournalRule {
                 "the keys of both ranges",
                 Set.of("account", "cart"),
                 Set.copyOf(Check.get(other.journal().keys(Set.of(3, 4)))));
-        Check.equal("the keys of no ranges", List.of(), Check.get(other.journal().keys(Set.of())));
+        Check.equal(
+                "the keys of no ranges", List.of(), Check.get(other.journal().keys(Set.of())));
     }),
 
     /** A query for due actors covers only the given ranges, so each actor is woken by the owner of its range. */

@@ -149,7 +149,8 @@ final class LinearizationSearch<S, I, O> {
 
     private Configuration<S> configuration(S state) {
         int first = Math.min(linearized.nextClearBit(0), completedCount);
-        return new Configuration<>(first, linearized.get(first, completedCount), linearized.get(completedCount, operations.size()), state);
+        return new Configuration<>(
+                first, linearized.get(first, completedCount), linearized.get(completedCount, operations.size()), state);
     }
 
     /**
@@ -226,6 +227,8 @@ final class LinearizationSearch<S, I, O> {
         linearized.set(chosen);
         var configuration = configuration(step.state());
         linearized.clear(chosen);
-        return isViable(configuration) ? "" : ", but no later state could explain " + operations.get(configuration.first());
+        return isViable(configuration)
+                ? ""
+                : ", but no later state could explain " + operations.get(configuration.first());
     }
 }

@@ -11,7 +11,8 @@ final class FailedRun {
 
     static AssertionError withTrace(Seed seed, Throwable failure, TestRun run) {
         return append(
-                failure, "What happened, in virtual time:\n" + run.trace() + nondeterministicCalls(run) + "\n" + replay(seed));
+                failure,
+                "What happened, in virtual time:\n" + run.trace() + nondeterministicCalls(run) + "\n" + replay(seed));
     }
 
     /** For a run whose trace can't be read, because one of its threads may still be running. */

@@ -2,8 +2,8 @@ package dev.casty.testkit.junit;
 
 import dev.casty.testkit.CastyTest;
 import dev.casty.testkit.junit.RunRequest.Purpose;
-import dev.casty.testkit.seeds.Shrinker;
 import dev.casty.testkit.seeds.Seed;
+import dev.casty.testkit.seeds.Shrinker;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;

@@ -101,7 +101,8 @@ public final class ClassFile {
             if (constant instanceof Pair(int tag, int owner, int nameAndType)
                     && (tag == METHOD || tag == INTERFACE_METHOD)) {
                 var named = (Pair) constants[nameAndType];
-                all.add(new MethodRef(text(((Pair) constants[owner]).first()), text(named.first()), text(named.second())));
+                all.add(new MethodRef(
+                        text(((Pair) constants[owner]).first()), text(named.first()), text(named.second())));
             }
         }
         return all;

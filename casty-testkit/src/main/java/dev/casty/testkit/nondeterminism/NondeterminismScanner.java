@@ -18,7 +18,8 @@ public final class NondeterminismScanner {
     private static final String WAIT = "waits in real time: use ctx.schedule(...) for virtual time";
     private static final String THREAD =
             "uses other threads, which a simulation can't wait for: move the work to another actor";
-    private static final String EXTERNAL_IO = "reaches an external system: move the call to an actor that a test can fake";
+    private static final String EXTERNAL_IO =
+            "reaches an external system: move the call to an actor that a test can fake";
     private static final String RANDOMNESS = "is not controlled by the seed, so a failure may not be reproducible";
 
     private static final List<Rule> RULES = List.of(
@@ -40,7 +41,8 @@ public final class NondeterminismScanner {
         @Override
         protected List<String> computeValue(Class<?> type) {
             var found = find(type);
-            found.forEach(each -> LoggerFactory.getLogger(NondeterminismScanner.class).warn("{}", each));
+            found.forEach(
+                    each -> LoggerFactory.getLogger(NondeterminismScanner.class).warn("{}", each));
             return found;
         }
     };

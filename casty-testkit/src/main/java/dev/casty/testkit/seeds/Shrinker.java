@@ -68,7 +68,8 @@ public final class Shrinker {
         var events = fails(new DecisionMask(all, none, none)) ? none : first(failed.events());
         var choices = minimize(all, subset -> fails(new DecisionMask(subset, none, events)));
         var small = small(choices, failed.large(), events);
-        return new DecisionMask(choices, small, minimize(events, subset -> fails(new DecisionMask(choices, small, subset))));
+        return new DecisionMask(
+                choices, small, minimize(events, subset -> fails(new DecisionMask(choices, small, subset))));
     }
 
     /** Returns the choices that can be capped at 1 without losing the failure. */
@@ -124,8 +125,8 @@ public final class Shrinker {
         }
         if (pending == null) {
             // The caller goes on to modify its set of small choices.
-            pending =
-                    new Decisions(new DecisionMask(kept.choices(), (BitSet) kept.small().clone(), kept.events()));
+            pending = new Decisions(
+                    new DecisionMask(kept.choices(), (BitSet) kept.small().clone(), kept.events()));
         }
         runsLeft = 0;
         return false;

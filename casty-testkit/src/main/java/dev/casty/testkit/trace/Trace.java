@@ -55,7 +55,9 @@ public final class Trace {
 
     /** Describes the nondeterministic calls in the classes of the actors that have started. */
     public List<String> nondeterministicCalls() {
-        return actors.stream().flatMap(each -> NondeterminismScanner.scan(each).stream()).toList();
+        return actors.stream()
+                .flatMap(each -> NondeterminismScanner.scan(each).stream())
+                .toList();
     }
 
     boolean isRecording() {

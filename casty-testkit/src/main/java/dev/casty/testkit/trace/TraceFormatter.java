@@ -2,9 +2,9 @@ package dev.casty.testkit.trace;
 
 import dev.casty.telemetry.MessageInfo.Kind;
 import dev.casty.testkit.trace.TraceEvent.Answered;
-import dev.casty.testkit.trace.TraceEvent.Started;
 import dev.casty.testkit.trace.TraceEvent.Note;
 import dev.casty.testkit.trace.TraceEvent.Sent;
+import dev.casty.testkit.trace.TraceEvent.Started;
 import java.util.ArrayList;
 import java.util.List;
 

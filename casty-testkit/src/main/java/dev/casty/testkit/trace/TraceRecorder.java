@@ -112,7 +112,8 @@ public final class TraceRecorder implements MessageListener {
         }
         var name = name(event.path());
         switch (event) {
-            case SystemEvent.ActorFailed failed -> trace.note(name + " fails with " + ValueFormatter.failure(failed.cause()));
+            case SystemEvent.ActorFailed failed ->
+                trace.note(name + " fails with " + ValueFormatter.failure(failed.cause()));
             case SystemEvent.ActorGaveUp gone -> trace.note(name + " is stopped: " + gone.reason());
             case SystemEvent.HookFailed failed ->
                 trace.note(name + " fails in " + failed.hook() + ": " + ValueFormatter.failure(failed.cause()));

@@ -21,7 +21,8 @@ class SpawnRetryTest {
             // The dead node is the home of some of these names, and the pause outlasts their lookups.
             cluster.kill(3);
             var spawned = IntStream.range(0, 40)
-                    .mapToObj(i -> cluster.node(0).actor("slowpoke-" + i, SlowpokeRef.spec().scope(scope)))
+                    .mapToObj(i -> cluster.node(0)
+                            .actor("slowpoke-" + i, SlowpokeRef.spec().scope(scope)))
                     .toList();
             cluster.advance(Duration.ofMillis(100));
             cluster.pause(0, true);
@@ -35,8 +36,8 @@ class SpawnRetryTest {
             cluster.advance(Duration.ofSeconds(5));
 
             assertThat(spawned)
-                    .allSatisfy(actor ->
-                            assertThat(actor.ask(new Slowpoke.Notes())).containsEntry("noter", List.of(1)));
+                    .allSatisfy(
+                            actor -> assertThat(actor.ask(new Slowpoke.Notes())).containsEntry("noter", List.of(1)));
         });
     }
 }

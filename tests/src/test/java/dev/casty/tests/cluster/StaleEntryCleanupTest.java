@@ -48,7 +48,8 @@ class StaleEntryCleanupTest {
 
     private static List<Integer> knownActors(ClusterSimulation cluster) {
         return IntStream.range(0, cluster.size())
-                .mapToObj(each -> ((DefaultClusterSystem) cluster.node(each)).node().knownActors())
+                .mapToObj(each ->
+                        ((DefaultClusterSystem) cluster.node(each)).node().knownActors())
                 .toList();
     }
 

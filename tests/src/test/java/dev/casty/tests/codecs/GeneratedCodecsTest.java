@@ -50,7 +50,9 @@ class GeneratedCodecsTest {
             for (var message : new RandomMessages(SEED + run).all()) {
                 var codec = codecs.message(numberOf(message));
                 var back = read(codec, write(codec, message));
-                assertThat(RandomMessages.inOrder(back)).as("seed %d", SEED + run).isEqualTo(RandomMessages.inOrder(message));
+                assertThat(RandomMessages.inOrder(back))
+                        .as("seed %d", SEED + run)
+                        .isEqualTo(RandomMessages.inOrder(message));
             }
         }
     }
@@ -93,7 +95,9 @@ class GeneratedCodecsTest {
         assertThat(codecs.numberOf("courier.Pay"))
                 .isNotNegative()
                 .isEqualTo(CourierDispatch.TYPE.messages().indexOf(Courier.Pay.class));
-        assertThat(shown(new RandomMessages(SEED).all().get(6))).contains("\"amount\"").doesNotContain("\"sum\"");
+        assertThat(shown(new RandomMessages(SEED).all().get(6)))
+                .contains("\"amount\"")
+                .doesNotContain("\"sum\"");
         var shapes = new Courier.Shapes(
                 new Courier.Box4(1, 2),
                 java.util.List.of(),

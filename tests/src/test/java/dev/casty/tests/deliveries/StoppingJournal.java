@@ -1,7 +1,5 @@
 package dev.casty.tests.deliveries;
-import dev.casty.runtime.journal.ForwardingJournal;
 
-import dev.casty.journal.Due;
 import dev.casty.journal.Entry;
 import dev.casty.journal.Journal;
 import dev.casty.journal.JournalException;
@@ -10,10 +8,10 @@ import dev.casty.journal.MemoryJournal;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
+import dev.casty.runtime.journal.ForwardingJournal;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 

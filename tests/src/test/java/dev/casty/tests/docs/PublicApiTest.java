@@ -20,9 +20,11 @@ class PublicApiTest {
 
     @Test
     void theReleaseBuildPublishesJavadocForExactlyTheExportedPackages() throws IOException {
-        var published = PUBLISHED.matcher(Source.read("pom.xml").text()).results().map(match -> match.group(1));
+        var published =
+                PUBLISHED.matcher(Source.read("pom.xml").text()).results().map(match -> match.group(1));
 
-        assertThat(published).containsExactlyInAnyOrderElementsOf(exportedPackages().keySet());
+        assertThat(published)
+                .containsExactlyInAnyOrderElementsOf(exportedPackages().keySet());
     }
 
     @Test
@@ -46,7 +48,8 @@ class PublicApiTest {
     /** Returns the source folder of each exported package. The starter has no module descriptor. */
     private static Map<String, Path> exportedPackages() throws IOException {
         var folders = new TreeMap<String, Path>();
-        folders.put("dev/casty/spring", Source.ROOT.resolve("casty-spring-boot-starter/src/main/java/dev/casty/spring"));
+        folders.put(
+                "dev/casty/spring", Source.ROOT.resolve("casty-spring-boot-starter/src/main/java/dev/casty/spring"));
         for (var module : list(Source.ROOT)) {
             var descriptor = module.resolve("src/main/java/module-info.java");
             if (Files.exists(descriptor)) {

@@ -52,7 +52,8 @@ enum ExpectedEvents {
         return step.lossy() && verdict != IS_REPLACED ? MAY_FAIL : verdict;
     }
 
-    private static ExpectedEvents ofFault(Step step, int observer, int member, int nodes, Pace pace, int falsePositives) {
+    private static ExpectedEvents ofFault(
+            Step step, int observer, int member, int nodes, Pace pace, int falsePositives) {
         var maxDetectionTime = pace.maxDetectionTime(nodes, falsePositives);
         return switch (step.fault()) {
             case Fault.Loss loss -> STAYS;

@@ -2,10 +2,10 @@ package dev.casty.tests.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.tests.faults.lab.DirectedLink;
 import dev.casty.tests.faults.lab.Fault;
 import dev.casty.tests.faults.lab.Kind;
 import dev.casty.tests.faults.lab.Step;
-import dev.casty.tests.faults.lab.DirectedLink;
 import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -1,10 +1,10 @@
 package dev.casty.tests.faults;
 
 import dev.casty.depth.Slow;
+import dev.casty.tests.faults.lab.DirectedLink;
 import dev.casty.tests.faults.lab.Fault;
 import dev.casty.tests.faults.lab.Kind;
 import dev.casty.tests.faults.lab.Step;
-import dev.casty.tests.faults.lab.DirectedLink;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -34,7 +34,11 @@ class FaultsTest {
         int other = (one + 1) % nodes;
         return List.of(
                 new Step(Kind.LOSS, new Fault.Loss(5), Duration.ofSeconds(5), false),
-                new Step(Kind.ONE_WAY, new Fault.Cut(Set.of(new DirectedLink(one, other))), Duration.ofSeconds(4), false),
+                new Step(
+                        Kind.ONE_WAY,
+                        new Fault.Cut(Set.of(new DirectedLink(one, other))),
+                        Duration.ofSeconds(4),
+                        false),
                 new Step(Kind.PAUSE, new Fault.Pause(other), Duration.ofSeconds(2), false),
                 new Step(Kind.KILL, new Fault.Kill(one), Duration.ofMillis(500), false));
     }

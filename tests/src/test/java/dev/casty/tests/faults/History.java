@@ -164,7 +164,8 @@ final class History implements Site.Listener {
 
     private boolean isLostWithAProcess(long time) {
         return incidents.stream()
-                .anyMatch(each -> each.killed() && time > each.from() - KILL_LOSS_WINDOW.toNanos() && time <= each.to());
+                .anyMatch(
+                        each -> each.killed() && time > each.from() - KILL_LOSS_WINDOW.toNanos() && time <= each.to());
     }
 
     /** Compares the reported outcomes with the actual deliveries. */

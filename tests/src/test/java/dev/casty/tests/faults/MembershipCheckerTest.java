@@ -2,21 +2,22 @@ package dev.casty.tests.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.tests.faults.lab.DirectedLink;
 import dev.casty.tests.faults.lab.Fault;
 import dev.casty.tests.faults.lab.Kind;
 import dev.casty.tests.faults.lab.Step;
-import dev.casty.tests.faults.lab.DirectedLink;
 import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Tests which membership events and actor moves are allowed in a cluster of three nodes. */
 class MembershipCheckerTest {
-    private static final Fault SPLIT =
-            new Fault.Cut(Set.of(new DirectedLink(0, 1), new DirectedLink(1, 0), new DirectedLink(2, 1), new DirectedLink(1, 2)));
+    private static final Fault SPLIT = new Fault.Cut(
+            Set.of(new DirectedLink(0, 1), new DirectedLink(1, 0), new DirectedLink(2, 1), new DirectedLink(1, 2)));
     private static final Fault DEAF = new Fault.Cut(Set.of(new DirectedLink(0, 1), new DirectedLink(2, 1)));
 
-    private final MembershipChecker judge = new MembershipChecker(3, Pace.LAN, number -> "n" + number + ".1", number -> "host-" + number);
+    private final MembershipChecker judge =
+            new MembershipChecker(3, Pace.LAN, number -> "n" + number + ".1", number -> "host-" + number);
     private final StepStats tally = new StepStats();
 
     private void check(Fault fault) {

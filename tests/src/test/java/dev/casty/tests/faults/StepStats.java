@@ -48,6 +48,14 @@ final class StepStats {
     public String toString() {
         var moved = activations.values().stream().mapToInt(each -> each).sum();
         return "%,d told, %,d messages came, %,d dead letters, %d of unknown fate; asks %s, the longest %,d ms; %d actors began; %d events of members"
-                .formatted(sent, received, deadLetters + anonymousDeadLetters, lost, outcomes, longestAskMillis, moved, observations.size());
+                .formatted(
+                        sent,
+                        received,
+                        deadLetters + anonymousDeadLetters,
+                        lost,
+                        outcomes,
+                        longestAskMillis,
+                        moved,
+                        observations.size());
     }
 }

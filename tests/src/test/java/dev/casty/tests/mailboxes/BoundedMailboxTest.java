@@ -1,11 +1,11 @@
 package dev.casty.tests.mailboxes;
 
-import dev.casty.ActorSpec;
 import static dev.casty.tests.puppet.Quietly.quietly;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.casty.ActorSpec;
 import dev.casty.AskTimeoutException;
 import dev.casty.Mailbox;
 import dev.casty.Mailbox.WhenFull;

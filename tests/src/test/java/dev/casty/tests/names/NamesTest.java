@@ -1,12 +1,12 @@
 package dev.casty.tests.names;
 
-import dev.casty.tests.puppet.Guardian;
 import static dev.casty.tests.puppet.Quietly.quietly;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.casty.tests.patience.PatientSystem;
+import dev.casty.tests.puppet.Guardian;
 import dev.casty.tests.puppet.GuardianRef;
 import dev.casty.tests.puppet.Puppet;
 import dev.casty.tests.puppet.PuppetRef;
@@ -187,9 +187,7 @@ class NamesTest {
             var first = sim.system().actor("puppet", PuppetRef.spec(new Script()));
             sim.system().stop(first);
             var script = new Script();
-            sim.system()
-                    .actor("puppet", GuardianRef.spec(script))
-                    .ask(new Guardian.Act(ctx -> script.note("here")));
+            sim.system().actor("puppet", GuardianRef.spec(script)).ask(new Guardian.Act(ctx -> script.note("here")));
             assertThat(script.log()).contains("here");
         });
     }

@@ -46,8 +46,8 @@ class RefsAcrossSystemsTest {
                 var contacts = system.actor("contacts", ContactsRef.spec());
                 contacts.ask(new Contacts.Tell("hello"), TIMEOUT);
                 await().atMost(TIMEOUT)
-                        .untilAsserted(() -> assertThat(ear.ask(new Ear.All(), TIMEOUT))
-                                .isEqualTo(Collections.nCopies(5, "hello")));
+                        .untilAsserted(() ->
+                                assertThat(ear.ask(new Ear.All(), TIMEOUT)).isEqualTo(Collections.nCopies(5, "hello")));
                 await().atMost(TIMEOUT)
                         .untilAsserted(() ->
                                 assertThat(inner.ask(new Ear.All(), TIMEOUT)).containsExactly("hello"));

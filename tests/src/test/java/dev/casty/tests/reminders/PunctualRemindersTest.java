@@ -82,8 +82,8 @@ class PunctualRemindersTest {
         fault.accept(simulation);
         asked.stream().map(PunctualRemindersTest::askUntilAnswered).toList().forEach(simulation::await);
         var failover = simulation.now().minus(first);
-        var deadline =
-                Collections.max(List.of(failover, SPACING.multipliedBy(DIARIES))).plus(SLACK);
+        var deadline = Collections.max(List.of(failover, SPACING.multipliedBy(DIARIES)))
+                .plus(SLACK);
         simulation.advance(deadline.minus(failover));
 
         assertThat(Diary.CAME.stream().distinct())

@@ -81,8 +81,8 @@ class PassivationSeedsTest {
     void historiesAreLinearizableUnderAnyFault() {
         var answered = new LongAdder();
         Seeds.forEach(SEEDS, seed -> {
-            var operations = FaultyCluster.run(
-                    seed, ClusterScope.replicas(3).passivateAfter(Duration.ofSeconds(1 + seed % 4)));
+            var operations =
+                    FaultyCluster.run(seed, ClusterScope.replicas(3).passivateAfter(Duration.ofSeconds(1 + seed % 4)));
             var report = Linearizability.check(operations, new TallyModel());
             assertThat(report.isExplained()).as("seed %d: %s", seed, report).isTrue();
             answered.add(operations.stream()

@@ -100,8 +100,7 @@ class ScopesTest {
             assertThat(system.actor("jar", forgetful).ask(new Jar.Put(1), TIMEOUT))
                     .isOne();
             var tally = TallyRef.spec().scope(ClusterScope.replicas(2).consistency(Consistency.ONE));
-            assertThat(system.actor("jar", tally).ask(new Tally.All(), TIMEOUT))
-                    .isEmpty();
+            assertThat(system.actor("jar", tally).ask(new Tally.All(), TIMEOUT)).isEmpty();
         });
     }
 }

@@ -44,8 +44,7 @@ class SharedJournalSeedsTest {
     @Test
     void theSameSeedGivesTheSameRun() {
         Seeds.once(seed -> {
-            assertThat(FaultyCluster.runWithSharedJournal(seed))
-                    .isEqualTo(FaultyCluster.runWithSharedJournal(seed));
+            assertThat(FaultyCluster.runWithSharedJournal(seed)).isEqualTo(FaultyCluster.runWithSharedJournal(seed));
         });
     }
 }

@@ -20,13 +20,19 @@ import java.util.function.Function;
  * @param committed whether the sender knows that all founders have agreed
  */
 public record BootstrapMessage(
-        boolean wantsReply, List<NodeAddress> founders, int index, long store, List<Long> agreedVoters, boolean committed) {
+        boolean wantsReply,
+        List<NodeAddress> founders,
+        int index,
+        long store,
+        List<Long> agreedVoters,
+        boolean committed) {
 
     private static final int WANTS_REPLY = 1;
     private static final int COMMITTED = 2;
 
     public void write(ByteBuf out) {
-        out.writeByte((wantsReply ? WANTS_REPLY : 0) | (committed ? COMMITTED : 0)).writeByte(index + 1);
+        out.writeByte((wantsReply ? WANTS_REPLY : 0) | (committed ? COMMITTED : 0))
+                .writeByte(index + 1);
         out.writeLong(store).writeByte(founders.size());
         for (var each : founders) {
             Primitives.writeString(out, each.host());
@@ -45,7 +51,8 @@ public record BootstrapMessage(
         if (index >= founders.size()) {
             throw new MalformedException("expected a founder index below " + founders.size() + ", but found " + index);
         }
-        return new BootstrapMessage((flags & WANTS_REPLY) != 0, founders, index, store, agreedVoters, (flags & COMMITTED) != 0);
+        return new BootstrapMessage(
+                (flags & WANTS_REPLY) != 0, founders, index, store, agreedVoters, (flags & COMMITTED) != 0);
     }
 
     static void writeStores(ByteBuf out, List<Long> stores) {

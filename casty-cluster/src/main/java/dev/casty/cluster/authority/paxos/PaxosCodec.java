@@ -2,10 +2,10 @@ package dev.casty.cluster.authority.paxos;
 
 import static dev.casty.cluster.wire.Primitives.readByte;
 import static dev.casty.cluster.wire.Primitives.readLong;
-import static dev.casty.cluster.wire.Primitives.readVarint;
 import static dev.casty.cluster.wire.Primitives.readString;
-import static dev.casty.cluster.wire.Primitives.writeVarint;
+import static dev.casty.cluster.wire.Primitives.readVarint;
 import static dev.casty.cluster.wire.Primitives.writeString;
+import static dev.casty.cluster.wire.Primitives.writeVarint;
 
 import dev.casty.cluster.authority.Register;
 import dev.casty.cluster.authority.paxos.PaxosMessage.Accept;
@@ -14,8 +14,8 @@ import dev.casty.cluster.authority.paxos.PaxosMessage.ListNames;
 import dev.casty.cluster.authority.paxos.PaxosMessage.Names;
 import dev.casty.cluster.authority.paxos.PaxosMessage.Prepare;
 import dev.casty.cluster.authority.paxos.PaxosMessage.Promise;
-import dev.casty.cluster.authority.paxos.PaxosMessage.ReadValue;
 import dev.casty.cluster.authority.paxos.PaxosMessage.ReadResult;
+import dev.casty.cluster.authority.paxos.PaxosMessage.ReadValue;
 import dev.casty.cluster.authority.paxos.PaxosMessage.Rejected;
 import dev.casty.cluster.wire.MalformedException;
 import dev.casty.cluster.wire.PayloadCodec;

@@ -54,8 +54,7 @@ public final class Reconfiguration {
     private long settled;
 
     /** Creates the protocol for the node whose proposer ID is {@code self}. */
-    public Reconfiguration(
-            long self, Loop loop, Proposer proposer, long timeoutNanos, Proposer.Effects effects) {
+    public Reconfiguration(long self, Loop loop, Proposer proposer, long timeoutNanos, Proposer.Effects effects) {
         this.self = self;
         this.loop = loop;
         this.proposer = proposer;
@@ -177,7 +176,11 @@ public final class Reconfiguration {
     }
 
     /** Creates a scan, without starting it, and routes subsequent responses to it. */
-    private RegisterScan newScan(VoterConfig voters, VoterConfig requestConfig, Consumer<Boolean> done, Consumer<SortedSet<String>> answered) {
+    private RegisterScan newScan(
+            VoterConfig voters,
+            VoterConfig requestConfig,
+            Consumer<Boolean> done,
+            Consumer<SortedSet<String>> answered) {
         var created = new RegisterScan(voters, requestConfig, new Ballot(++scanCount, self), loop, effects, names -> {
             scan = null;
             if (names == null) {
@@ -190,7 +193,8 @@ public final class Reconfiguration {
         return created;
     }
 
-    private void write(long expectedVersion, ConfigRecord next, Consumer<Boolean> done, BiConsumer<Long, ConfigRecord> written) {
+    private void write(
+            long expectedVersion, ConfigRecord next, Consumer<Boolean> done, BiConsumer<Long, ConfigRecord> written) {
         onSuccess(proposer.change(REGISTER, expectedVersion, next.toBytes()), done, register -> {
             if (register.holds(next.toBytes())) {
                 written.accept(register.version(), next);
@@ -225,8 +229,7 @@ public final class Reconfiguration {
         void readMore() {
             while (!failed && inFlight < MAX_CONCURRENT_READS && remaining.hasNext()) {
                 inFlight++;
-                var unused = proposer
-                        .readWithRound(remaining.next())
+                var unused = proposer.readWithRound(remaining.next())
                         .whenComplete((register, failure) -> loop.execute(() -> read(register != null)));
             }
             if (inFlight == 0) {

@@ -1,8 +1,8 @@
 package dev.casty.cluster.authority.paxos;
 
 import dev.casty.cluster.authority.Register;
-import dev.casty.cluster.authority.paxos.PaxosMessage.ReadValue;
 import dev.casty.cluster.authority.paxos.PaxosMessage.ReadResult;
+import dev.casty.cluster.authority.paxos.PaxosMessage.ReadValue;
 import dev.casty.cluster.transport.Loop;
 import java.util.Collection;
 import java.util.HashMap;

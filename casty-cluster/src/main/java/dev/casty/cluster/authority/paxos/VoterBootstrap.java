@@ -218,7 +218,9 @@ public final class VoterBootstrap {
                                 .toList(),
                         false);
             }
-        } else if (agreedVoters.isEmpty() && first != null && !first.agreedVoters().isEmpty()) {
+        } else if (agreedVoters.isEmpty()
+                && first != null
+                && !first.agreedVoters().isEmpty()) {
             if (verifyOwnStore(first.agreedVoters())) {
                 write(first.agreedVoters(), false);
             }
@@ -274,8 +276,8 @@ public final class VoterBootstrap {
 
             @Override
             public void failed(JournalException cause) {
-                loop.execute(() -> warn(
-                        "Failed to store the initial founders in the journal; retrying: " + cause.getMessage()));
+                loop.execute(() ->
+                        warn("Failed to store the initial founders in the journal; retrying: " + cause.getMessage()));
                 loop.schedule(INTERVAL_NANOS, () -> retryWrite(agreed, isCommitted));
             }
         });

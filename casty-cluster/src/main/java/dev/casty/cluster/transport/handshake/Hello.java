@@ -1,8 +1,8 @@
 package dev.casty.cluster.transport.handshake;
 
-import dev.casty.cluster.transport.JournalKind;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.membership.Peer;
+import dev.casty.cluster.transport.JournalKind;
 import io.netty.buffer.ByteBuf;
 
 /**

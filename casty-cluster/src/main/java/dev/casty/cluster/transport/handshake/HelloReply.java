@@ -1,8 +1,8 @@
 package dev.casty.cluster.transport.handshake;
 
-import dev.casty.cluster.transport.RefusalReason;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.membership.Peer;
+import dev.casty.cluster.transport.RefusalReason;
 import io.netty.buffer.ByteBuf;
 
 /** The handshake message in which the accepting node accepts or refuses a {@link Hello}. */
@@ -54,6 +54,7 @@ public sealed interface HelloReply {
                         HandshakeFields.readPeer(in),
                         HandshakeFields.readLong(in),
                         HandshakeFields.readBootstrapId(in))
-                : new Refused(RefusalReason.of(code), HandshakeFields.readPrintable(in), HandshakeFields.readAddress(in));
+                : new Refused(
+                        RefusalReason.of(code), HandshakeFields.readPrintable(in), HandshakeFields.readAddress(in));
     }
 }

@@ -1,11 +1,11 @@
 package dev.casty.cluster.transport.netty;
 
+import dev.casty.Cancellable;
 import dev.casty.cluster.transport.RefusalReason;
 import dev.casty.cluster.transport.handshake.HandshakeFrame;
 import dev.casty.cluster.transport.handshake.Hello;
 import dev.casty.cluster.transport.handshake.HelloReply;
 import dev.casty.cluster.transport.handshake.VersionRange;
-import dev.casty.Cancellable;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
@@ -19,7 +19,11 @@ final class AcceptHandshake extends HandshakeHandler {
     private final AcceptedConnections admitted;
     private @Nullable Cancellable deadline;
 
-    AcceptHandshake(TransportContext transport, Endpoints endpoints, PendingHandshakes handshakes, AcceptedConnections admitted) {
+    AcceptHandshake(
+            TransportContext transport,
+            Endpoints endpoints,
+            PendingHandshakes handshakes,
+            AcceptedConnections admitted) {
         this.transport = transport;
         this.endpoints = endpoints;
         this.handshakes = handshakes;
@@ -91,7 +95,12 @@ final class AcceptHandshake extends HandshakeHandler {
         }
         sendReply(
                 context,
-                new HelloReply.Accepted(version, transport.settings.clusterId(), transport.self, stamp, transport.identity.bootstrapId()));
+                new HelloReply.Accepted(
+                        version,
+                        transport.settings.clusterId(),
+                        transport.self,
+                        stamp,
+                        transport.identity.bootstrapId()));
         FrameHandler.install(context, transport, endpoint, connection);
     }
 

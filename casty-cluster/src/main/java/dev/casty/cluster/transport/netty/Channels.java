@@ -18,7 +18,8 @@ final class Channels {
                 ChannelOption.CONNECT_TIMEOUT_MILLIS,
                 Math.toIntExact(
                         Math.min(Integer.MAX_VALUE, settings.handshakeTimeout().toMillis())));
-        config.setWriteBufferWaterMark(new WriteBufferWaterMark(SendQueues.MAX_BATCH_BYTES / 2, SendQueues.MAX_BATCH_BYTES));
+        config.setWriteBufferWaterMark(
+                new WriteBufferWaterMark(SendQueues.MAX_BATCH_BYTES / 2, SendQueues.MAX_BATCH_BYTES));
     }
 
     /** Writes without a future. A failure surfaces in the channel's pipeline. */

@@ -1,9 +1,9 @@
 package dev.casty.cluster.transport.netty;
 
-import dev.casty.cluster.transport.ConnectFailure;
-import dev.casty.cluster.transport.RefusalReason;
 import dev.casty.Cancellable;
 import dev.casty.cluster.NodeAddress;
+import dev.casty.cluster.transport.ConnectFailure;
+import dev.casty.cluster.transport.RefusalReason;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -40,8 +40,8 @@ final class DialAttempt {
     DialAttempt(TransportContext transport, Endpoint endpoint) {
         this.transport = transport;
         this.endpoint = endpoint;
-        connectMillis = Math.toIntExact(
-                Math.min(Integer.MAX_VALUE, transport.settings.handshakeTimeout().toMillis()));
+        connectMillis = Math.toIntExact(Math.min(
+                Integer.MAX_VALUE, transport.settings.handshakeTimeout().toMillis()));
         deadline = transport.loop.schedule(transport.settings.handshakeTimeout().toNanos(), this::onTimeout);
     }
 

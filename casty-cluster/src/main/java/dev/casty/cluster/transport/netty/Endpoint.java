@@ -1,10 +1,10 @@
 package dev.casty.cluster.transport.netty;
 
-import dev.casty.cluster.transport.ConnectFailure;
-import dev.casty.cluster.transport.Lane;
 import dev.casty.Cancellable;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.membership.Peer;
+import dev.casty.cluster.transport.ConnectFailure;
+import dev.casty.cluster.transport.Lane;
 import io.netty.buffer.ByteBuf;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;

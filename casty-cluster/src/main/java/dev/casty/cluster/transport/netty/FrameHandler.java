@@ -34,7 +34,8 @@ final class FrameHandler extends ByteToMessageDecoder {
     }
 
     /** Replaces the handshake handler with a frame handler, and offers the connection to its endpoint. */
-    static void install(ChannelHandlerContext handshake, TransportContext transport, Endpoint endpoint, Connection connection) {
+    static void install(
+            ChannelHandlerContext handshake, TransportContext transport, Endpoint endpoint, Connection connection) {
         long idleNanos = transport.settings.idleTimeout().toNanos();
         handshake
                 .pipeline()
@@ -78,7 +79,8 @@ final class FrameHandler extends ByteToMessageDecoder {
 
     private void received(Lane lane, ByteBuf frame) {
         transport.counters.frame(lane);
-        if (frame.isReadable() && !transport.partition().dropsFrom(connection.peer().address())) {
+        if (frame.isReadable()
+                && !transport.partition().dropsFrom(connection.peer().address())) {
             transport.notifyReceiver(receiver -> receiver.received(connection.peer(), lane, frame));
         }
     }
@@ -89,7 +91,8 @@ final class FrameHandler extends ByteToMessageDecoder {
         transport.counters.malformed.incrementAndGet();
         transport.complaints.about(
                 "malformed",
-                "closed the connection with " + connection.peer().address() + ", which violated the protocol: " + reason);
+                "closed the connection with " + connection.peer().address() + ", which violated the protocol: "
+                        + reason);
         connection.close();
     }
 

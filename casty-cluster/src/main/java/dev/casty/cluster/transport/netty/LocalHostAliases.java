@@ -34,7 +34,8 @@ record LocalHostAliases(List<InetAddress> advertised, InetAddress bound) {
     }
 
     private boolean isOwn(InetAddress address) {
-        return advertised.contains(address) || (bound.isAnyLocalAddress() ? isOfThisMachine(address) : bound.equals(address));
+        return advertised.contains(address)
+                || (bound.isAnyLocalAddress() ? isOfThisMachine(address) : bound.equals(address));
     }
 
     private static boolean isOfThisMachine(InetAddress address) {

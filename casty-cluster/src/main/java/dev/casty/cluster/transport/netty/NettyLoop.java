@@ -1,7 +1,7 @@
 package dev.casty.cluster.transport.netty;
 
-import dev.casty.cluster.transport.Loop;
 import dev.casty.Cancellable;
+import dev.casty.cluster.transport.Loop;
 import io.netty.channel.EventLoop;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;

@@ -1,5 +1,7 @@
 package dev.casty.cluster.transport.netty;
 
+import dev.casty.cluster.NodeAddress;
+import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.transport.BlockingTasks;
 import dev.casty.cluster.transport.ClusterIdentity;
 import dev.casty.cluster.transport.Lane;
@@ -8,8 +10,6 @@ import dev.casty.cluster.transport.Transport;
 import dev.casty.cluster.transport.TransportCounters;
 import dev.casty.cluster.transport.tls.Tls;
 import dev.casty.cluster.transport.tls.TransportSecurity;
-import dev.casty.cluster.NodeAddress;
-import dev.casty.cluster.membership.Peer;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
@@ -59,7 +59,10 @@ public final class NettyTransport implements Transport {
 
     /** The state that exists once {@link #start} has been called. */
     private record Running(
-            TransportContext context, Endpoints endpoints, PendingHandshakes handshakes, AcceptedConnections admitted) {}
+            TransportContext context,
+            Endpoints endpoints,
+            PendingHandshakes handshakes,
+            AcceptedConnections admitted) {}
 
     private NettyTransport(TransportSettings settings, @Nullable Tls tls) {
         this.settings = settings;
@@ -129,7 +132,9 @@ public final class NettyTransport implements Transport {
         if (tls != null) {
             connected.pipeline().addLast(new TlsDetector(tls));
         }
-        connected.pipeline().addLast(new AcceptHandshake(started.context, started.endpoints, started.handshakes, started.admitted));
+        connected
+                .pipeline()
+                .addLast(new AcceptHandshake(started.context, started.endpoints, started.handshakes, started.admitted));
     }
 
     private Running running() {
@@ -149,7 +154,8 @@ public final class NettyTransport implements Transport {
     public boolean isLocal(NodeAddress other) {
         return other.equals(address)
                 || other.port() == address.port()
-                        && LocalHostAliases.of(address.host(), server.localAddress()).isAlias(other.host());
+                        && LocalHostAliases.of(address.host(), server.localAddress())
+                                .isAlias(other.host());
     }
 
     @Override
@@ -171,12 +177,18 @@ public final class NettyTransport implements Transport {
                 new TransportContext(settings, eventLoop, loop, blockingTasks, tls, counters, identity, self, receiver);
         var endpoints = new Endpoints(context);
         running = new Running(
-                context, endpoints, new PendingHandshakes(context), new AcceptedConnections(settings.maxNodesPerHost()));
+                context,
+                endpoints,
+                new PendingHandshakes(context),
+                new AcceptedConnections(settings.maxNodesPerHost()));
         loop.execute(() -> {
             endpoints.sweep();
             if (tls != null) {
                 scheduleReload(
-                        tls, ((TransportSecurity.MutualTls) settings.security()).reload().toNanos());
+                        tls,
+                        ((TransportSecurity.MutualTls) settings.security())
+                                .reload()
+                                .toNanos());
             }
             server.config().setAutoRead(true);
         });

@@ -1,10 +1,9 @@
 package dev.casty.cluster.transport.netty;
-import java.time.Duration;
-import dev.casty.runtime.time.RateLimit;
 
+import dev.casty.runtime.time.RateLimit;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,7 +28,8 @@ final class RateLimitedLog {
         int suppressed = limits.computeIfAbsent(kind, any -> new RateLimit(1, Duration.ofSeconds(10)))
                 .take(System.nanoTime());
         if (suppressed >= 0) {
-            LOG.warn("{}: {}{}", node, what, suppressed == 0 ? "" : " (" + suppressed + " similar warnings suppressed)");
+            LOG.warn(
+                    "{}: {}{}", node, what, suppressed == 0 ? "" : " (" + suppressed + " similar warnings suppressed)");
         }
     }
 }

@@ -1,11 +1,11 @@
 package dev.casty.cluster.transport.netty;
 
+import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.transport.BlockingTasks;
 import dev.casty.cluster.transport.ClusterIdentity;
 import dev.casty.cluster.transport.RefusalReason;
 import dev.casty.cluster.transport.Transport;
 import dev.casty.cluster.transport.tls.Tls;
-import dev.casty.cluster.membership.Peer;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import java.util.function.Consumer;

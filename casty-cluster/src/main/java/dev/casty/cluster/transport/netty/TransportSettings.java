@@ -1,9 +1,9 @@
 package dev.casty.cluster.transport.netty;
 
+import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.transport.Transport;
 import dev.casty.cluster.transport.handshake.HandshakeFields;
 import dev.casty.cluster.transport.tls.TransportSecurity;
-import dev.casty.cluster.NodeAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
@@ -158,7 +158,8 @@ public record TransportSettings(
 
         /** Enables {@link TransportSecurity.MutualTls} with the given PEM files. */
         public Builder tls(Path certificate, Path key, Path authority) {
-            return security(new TransportSecurity.MutualTls(certificate, key, authority, TransportSecurity.MutualTls.DEFAULT_RELOAD));
+            return security(new TransportSecurity.MutualTls(
+                    certificate, key, authority, TransportSecurity.MutualTls.DEFAULT_RELOAD));
         }
 
         public Builder insecure() {

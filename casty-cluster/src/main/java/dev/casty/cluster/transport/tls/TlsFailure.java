@@ -48,7 +48,8 @@ public final class TlsFailure {
             case CertPathBuilderException e -> "the certificate was not issued by the cluster's CA";
             case CertPathValidatorException e -> "the certificate was not issued by the cluster's CA";
             case SSLException e when message.contains("Received fatal alert") -> "the peer rejected the handshake";
-            case SSLException e when message.contains("Empty client certificate chain") -> "the peer sent no certificate";
+            case SSLException e
+            when message.contains("Empty client certificate chain") -> "the peer sent no certificate";
             case SSLException e when message.contains("protocol version") -> "the peer uses another TLS version";
             default -> "";
         };

@@ -3,9 +3,9 @@ package dev.casty.cluster.authority.paxos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.NodeAddress;
-import dev.casty.cluster.simulated.VirtualScheduler;
 import dev.casty.cluster.simulated.CrashJournal;
 import dev.casty.cluster.simulated.SimulatedLoop;
+import dev.casty.cluster.simulated.VirtualScheduler;
 import dev.casty.cluster.wire.MalformedException;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
@@ -145,10 +145,7 @@ class VoterBootstrapTest {
         machines.get(2).start();
         advance(60 * SECOND);
         assertThat(committed).isEmpty();
-        assertThat(machines.get(0).warnings)
-                .singleElement()
-                .asString()
-                .contains("have not all met yet", "node-2:7100");
+        assertThat(machines.get(0).warnings).singleElement().asString().contains("have not all met yet", "node-2:7100");
         machines.get(1).start();
         advance(3 * SECOND);
         assertThat(machines).allSatisfy(each -> assertThat(each.founded).containsExactly(1L, 2L, 3L));

@@ -1,14 +1,14 @@
 package dev.casty.cluster.transport.netty;
 
-import dev.casty.cluster.transport.BlockingTasks;
-import dev.casty.cluster.transport.ClusterIdentity;
-import dev.casty.cluster.transport.Lane;
-import dev.casty.cluster.transport.Transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.membership.Peer;
+import dev.casty.cluster.transport.BlockingTasks;
+import dev.casty.cluster.transport.ClusterIdentity;
+import dev.casty.cluster.transport.Lane;
+import dev.casty.cluster.transport.Transport;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;

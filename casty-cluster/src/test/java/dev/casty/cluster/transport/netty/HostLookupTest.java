@@ -1,9 +1,9 @@
 package dev.casty.cluster.transport.netty;
 
-import dev.casty.cluster.transport.TestHosts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.casty.cluster.transport.TestHosts;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.HashSet;

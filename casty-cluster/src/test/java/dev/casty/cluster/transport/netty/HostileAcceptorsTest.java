@@ -1,16 +1,16 @@
 package dev.casty.cluster.transport.netty;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.casty.cluster.NodeAddress;
+import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.transport.ConnectFailure;
 import dev.casty.cluster.transport.Lane;
 import dev.casty.cluster.transport.LeakCheck;
 import dev.casty.cluster.transport.RefusalReason;
 import dev.casty.cluster.transport.handshake.HandshakeFields;
 import dev.casty.cluster.transport.handshake.HelloReply;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-
-import dev.casty.cluster.NodeAddress;
-import dev.casty.cluster.membership.Peer;
 import dev.casty.depth.Seeds;
 import java.io.IOException;
 import java.net.InetAddress;

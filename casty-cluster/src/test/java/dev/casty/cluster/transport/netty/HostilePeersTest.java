@@ -1,11 +1,5 @@
 package dev.casty.cluster.transport.netty;
 
-import dev.casty.cluster.transport.LeakCheck;
-import dev.casty.cluster.transport.RefusalReason;
-import dev.casty.cluster.transport.Transport;
-import dev.casty.cluster.transport.TransportCounters;
-import dev.casty.cluster.transport.handshake.HelloReply;
-import dev.casty.cluster.transport.handshake.VersionRange;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -15,6 +9,12 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.membership.Peer;
+import dev.casty.cluster.transport.LeakCheck;
+import dev.casty.cluster.transport.RefusalReason;
+import dev.casty.cluster.transport.Transport;
+import dev.casty.cluster.transport.TransportCounters;
+import dev.casty.cluster.transport.handshake.HelloReply;
+import dev.casty.cluster.transport.handshake.VersionRange;
 import dev.casty.depth.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -145,7 +145,8 @@ class HostilePeersTest {
 
     @Test
     void aHelloForAnotherNodeIsRefusedWithAReason() {
-        expectRefusal(RefusalReason.NOT_THIS_NODE, VersionRange.SUPPORTED, "test", new NodeAddress("another.example", 7100));
+        expectRefusal(
+                RefusalReason.NOT_THIS_NODE, VersionRange.SUPPORTED, "test", new NodeAddress("another.example", 7100));
     }
 
     private void expectRefusal(RefusalReason reason, VersionRange versions, String cluster, NodeAddress wanted) {
@@ -379,12 +380,8 @@ class HostilePeersTest {
         try {
             for (int i = 0; i < 50; i++) {
                 client().send(ascii("evil"));
-                client()
-                        .send(RawClient.hello(
-                                VersionRange.SUPPORTED,
-                                "evil",
-                                new Peer(new NodeAddress("evil", 1), 1),
-                                node.peer.address()));
+                client().send(RawClient.hello(
+                        VersionRange.SUPPORTED, "evil", new Peer(new NodeAddress("evil", 1), 1), node.peer.address()));
                 // Otherwise handshakes could pile up, and be refused as too many.
                 clients.forEach(RawClient::awaitClose);
                 clients.forEach(RawClient::close);

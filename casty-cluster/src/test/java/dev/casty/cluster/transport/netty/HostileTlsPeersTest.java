@@ -1,13 +1,13 @@
 package dev.casty.cluster.transport.netty;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import dev.casty.cluster.transport.LeakCheck;
 import dev.casty.cluster.transport.RefusalReason;
 import dev.casty.cluster.transport.handshake.HelloReply;
 import dev.casty.cluster.transport.tls.TestAuthority;
 import dev.casty.cluster.transport.tls.TransportSecurity;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import dev.casty.depth.Slow;

@@ -1,9 +1,9 @@
 package dev.casty.cluster.transport.netty;
 
-import dev.casty.cluster.transport.TestHosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.NodeAddress;
+import dev.casty.cluster.transport.TestHosts;
 import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
 import org.junit.jupiter.api.Test;
@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 /** Tests which host names a node recognizes as its own. */
 class LocalHostAliasesTest {
     private static LocalHostAliases host(String told, String bound) {
-        return LocalHostAliases.of(told, new InetSocketAddress(NetUtil.createInetAddressFromIpAddressString(bound), 7100));
+        return LocalHostAliases.of(
+                told, new InetSocketAddress(NetUtil.createInetAddressFromIpAddressString(bound), 7100));
     }
 
     @Test

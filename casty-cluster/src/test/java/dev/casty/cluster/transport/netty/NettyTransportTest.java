@@ -1,14 +1,14 @@
 package dev.casty.cluster.transport.netty;
 
-import dev.casty.cluster.transport.Lane;
-import dev.casty.cluster.transport.LeakCheck;
-import dev.casty.cluster.transport.RefusalReason;
-import dev.casty.cluster.transport.Transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.casty.cluster.NodeAddress;
+import dev.casty.cluster.transport.Lane;
+import dev.casty.cluster.transport.LeakCheck;
+import dev.casty.cluster.transport.RefusalReason;
+import dev.casty.cluster.transport.Transport;
 import io.netty.buffer.Unpooled;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -67,8 +67,10 @@ class NettyTransportTest {
 
         await().atMost(Duration.ofMinutes(1)).until(() -> other.received.size() == 4);
         assertThat(other.received).containsOnly(large);
-        assertThat(one.transport.counters().bytesOut()).isEqualTo(4L * (Transport.MAX_FRAME + FrameHandler.HEADER_BYTES));
-        assertThat(other.transport.counters().bytesIn()).isEqualTo(4L * (Transport.MAX_FRAME + FrameHandler.HEADER_BYTES));
+        assertThat(one.transport.counters().bytesOut())
+                .isEqualTo(4L * (Transport.MAX_FRAME + FrameHandler.HEADER_BYTES));
+        assertThat(other.transport.counters().bytesIn())
+                .isEqualTo(4L * (Transport.MAX_FRAME + FrameHandler.HEADER_BYTES));
     }
 
     @Test
@@ -201,8 +203,10 @@ class NettyTransportTest {
 
         await().atMost(Duration.ofMinutes(1))
                 .until(() -> stranger.transport.counters().dropped(Lane.CONTROL) == 1);
-        assertThat(one.transport.counters().refused(RefusalReason.OTHER_CLUSTER)).isEqualTo(1);
-        assertThat(stranger.transport.counters().refused(RefusalReason.OTHER_CLUSTER)).isEqualTo(1);
+        assertThat(one.transport.counters().refused(RefusalReason.OTHER_CLUSTER))
+                .isEqualTo(1);
+        assertThat(stranger.transport.counters().refused(RefusalReason.OTHER_CLUSTER))
+                .isEqualTo(1);
         assertThat(one.connected).isEmpty();
         assertThat(stranger.connected).isEmpty();
     }

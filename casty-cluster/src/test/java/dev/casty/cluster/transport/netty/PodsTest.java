@@ -1,10 +1,10 @@
 package dev.casty.cluster.transport.netty;
 
-import dev.casty.cluster.transport.TestHosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterSystem;
+import dev.casty.cluster.transport.TestHosts;
 import dev.casty.depth.FreePorts;
 import dev.casty.depth.Slow;
 import java.time.Duration;

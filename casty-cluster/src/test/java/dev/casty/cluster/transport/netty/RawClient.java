@@ -1,12 +1,12 @@
 package dev.casty.cluster.transport.netty;
 
+import dev.casty.cluster.NodeAddress;
+import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.transport.JournalKind;
 import dev.casty.cluster.transport.handshake.HandshakeFrame;
 import dev.casty.cluster.transport.handshake.Hello;
 import dev.casty.cluster.transport.handshake.HelloReply;
 import dev.casty.cluster.transport.handshake.VersionRange;
-import dev.casty.cluster.NodeAddress;
-import dev.casty.cluster.membership.Peer;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -60,7 +60,8 @@ final class RawClient implements AutoCloseable {
     }
 
     static byte[] hello(TestNode to, int port) {
-        return hello(VersionRange.SUPPORTED, "test", new Peer(new NodeAddress("127.0.0.1", port), 99), to.peer.address());
+        return hello(
+                VersionRange.SUPPORTED, "test", new Peer(new NodeAddress("127.0.0.1", port), 99), to.peer.address());
     }
 
     static byte[] hello(VersionRange versions, String cluster, Peer self, NodeAddress wanted) {

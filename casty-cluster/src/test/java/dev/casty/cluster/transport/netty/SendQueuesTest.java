@@ -1,12 +1,12 @@
 package dev.casty.cluster.transport.netty;
 
-import dev.casty.cluster.transport.Lane;
-import dev.casty.cluster.transport.LeakCheck;
-import dev.casty.cluster.transport.Transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.casty.cluster.NodeAddress;
+import dev.casty.cluster.transport.Lane;
+import dev.casty.cluster.transport.LeakCheck;
+import dev.casty.cluster.transport.Transport;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.WriteBufferWaterMark;
@@ -105,8 +105,9 @@ class SendQueuesTest {
         }
 
         int largest = 60_000 + FrameHandler.HEADER_BYTES;
-        int all =
-                sent.stream().mapToInt(each -> each.bytes() + FrameHandler.HEADER_BYTES).sum();
+        int all = sent.stream()
+                .mapToInt(each -> each.bytes() + FrameHandler.HEADER_BYTES)
+                .sum();
         for (var lane : List.of(Lane.MESSAGES, Lane.REPLICATION, Lane.BULK)) {
             int bytes = sent.stream()
                     .filter(each -> each.lane() == lane)

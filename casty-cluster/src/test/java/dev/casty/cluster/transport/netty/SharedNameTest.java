@@ -1,13 +1,13 @@
 package dev.casty.cluster.transport.netty;
 
-import dev.casty.cluster.transport.ConnectFailure;
-import dev.casty.cluster.transport.Lane;
-import dev.casty.cluster.transport.TestHosts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.casty.cluster.NodeAddress;
+import dev.casty.cluster.transport.ConnectFailure;
+import dev.casty.cluster.transport.Lane;
+import dev.casty.cluster.transport.TestHosts;
 import dev.casty.depth.FreePorts;
 import io.netty.util.NetUtil;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package dev.casty.cluster.transport.netty;
 
-import dev.casty.cluster.transport.ConnectFailure;
-import dev.casty.cluster.transport.Lane;
-import dev.casty.cluster.transport.Transport;
 import static org.awaitility.Awaitility.await;
 
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.membership.Peer;
+import dev.casty.cluster.transport.ConnectFailure;
+import dev.casty.cluster.transport.Lane;
+import dev.casty.cluster.transport.Transport;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;

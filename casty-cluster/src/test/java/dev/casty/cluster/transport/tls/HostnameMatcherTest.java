@@ -60,6 +60,7 @@ class HostnameMatcherTest {
 
     @Test
     void theSubjectIsIgnored() throws Exception {
-        assertThat(HostnameMatcher.matches(certificate("other.example"), "a node")).isFalse();
+        assertThat(HostnameMatcher.matches(certificate("other.example"), "a node"))
+                .isFalse();
     }
 }

@@ -1,5 +1,10 @@
 package dev.casty.cluster.transport.tls;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.transport.Lane;
 import dev.casty.cluster.transport.LeakCheck;
 import dev.casty.cluster.transport.RefusalReason;
@@ -7,11 +12,6 @@ import dev.casty.cluster.transport.Transport;
 import dev.casty.cluster.transport.netty.NettyTransport;
 import dev.casty.cluster.transport.netty.TestNode;
 import dev.casty.cluster.transport.netty.TransportSettings;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
-
-import dev.casty.cluster.NodeAddress;
 import dev.casty.depth.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -112,8 +112,10 @@ class TlsTest {
 
         await().atMost(Duration.ofMinutes(1))
                 .until(() -> one.transport.counters().dropped(Lane.CONTROL) == 1);
-        assertThat(one.transport.counters().refused(RefusalReason.NOT_THIS_NODE)).isEqualTo(1);
-        assertThat(other.transport.counters().refused(RefusalReason.NOT_THIS_NODE)).isEqualTo(1);
+        assertThat(one.transport.counters().refused(RefusalReason.NOT_THIS_NODE))
+                .isEqualTo(1);
+        assertThat(other.transport.counters().refused(RefusalReason.NOT_THIS_NODE))
+                .isEqualTo(1);
     }
 
     @Test

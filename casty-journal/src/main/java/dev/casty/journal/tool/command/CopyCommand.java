@@ -1,14 +1,14 @@
 package dev.casty.journal.tool.command;
 
+import dev.casty.codec.CodecException;
+import dev.casty.journal.JournalException;
 import dev.casty.journal.tool.console.ExitStatus;
 import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.tool.console.UsageException;
 import dev.casty.journal.tool.location.JournalLocation;
-import dev.casty.codec.CodecException;
-import dev.casty.journal.JournalException;
-import dev.casty.runtime.journal.TargetJournalKind;
 import dev.casty.runtime.journal.StateConverter;
 import dev.casty.runtime.journal.StoredStates;
+import dev.casty.runtime.journal.TargetJournalKind;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -54,7 +54,8 @@ public record CopyCommand(List<JournalLocation> from, JournalLocation to, Set<St
     }
 
     /** Opens a source. A file journal counts as damaged if that fails for any reason but an I/O or lock error. */
-    private static boolean isDamaged(JournalLocation location, List<StoredStates> sources, PrintStream out) throws IOException {
+    private static boolean isDamaged(JournalLocation location, List<StoredStates> sources, PrintStream out)
+            throws IOException {
         try {
             sources.add(location.states());
             return false;
@@ -114,7 +115,8 @@ public record CopyCommand(List<JournalLocation> from, JournalLocation to, Set<St
 
     private void printSummary(String verb, String totals, PrintStream out) {
         out.println(verb + " " + totals);
-        out.println("from " + from.stream().map(JournalLocation::toString).collect(Collectors.joining(", ")) + " to " + to);
+        out.println(
+                "from " + from.stream().map(JournalLocation::toString).collect(Collectors.joining(", ")) + " to " + to);
     }
 
     private static String text(StateConverter.Warning warning) {

@@ -1,5 +1,7 @@
 package dev.casty.journal.tool.command;
 
+import dev.casty.journal.Entry;
+import dev.casty.journal.tool.command.JournalEditor.Edit;
 import dev.casty.journal.tool.console.Suggestions;
 import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.tool.console.UsageException;
@@ -9,8 +11,6 @@ import dev.casty.journal.tool.state.ActorState;
 import dev.casty.journal.tool.state.ReplayResult;
 import dev.casty.journal.tool.state.StoredActor;
 import dev.casty.journal.tool.state.StoredActors;
-import dev.casty.journal.Entry;
-import dev.casty.journal.tool.command.JournalEditor.Edit;
 import dev.casty.runtime.inspection.StoredDeliveries;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -21,7 +21,8 @@ import java.io.PrintStream;
  * @param path the path of the sender
  * @param confirmed whether the user has confirmed a drop
  */
-public record DeadLetterCommand(JournalLocation location, String path, String id, Action action, boolean confirmed) implements Command {
+public record DeadLetterCommand(JournalLocation location, String path, String id, Action action, boolean confirmed)
+        implements Command {
     public enum Action {
         RESEND("nothing was resent"),
         DROP("nothing was dropped");
@@ -35,7 +36,8 @@ public record DeadLetterCommand(JournalLocation location, String path, String id
 
     @Override
     public int run(PrintStream out) throws IOException {
-        return new JournalEditor(location, action.failurePrefix, action.failurePrefix + ".").run(location.inspect(), this::plan, out);
+        return new JournalEditor(location, action.failurePrefix, action.failurePrefix + ".")
+                .run(location.inspect(), this::plan, out);
     }
 
     private Edit plan(JournalView view) throws IOException {
@@ -50,8 +52,8 @@ public record DeadLetterCommand(JournalLocation location, String path, String id
         var state = new ActorState();
         var result = ReplayResult.replay(view, actor, state);
         if (!result.isComplete()) {
-            throw new UsageException(
-                    action.failurePrefix + ": the state of " + Text.printable(path) + " can't be read: " + result.reason());
+            throw new UsageException(action.failurePrefix + ": the state of " + Text.printable(path)
+                    + " can't be read: " + result.reason());
         }
         var deliveries = state.deliveries();
         var letter = letter(deliveries);
@@ -59,8 +61,8 @@ public record DeadLetterCommand(JournalLocation location, String path, String id
             return deliveries.resend(id);
         } else if (!confirmed) {
             throw new UsageException(
-                    action.failurePrefix + ": this would permanently drop the " + Text.printable(letter.type()) + " for "
-                            + Text.printable(letter.receiver()) + ". Check it with `show`, then add --yes");
+                    action.failurePrefix + ": this would permanently drop the " + Text.printable(letter.type())
+                            + " for " + Text.printable(letter.receiver()) + ". Check it with `show`, then add --yes");
         }
         return deliveries.drop(id);
     }

@@ -1,5 +1,7 @@
 package dev.casty.journal.tool.command;
 
+import dev.casty.journal.Entry;
+import dev.casty.journal.tool.command.JournalEditor.Edit;
 import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.tool.console.UsageException;
 import dev.casty.journal.tool.location.JournalLocation;
@@ -7,8 +9,6 @@ import dev.casty.journal.tool.location.JournalView;
 import dev.casty.journal.tool.state.ActorState;
 import dev.casty.journal.tool.state.ReplayResult;
 import dev.casty.journal.tool.state.StoredActors;
-import dev.casty.journal.Entry;
-import dev.casty.journal.tool.command.JournalEditor.Edit;
 import java.io.IOException;
 import java.io.PrintStream;
 

@@ -61,7 +61,8 @@ public record ExplainCommand(DirectoryLocation directory) implements Command {
         for (var actor : new StoredActors(view, directory).all()) {
             var result = ReplayResult.replay(view, actor, new ActorState());
             if (!result.isComplete()) {
-                out.println(Text.printable(actor.path()) + " can't be made again: entry " + Text.number(result.failedSequence())
+                out.println(Text.printable(actor.path()) + " can't be made again: entry "
+                        + Text.number(result.failedSequence())
                         + ": " + result.reason()
                         + ". Its records are as they were written, so something else than Casty, or a newer version,"
                         + " has written them. Others are not concerned. `casty-journal delete " + directory + " "

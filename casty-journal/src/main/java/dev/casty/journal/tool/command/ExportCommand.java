@@ -1,5 +1,6 @@
 package dev.casty.journal.tool.command;
 
+import dev.casty.codec.CodecException;
 import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.tool.console.UsageException;
 import dev.casty.journal.tool.location.JournalLocation;
@@ -8,7 +9,6 @@ import dev.casty.journal.tool.state.ExportedState;
 import dev.casty.journal.tool.state.ReplayResult;
 import dev.casty.journal.tool.state.StoredActor;
 import dev.casty.journal.tool.state.StoredActors;
-import dev.casty.codec.CodecException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.FileAlreadyExistsException;

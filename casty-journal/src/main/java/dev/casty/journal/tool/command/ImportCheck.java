@@ -1,9 +1,9 @@
 package dev.casty.journal.tool.command;
 
+import dev.casty.codec.ValueType;
 import dev.casty.journal.tool.console.Suggestions;
 import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.tool.state.ActorState;
-import dev.casty.codec.ValueType;
 import java.util.Map;
 
 /**

@@ -1,14 +1,14 @@
 package dev.casty.journal.tool.command;
 
-import dev.casty.journal.tool.console.ExitStatus;
-import dev.casty.journal.tool.location.JournalLocation;
-import dev.casty.journal.tool.location.JournalView;
-import dev.casty.journal.tool.state.StoredActor;
 import dev.casty.journal.Entry;
 import dev.casty.journal.Journal;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Receipt;
+import dev.casty.journal.tool.console.ExitStatus;
+import dev.casty.journal.tool.location.JournalLocation;
+import dev.casty.journal.tool.location.JournalView;
+import dev.casty.journal.tool.state.StoredActor;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.concurrent.CompletableFuture;

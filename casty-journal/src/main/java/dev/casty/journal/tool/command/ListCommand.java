@@ -1,5 +1,8 @@
 package dev.casty.journal.tool.command;
 
+import dev.casty.codec.CodecException;
+import dev.casty.journal.Entry;
+import dev.casty.journal.WakeTime;
 import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.tool.console.TextTable;
 import dev.casty.journal.tool.location.JournalLocation;
@@ -7,9 +10,6 @@ import dev.casty.journal.tool.location.JournalView;
 import dev.casty.journal.tool.state.ActorState;
 import dev.casty.journal.tool.state.StoredActor;
 import dev.casty.journal.tool.state.StoredActors;
-import dev.casty.codec.CodecException;
-import dev.casty.journal.Entry;
-import dev.casty.journal.WakeTime;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Instant;

@@ -1,12 +1,12 @@
 package dev.casty.journal.tool.command;
 
+import dev.casty.codec.CodecException;
 import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.tool.location.JournalLocation;
 import dev.casty.journal.tool.state.ActorState;
 import dev.casty.journal.tool.state.ReplayResult;
 import dev.casty.journal.tool.state.StoredActor;
 import dev.casty.journal.tool.state.StoredActors;
-import dev.casty.codec.CodecException;
 import dev.casty.runtime.inspection.StoredDeliveries.Message;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -1,12 +1,12 @@
 package dev.casty.journal.tool.command;
 
+import dev.casty.journal.FileJournal;
+import dev.casty.journal.JournalException;
+import dev.casty.journal.OpenJournal;
 import dev.casty.journal.tool.console.ExitStatus;
 import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.tool.console.UsageException;
 import dev.casty.journal.tool.location.DirectoryLocation;
-import dev.casty.journal.FileJournal;
-import dev.casty.journal.JournalException;
-import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.journal.StateForm;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -21,7 +21,8 @@ import java.util.List;
  * Re-forms a cluster from the surviving journals after a majority of its founders was lost permanently. It refuses
  * while any founder is reachable, because that could result in two diverging clusters.
  */
-public record RescueCommand(List<String> founders, List<DirectoryLocation> directories, List<StateForm> forms, boolean confirmed)
+public record RescueCommand(
+        List<String> founders, List<DirectoryLocation> directories, List<StateForm> forms, boolean confirmed)
         implements Command {
     private static final int CONNECT_MILLIS = 3_000;
     private static final int MAX_PORT = 0xffff;

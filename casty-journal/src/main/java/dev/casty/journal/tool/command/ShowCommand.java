@@ -1,5 +1,7 @@
 package dev.casty.journal.tool.command;
 
+import dev.casty.codec.CodecException;
+import dev.casty.journal.Entry;
 import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.tool.location.JournalLocation;
 import dev.casty.journal.tool.location.JournalView;
@@ -9,8 +11,6 @@ import dev.casty.journal.tool.state.StoredActor;
 import dev.casty.journal.tool.state.StoredActors;
 import dev.casty.journal.tool.value.MessagePackFormatter;
 import dev.casty.journal.tool.value.PrintLimits;
-import dev.casty.codec.CodecException;
-import dev.casty.journal.Entry;
 import dev.casty.runtime.journal.offline.JournalReport.EntryReport;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -69,8 +69,7 @@ public record ShowCommand(JournalLocation location, String path, boolean entries
         }
     }
 
-    private void showEntry(JournalView view, StoredActor actor, EntryReport entry, PrintStream out)
-            throws IOException {
+    private void showEntry(JournalView view, StoredActor actor, EntryReport entry, PrintStream out) throws IOException {
         out.println();
         out.println(entry.kind() + " " + Text.number(entry.sequence()) + " " + view.describeLocation(entry) + ", "
                 + Text.bytes(entry.length())
@@ -89,7 +88,8 @@ public record ShowCommand(JournalLocation location, String path, boolean entries
             return unwrapped.isEmpty()
                     ? "nothing, or a part of something larger"
                     : unwrapped.stream()
-                            .map(each -> MessagePackFormatter.format(each.payload(), limits()).text(2))
+                            .map(each -> MessagePackFormatter.format(each.payload(), limits())
+                                    .text(2))
                             .collect(Collectors.joining(System.lineSeparator() + "  "));
         } catch (CodecException e) {
             return "can't be shown: " + Text.printable(e.getMessage()) + " of " + Text.bytes(bytes);

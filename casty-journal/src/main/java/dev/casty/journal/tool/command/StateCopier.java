@@ -1,13 +1,13 @@
 package dev.casty.journal.tool.command;
 
-import dev.casty.journal.tool.console.Text;
-import dev.casty.journal.tool.location.CopyTarget;
-import dev.casty.journal.tool.location.JournalLocation;
-import dev.casty.journal.tool.state.ActorState;
 import dev.casty.codec.CodecException;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.Stored;
 import dev.casty.journal.WakeTime;
+import dev.casty.journal.tool.console.Text;
+import dev.casty.journal.tool.location.CopyTarget;
+import dev.casty.journal.tool.location.JournalLocation;
+import dev.casty.journal.tool.state.ActorState;
 import dev.casty.runtime.journal.ConvertedState;
 import dev.casty.runtime.journal.StateConverter;
 import dev.casty.runtime.journal.StoredStates;
@@ -72,7 +72,9 @@ final class StateCopier {
         // Only an actor with a wake time has pending work, so the others need not be parsed.
         if (WakeTime.isIn(converted.entries().getLast().payload())) {
             var state = new ActorState();
-            location.formOf(converted.key()).read(converted.key(), converted.entries()).forEach(each -> state.add(each.payload()));
+            location.formOf(converted.key())
+                    .read(converted.key(), converted.entries())
+                    .forEach(each -> state.add(each.payload()));
             reminders += state.reminderCount();
             deliveries += state.deliveries().pending().size();
         }

@@ -30,7 +30,9 @@ public record VerifyDatabaseCommand(DatabaseLocation location, boolean explains)
                         && !broken.containsKey(actor.key().key())) {
                     var result = ReplayResult.replay(view, actor, new ActorState());
                     if (!result.isComplete()) {
-                        broken.put(actor.key().key(), "entry " + Text.number(result.failedSequence()) + ": " + result.reason());
+                        broken.put(
+                                actor.key().key(),
+                                "entry " + Text.number(result.failedSequence()) + ": " + result.reason());
                     }
                 }
             }
@@ -41,7 +43,8 @@ public record VerifyDatabaseCommand(DatabaseLocation location, boolean explains)
                 out.println(Text.count(orphanedRows, "row", "rows")
                         + " of entries belong to no actor. No system reads them, and they can be deleted");
             }
-            broken.forEach((key, reason) -> out.println("DAMAGED: " + Text.printable(key) + ", " + Text.printable(reason)));
+            broken.forEach(
+                    (key, reason) -> out.println("DAMAGED: " + Text.printable(key) + ", " + Text.printable(reason)));
             if (broken.isEmpty()) {
                 out.println("whole");
                 return ExitStatus.OK;

@@ -18,8 +18,7 @@ public final class Suggestions {
         }
         return known.stream()
                 .limit(MAX_CANDIDATES)
-                .filter(each ->
-                        each.startsWith(input) || Math.abs(each.length() - input.length()) <= tolerance(input))
+                .filter(each -> each.startsWith(input) || Math.abs(each.length() - input.length()) <= tolerance(input))
                 .map(each -> new Candidate(each, each.startsWith(input) ? 0 : distance(input, each)))
                 .filter(each -> each.distance() <= tolerance(input))
                 .min(Comparator.comparingInt(Candidate::distance).thenComparing(Candidate::name))

@@ -1,7 +1,7 @@
 package dev.casty.journal.tool.location;
 
-import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.Journal;
+import dev.casty.journal.tool.console.Text;
 import dev.casty.postgres.journal.StateTables;
 import dev.casty.runtime.journal.StateForm;
 import dev.casty.runtime.journal.StoredStates;

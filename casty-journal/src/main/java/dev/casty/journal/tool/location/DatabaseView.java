@@ -1,10 +1,10 @@
 package dev.casty.journal.tool.location;
 
-import dev.casty.journal.tool.console.ExitStatus;
-import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.Stored;
+import dev.casty.journal.tool.console.ExitStatus;
+import dev.casty.journal.tool.console.Text;
 import dev.casty.postgres.journal.TableSnapshot;
 import dev.casty.runtime.journal.offline.JournalReport.EntryReport;
 import dev.casty.runtime.journal.offline.JournalReport.KeyReport;
@@ -125,8 +125,8 @@ public final class DatabaseView implements JournalView {
             return ExitStatus.OK;
         }
         out.println();
-        out.println("The states of " + Text.count(errors.size(), "actor", "actors")
-                + " are damaged. See `casty-journal" + " explain " + location + "`.");
+        out.println("The states of " + Text.count(errors.size(), "actor", "actors") + " are damaged. See `casty-journal"
+                + " explain " + location + "`.");
         return ExitStatus.DAMAGED;
     }
 

@@ -1,15 +1,15 @@
 package dev.casty.journal.tool.location;
 
-import dev.casty.journal.tool.console.Text;
-import dev.casty.journal.tool.console.UsageException;
 import dev.casty.journal.FileJournal;
 import dev.casty.journal.Journal;
-import dev.casty.runtime.journal.offline.StagedJournal;
+import dev.casty.journal.tool.console.Text;
+import dev.casty.journal.tool.console.UsageException;
+import dev.casty.runtime.journal.StateForm;
+import dev.casty.runtime.journal.StoredStates;
 import dev.casty.runtime.journal.offline.FileJournalStates;
 import dev.casty.runtime.journal.offline.JournalInspection;
 import dev.casty.runtime.journal.offline.JournalReport.SegmentReport;
-import dev.casty.runtime.journal.StateForm;
-import dev.casty.runtime.journal.StoredStates;
+import dev.casty.runtime.journal.offline.StagedJournal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,8 +48,7 @@ public record DirectoryLocation(Path path, List<StateForm> forms) implements Jou
     /** Keeps the segment size that the journal's files already have. */
     @Override
     public Journal journal(JournalView view) {
-        var segments =
-                view instanceof DirectoryView files ? files.report().segments() : List.<SegmentReport>of();
+        var segments = view instanceof DirectoryView files ? files.report().segments() : List.<SegmentReport>of();
         long size = segments.isEmpty()
                 ? FileJournal.MAX_SEGMENT_BYTES
                 : segments.getLast().size();

@@ -48,7 +48,8 @@ public record DirectoryView(JournalInspection inspection, DirectoryLocation dire
         for (var each : report().segments()) {
             if (each.end() == End.TORN) {
                 out.println("torn end: " + each.file() + ", offset " + Text.number(each.offset()) + ", "
-                        + Text.bytes(each.trailingBytes()) + ". They were being written when the process was killed or the"
+                        + Text.bytes(each.trailingBytes())
+                        + ". They were being written when the process was killed or the"
                         + " machine stopped, or a system is writing them now. Nothing that was acknowledged is among"
                         + " them; the next start cuts them.");
             }

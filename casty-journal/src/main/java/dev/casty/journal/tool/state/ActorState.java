@@ -1,16 +1,16 @@
 package dev.casty.journal.tool.state;
 
-import dev.casty.journal.tool.console.Text;
-import dev.casty.journal.tool.value.MessagePackFormatter;
-import dev.casty.journal.tool.value.PrintLimits;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Unpacker;
 import dev.casty.codec.ValueType;
+import dev.casty.journal.tool.console.Text;
+import dev.casty.journal.tool.value.MessagePackFormatter;
+import dev.casty.journal.tool.value.PrintLimits;
 import dev.casty.runtime.inspection.ReservedFields;
 import dev.casty.runtime.inspection.StoredDeliveries;
 import dev.casty.runtime.inspection.StoredState;
-import dev.casty.runtime.tracked.RawEdits;
 import dev.casty.runtime.signature.Signatures;
+import dev.casty.runtime.tracked.RawEdits;
 import io.netty.buffer.Unpooled;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
@@ -98,7 +98,8 @@ public final class ActorState {
     public void print(PrintStream out, PrintLimits limits) {
         if (state.hasBehaviors()) {
             out.println("behaviours, the lowest first:");
-            out.println("  " + MessagePackFormatter.format(state.behaviors(), limits).text(2));
+            out.println("  "
+                    + MessagePackFormatter.format(state.behaviors(), limits).text(2));
         }
         var fields = new LinkedHashMap<>(state.fields());
         fields.remove(StoredDeliveries.KEY);

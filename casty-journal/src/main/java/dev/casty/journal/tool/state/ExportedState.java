@@ -1,18 +1,18 @@
 package dev.casty.journal.tool.state;
 
+import dev.casty.codec.CodecException;
+import dev.casty.codec.Unpacker;
+import dev.casty.codec.ValueType;
 import dev.casty.journal.tool.console.Suggestions;
 import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.tool.console.UsageException;
 import dev.casty.journal.tool.value.MessagePackFormatter;
 import dev.casty.journal.tool.value.PrintLimits;
 import dev.casty.journal.tool.value.TextTree;
-import dev.casty.journal.tool.value.ValueParser;
-import dev.casty.codec.CodecException;
-import dev.casty.codec.Unpacker;
-import dev.casty.codec.ValueType;
 import dev.casty.journal.tool.value.TextTree.Group;
 import dev.casty.journal.tool.value.TextTree.Item;
 import dev.casty.journal.tool.value.TextTree.Leaf;
+import dev.casty.journal.tool.value.ValueParser;
 import dev.casty.runtime.inspection.ReservedFields;
 import io.netty.buffer.Unpooled;
 import java.util.Arrays;
@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param path the actor's path
  * @param snapshot the whole state as one journal entry
  */
-@SuppressWarnings("ArrayRecordComponent") public // never compared
+@SuppressWarnings("ArrayRecordComponent")
+public // never compared
 record ExportedState(String path, byte[] snapshot) {
     private static final String FORMAT = "format";
     private static final String ACTOR = "actor";

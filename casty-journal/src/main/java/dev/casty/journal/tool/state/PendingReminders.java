@@ -1,9 +1,9 @@
 package dev.casty.journal.tool.state;
 
+import dev.casty.codec.Packer;
 import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.tool.value.MessagePackFormatter;
 import dev.casty.journal.tool.value.PrintLimits;
-import dev.casty.codec.Packer;
 import dev.casty.runtime.inspection.StoredReminders;
 import dev.casty.runtime.inspection.StoredReminders.Pending;
 import dev.casty.runtime.inspection.StoredState;

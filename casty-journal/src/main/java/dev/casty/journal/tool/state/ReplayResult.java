@@ -1,9 +1,9 @@
 package dev.casty.journal.tool.state;
 
-import dev.casty.journal.tool.console.Text;
-import dev.casty.journal.tool.location.JournalView;
 import dev.casty.codec.CodecException;
 import dev.casty.journal.Entry;
+import dev.casty.journal.tool.console.Text;
+import dev.casty.journal.tool.location.JournalView;
 import java.io.IOException;
 import java.util.List;
 

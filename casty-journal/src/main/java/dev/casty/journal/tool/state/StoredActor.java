@@ -1,11 +1,11 @@
 package dev.casty.journal.tool.state;
 
+import dev.casty.journal.Entry;
 import dev.casty.journal.tool.location.JournalView;
 import dev.casty.journal.tool.location.PlainForm;
-import dev.casty.journal.Entry;
+import dev.casty.runtime.journal.StateForm;
 import dev.casty.runtime.journal.offline.JournalReport.EntryReport;
 import dev.casty.runtime.journal.offline.JournalReport.KeyReport;
-import dev.casty.runtime.journal.StateForm;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

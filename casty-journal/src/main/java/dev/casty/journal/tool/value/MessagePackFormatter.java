@@ -1,8 +1,8 @@
 package dev.casty.journal.tool.value;
 
-import dev.casty.journal.tool.console.Text;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Unpacker;
+import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.tool.value.TextTree.Group;
 import dev.casty.journal.tool.value.TextTree.Item;
 import dev.casty.journal.tool.value.TextTree.Leaf;

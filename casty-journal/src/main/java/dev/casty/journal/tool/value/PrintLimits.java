@@ -13,8 +13,10 @@ public record PrintLimits(int elements, int chars, int bytes, int values) {
     public static final PrintLimits SHORT = new PrintLimits(20, 200, 32, 1_000);
 
     /** Limited only to protect the heap. */
-    public static final PrintLimits FULL = new PrintLimits(Integer.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE, 1_000_000);
+    public static final PrintLimits FULL =
+            new PrintLimits(Integer.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE, 1_000_000);
 
     /** No limits, for export. */
-    public static final PrintLimits NONE = new PrintLimits(Integer.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE);
+    public static final PrintLimits NONE =
+            new PrintLimits(Integer.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE);
 }

@@ -1,12 +1,12 @@
 package dev.casty.postgres.journal.batch;
 
-import dev.casty.postgres.journal.queue.QueuedTask;
 import dev.casty.journal.Claim;
 import dev.casty.journal.Draft;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.QueryableState;
 import dev.casty.journal.Receipt;
+import dev.casty.postgres.journal.queue.QueuedTask;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

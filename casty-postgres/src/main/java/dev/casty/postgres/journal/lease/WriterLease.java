@@ -1,8 +1,8 @@
 package dev.casty.postgres.journal.lease;
 
-import dev.casty.postgres.journal.batch.BatchCounter;
 import dev.casty.journal.JournalException;
 import dev.casty.postgres.database.DatabaseConnection;
+import dev.casty.postgres.journal.batch.BatchCounter;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.sql.SQLException;

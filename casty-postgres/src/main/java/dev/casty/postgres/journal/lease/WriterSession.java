@@ -1,11 +1,11 @@
 package dev.casty.postgres.journal.lease;
 
+import dev.casty.postgres.database.ConnectionHolder;
+import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.journal.batch.BatchWrite;
 import dev.casty.postgres.journal.batch.EntryRun;
 import dev.casty.postgres.journal.batch.SingleWrite;
 import dev.casty.postgres.journal.batch.StateTable;
-import dev.casty.postgres.database.ConnectionHolder;
-import dev.casty.postgres.database.DatabaseConnection;
 import java.sql.SQLException;
 import java.util.List;
 

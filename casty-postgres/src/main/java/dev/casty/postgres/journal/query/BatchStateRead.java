@@ -1,11 +1,11 @@
 package dev.casty.postgres.journal.query;
 
-import dev.casty.postgres.journal.batch.PayloadChunks;
-import dev.casty.postgres.journal.batch.Payloads;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.Stored;
 import dev.casty.postgres.database.DatabaseConnection;
+import dev.casty.postgres.journal.batch.PayloadChunks;
+import dev.casty.postgres.journal.batch.Payloads;
 import java.io.ByteArrayOutputStream;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -54,7 +54,9 @@ public final class BatchStateRead {
         for (var key : keys) {
             states.add(
                     large.contains(key)
-                            ? new BatchStateRead(connection, List.of(key)).execute().getFirst()
+                            ? new BatchStateRead(connection, List.of(key))
+                                    .execute()
+                                    .getFirst()
                             : new Stored(sequences.getOrDefault(key, 0L), entries(key)));
         }
         return states;

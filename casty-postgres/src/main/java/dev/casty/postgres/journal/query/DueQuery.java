@@ -1,9 +1,9 @@
 package dev.casty.postgres.journal.query;
 
-import dev.casty.postgres.journal.batch.EntryRun;
 import dev.casty.journal.Due;
 import dev.casty.journal.WakeTime;
 import dev.casty.postgres.database.DatabaseConnection;
+import dev.casty.postgres.journal.batch.EntryRun;
 import java.sql.SQLException;
 
 /** Finds the due actors and postpones their wake time. It updates rows, so it runs on the writer's connection. */

@@ -1,11 +1,11 @@
 package dev.casty.postgres.journal.query;
 
-import dev.casty.postgres.journal.lease.Generations;
-import dev.casty.postgres.journal.queue.QueuedTask;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalUnavailableException;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.SqlErrorKind;
+import dev.casty.postgres.journal.lease.Generations;
+import dev.casty.postgres.journal.queue.QueuedTask;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

@@ -1,9 +1,9 @@
 package dev.casty.postgres.journal.query;
 
-import dev.casty.postgres.journal.queue.TaskQueue;
-import dev.casty.postgres.journal.queue.Threads;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.Reconnecting;
+import dev.casty.postgres.journal.queue.TaskQueue;
+import dev.casty.postgres.journal.queue.Threads;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -25,8 +25,9 @@ public final class StateQuery extends Query<Stored> {
 
     /** Completes several queries with one statement. */
     static void runAll(DatabaseConnection connection, List<StateQuery> queries) throws SQLException {
-        var states =
-                new BatchStateRead(connection, queries.stream().map(StateQuery::key).toList()).execute();
+        var states = new BatchStateRead(
+                        connection, queries.stream().map(StateQuery::key).toList())
+                .execute();
         for (int i = 0; i < queries.size(); i++) {
             queries.get(i).complete(states.get(i));
         }

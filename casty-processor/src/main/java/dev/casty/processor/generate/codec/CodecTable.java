@@ -1,9 +1,5 @@
 package dev.casty.processor.generate.codec;
 
-import dev.casty.processor.generate.output.CodecNames;
-import dev.casty.processor.generate.output.Erasure;
-import dev.casty.processor.generate.output.RuntimeTypes;
-import dev.casty.processor.generate.output.SourceFile;
 import com.palantir.javapoet.ArrayTypeName;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
@@ -13,9 +9,12 @@ import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
 import com.palantir.javapoet.WildcardTypeName;
+import dev.casty.processor.generate.output.CodecNames;
+import dev.casty.processor.generate.output.Erasure;
+import dev.casty.processor.generate.output.RuntimeTypes;
+import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.type.JdkTypes;
 import dev.casty.processor.model.type.TypeShape;
-import dev.casty.processor.model.type.TypeShape.TypedRecipient;
 import dev.casty.processor.model.type.TypeShape.AnyReference;
 import dev.casty.processor.model.type.TypeShape.Array;
 import dev.casty.processor.model.type.TypeShape.Constant;
@@ -26,6 +25,7 @@ import dev.casty.processor.model.type.TypeShape.Product;
 import dev.casty.processor.model.type.TypeShape.Reference;
 import dev.casty.processor.model.type.TypeShape.Singleton;
 import dev.casty.processor.model.type.TypeShape.Sum;
+import dev.casty.processor.model.type.TypeShape.TypedRecipient;
 import dev.casty.processor.model.type.TypeTable;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -146,7 +146,8 @@ public final class CodecTable {
                 : constants.stream()
                         .map(each -> CodeBlock.of(", $S", each.stableName()))
                         .collect(CodeBlock.joining(""));
-        return CodeBlock.of("$T.enumeration($T.class, $L.values()$L)", RuntimeTypes.CODECS, type, unshadowed(type), names);
+        return CodeBlock.of(
+                "$T.enumeration($T.class, $L.values()$L)", RuntimeTypes.CODECS, type, unshadowed(type), names);
     }
 
     /** Qualifies a class whose name looks like a constant, such as {@code VAT}, because the constant shadows it. */
@@ -188,7 +189,10 @@ public final class CodecTable {
             method = "and";
         }
         return CodeBlock.of(
-                "$T.$L(() -> $L)", RuntimeTypes.REF_CODECS, recipient.isReplyTo() ? "replyTo" : "recipient", protocol.build());
+                "$T.$L(() -> $L)",
+                RuntimeTypes.REF_CODECS,
+                recipient.isReplyTo() ? "replyTo" : "recipient",
+                protocol.build());
     }
 
     /** Returns a plain {@code Map} or {@code Collection} codec, for a container that is refilled in place. */

@@ -1,10 +1,11 @@
 package dev.casty.processor.generate.codec;
 
-import dev.casty.processor.generate.output.Erasure;
-import dev.casty.processor.generate.output.RuntimeTypes;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.NameAllocator;
 import com.palantir.javapoet.TypeName;
+import dev.casty.processor.generate.output.Erasure;
+import dev.casty.processor.generate.output.RuntimeTypes;
+import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.type.JdkTypes;
 import dev.casty.processor.model.type.KotlinType.Argument;
 import dev.casty.processor.model.type.KotlinType.Assignment;
@@ -12,7 +13,6 @@ import dev.casty.processor.model.type.KotlinType.DataClass;
 import dev.casty.processor.model.type.KotlinType.Property;
 import dev.casty.processor.model.type.KotlinType.Refill;
 import dev.casty.processor.model.type.KotlinType.Setter;
-import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.type.TypeShape.Component;
 import dev.casty.processor.model.type.TypeShape.Plain;
 import java.util.List;
@@ -176,7 +176,8 @@ final class DataClassCode {
     }
 
     private static void fail(CodeBlock.Builder code, String message) {
-        code.addStatement("throw new $T($S)", RuntimeTypes.CODEC_EXCEPTION, message).endControlFlow();
+        code.addStatement("throw new $T($S)", RuntimeTypes.CODEC_EXCEPTION, message)
+                .endControlFlow();
     }
 
     private CodeBlock variables(List<Property> properties) {

@@ -1,17 +1,17 @@
 package dev.casty.processor.generate.codec;
 
-import dev.casty.processor.generate.output.CodecNames;
-import dev.casty.processor.generate.output.RuntimeTypes;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.NameAllocator;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
+import dev.casty.processor.generate.output.CodecNames;
+import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.model.type.SerializabilityCheck;
 import dev.casty.processor.model.ExceptionModel;
 import dev.casty.processor.model.ExceptionModel.Part;
+import dev.casty.processor.model.type.SerializabilityCheck;
 import dev.casty.processor.model.type.TypeShape;
 import dev.casty.processor.model.type.TypeShape.Component;
 import dev.casty.processor.model.type.TypeShape.Custom;

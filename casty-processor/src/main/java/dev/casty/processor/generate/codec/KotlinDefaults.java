@@ -1,13 +1,13 @@
 package dev.casty.processor.generate.codec;
 
-import dev.casty.processor.generate.output.CodecNames;
-import dev.casty.processor.generate.output.Erasure;
-import dev.casty.processor.generate.output.GeneratedFile;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.NameAllocator;
 import com.palantir.javapoet.TypeName;
 import dev.casty.processor.generate.output.BridgeClassWriter.Bridge;
+import dev.casty.processor.generate.output.CodecNames;
+import dev.casty.processor.generate.output.Erasure;
+import dev.casty.processor.generate.output.GeneratedFile;
 import dev.casty.processor.model.declaration.Declaration;
 import dev.casty.processor.model.type.KotlinType.Argument;
 import dev.casty.processor.model.type.KotlinType.DataClass;

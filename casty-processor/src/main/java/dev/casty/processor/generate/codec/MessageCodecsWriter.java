@@ -1,13 +1,13 @@
 package dev.casty.processor.generate.codec;
 
-import dev.casty.processor.generate.output.RuntimeTypes;
-import dev.casty.processor.generate.output.SourceFile;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
+import dev.casty.processor.generate.output.RuntimeTypes;
+import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.model.type.SerializabilityCheck;
 import dev.casty.processor.model.Message;
+import dev.casty.processor.model.type.SerializabilityCheck;
 
 /**
  * Generates the class {@code Wire}, which holds the codecs for an actor's messages, replies and exceptions and is
@@ -34,7 +34,8 @@ public final class MessageCodecsWriter {
     //
     //     private record OutOfStockParts(String item) {}
     // }
-    public static void emit(ActorModel actor, ExceptionsWriter exceptions, CodecTable codecs, TypeSpec.Builder dispatch) {
+    public static void emit(
+            ActorModel actor, ExceptionsWriter exceptions, CodecTable codecs, TypeSpec.Builder dispatch) {
         var all = new MessageCodecsWriter(actor, codecs).all(exceptions.all(codecs));
         dispatch.addType(SourceFile.nestedClass("Wire")
                 .addField(SourceFile.constant(RuntimeTypes.MESSAGE_CODECS, "CODECS")

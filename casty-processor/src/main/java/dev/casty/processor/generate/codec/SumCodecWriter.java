@@ -1,9 +1,5 @@
 package dev.casty.processor.generate.codec;
 
-import dev.casty.processor.generate.output.CodecNames;
-import dev.casty.processor.generate.output.Erasure;
-import dev.casty.processor.generate.output.RuntimeTypes;
-import dev.casty.processor.generate.output.SourceFile;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
@@ -11,6 +7,10 @@ import com.palantir.javapoet.NameAllocator;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
+import dev.casty.processor.generate.output.CodecNames;
+import dev.casty.processor.generate.output.Erasure;
+import dev.casty.processor.generate.output.RuntimeTypes;
+import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.type.TypeShape.Sum;
 import java.util.ArrayList;

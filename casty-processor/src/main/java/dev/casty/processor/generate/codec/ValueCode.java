@@ -1,8 +1,5 @@
 package dev.casty.processor.generate.codec;
 
-import dev.casty.processor.generate.output.CodecNames;
-import dev.casty.processor.generate.output.RuntimeTypes;
-import dev.casty.processor.generate.output.SourceFile;
 import com.palantir.javapoet.ArrayTypeName;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
@@ -10,6 +7,9 @@ import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.WildcardTypeName;
+import dev.casty.processor.generate.output.CodecNames;
+import dev.casty.processor.generate.output.RuntimeTypes;
+import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.type.JdkTypes;
 import dev.casty.processor.model.type.TypeShape.Plain;
 import java.util.Map;
@@ -61,7 +61,9 @@ public final class ValueCode {
     // MessageCodecs.withWildcards(Encoding.MAP_OF_STRING_TO_LIST_OF_POINT)
     private CodeBlock codecFor(TypeName type) {
         var codec = codecs.codec(type);
-        return hasInnerWildcard(type) ? CodeBlock.of("$T.withWildcards($L)", RuntimeTypes.MESSAGE_CODECS, codec) : codec;
+        return hasInnerWildcard(type)
+                ? CodeBlock.of("$T.withWildcards($L)", RuntimeTypes.MESSAGE_CODECS, codec)
+                : codec;
     }
 
     /** A {@code List<Point>} is assignable to {@code List<? extends Point>}, but not if both are type arguments. */

@@ -1,5 +1,11 @@
 package dev.casty.processor.generate.state;
 
+import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.CodeBlock;
+import com.palantir.javapoet.MethodSpec;
+import com.palantir.javapoet.NameAllocator;
+import com.palantir.javapoet.ParameterizedTypeName;
+import com.palantir.javapoet.TypeSpec;
 import dev.casty.processor.generate.codec.CodecTable;
 import dev.casty.processor.generate.codec.SignatureWriter;
 import dev.casty.processor.generate.codec.ValueCode;
@@ -7,16 +13,10 @@ import dev.casty.processor.generate.output.BehaviorNames;
 import dev.casty.processor.generate.output.CodecNames;
 import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.generate.output.SourceFile;
-import com.palantir.javapoet.ClassName;
-import com.palantir.javapoet.CodeBlock;
-import com.palantir.javapoet.MethodSpec;
-import com.palantir.javapoet.NameAllocator;
-import com.palantir.javapoet.ParameterizedTypeName;
-import com.palantir.javapoet.TypeSpec;
 import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.model.declaration.Declaration;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Durability.Field;
+import dev.casty.processor.model.declaration.Declaration;
 import java.util.List;
 
 /**
@@ -36,7 +36,9 @@ final class BehaviorStateWriter {
         this.actor = actor;
         values = new ValueCode(codecs);
         signature = SignatureWriter.ofBehaviors(codecs.types(), durable.behaviors());
-        persisted = BehaviorNames.of(actor).stream().map(each -> persisted(each, durable)).toList();
+        persisted = BehaviorNames.of(actor).stream()
+                .map(each -> persisted(each, durable))
+                .toList();
     }
 
     private static PersistedBehavior persisted(BehaviorNames names, Durable durable) {
@@ -79,7 +81,8 @@ final class BehaviorStateWriter {
                 .addParameter(RuntimeTypes.BEHAVIOR, "behavior")
                 .addParameter(RuntimeTypes.PACKER, "out");
         ValueCode.suppressCasts(
-                method, persisted.stream().flatMap(each -> each.fields().stream()).map(Field::type));
+                method,
+                persisted.stream().flatMap(each -> each.fields().stream()).map(Field::type));
         for (int number = 0; number < persisted.size(); number++) {
             var each = persisted.get(number);
             var fields = each.fields();
@@ -124,8 +127,10 @@ final class BehaviorStateWriter {
     //     };
     private MethodSpec read() {
         var label = "a behaviour of " + actor.declaration().label();
-        var known = String.join(", ", persisted.stream().map(PersistedBehavior::label).toList());
-        var method = SourceFile.overriding("readBehavior", ParameterizedTypeName.get(RuntimeTypes.RESTORED, RuntimeTypes.any()))
+        var known = String.join(
+                ", ", persisted.stream().map(PersistedBehavior::label).toList());
+        var method = SourceFile.overriding(
+                        "readBehavior", ParameterizedTypeName.get(RuntimeTypes.RESTORED, RuntimeTypes.any()))
                 .addParameter(actor.declaration().name(), "actor")
                 .addParameter(RuntimeTypes.UNPACKER, "in")
                 .addStatement("in.unpackSingleEntry($S)", label)
@@ -166,7 +171,10 @@ final class BehaviorStateWriter {
         }
         method.endControlFlow()
                 .addStatement(
-                        "return new $T<>($L, $L)", RuntimeTypes.RESTORED, instance(behavior, names), behavior.handlers());
+                        "return new $T<>($L, $L)",
+                        RuntimeTypes.RESTORED,
+                        instance(behavior, names),
+                        behavior.handlers());
     }
 
     // new Cart.Paying(amount)

@@ -47,9 +47,7 @@ public enum Detection {
     /** Elements must be immutable, because a tracked collection doesn't see changes inside them. */
     private static boolean isTrackable(TypeTable types, Field field) {
         return types.shape(field.type()) instanceof Plain plain
-                && JdkTypes.trackedAs(plain.name())
-                        .filter(plain.name()::equals)
-                        .isPresent()
+                && JdkTypes.trackedAs(plain.name()).filter(plain.name()::equals).isPresent()
                 && plain.arguments().stream().allMatch(each -> Immutability.isImmutable(types, each))
                 && (!JdkTypes.isKeyed(plain.name())
                         || Immutability.isKey(types, plain.arguments().get(0)));

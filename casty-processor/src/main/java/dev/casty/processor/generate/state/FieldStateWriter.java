@@ -1,14 +1,14 @@
 package dev.casty.processor.generate.state;
 
-import dev.casty.processor.generate.codec.CodecTable;
-import dev.casty.processor.generate.codec.ValueCode;
-import dev.casty.processor.generate.output.RuntimeTypes;
-import dev.casty.processor.generate.output.SourceFile;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
+import dev.casty.processor.generate.codec.CodecTable;
+import dev.casty.processor.generate.codec.ValueCode;
+import dev.casty.processor.generate.output.RuntimeTypes;
+import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Durability.Field;
 import dev.casty.processor.model.type.JdkTypes;
@@ -75,7 +75,8 @@ final class FieldStateWriter {
     private MethodSpec detection() {
         var method = SourceFile.overriding("detection", RuntimeTypes.DETECTION).addParameter(TypeName.INT, "field");
         if (numbers.keySet().stream().allMatch(each -> each == Detection.ENCODING)) {
-            return method.addStatement("return $T.ENCODING", RuntimeTypes.DETECTION).build();
+            return method.addStatement("return $T.ENCODING", RuntimeTypes.DETECTION)
+                    .build();
         }
         method.addCode("return switch (field) {\n$>");
         numbers.forEach((detection, several) -> {

@@ -1,17 +1,17 @@
 package dev.casty.processor.generate.state;
 
-import dev.casty.processor.generate.codec.CodecTable;
-import dev.casty.processor.generate.codec.SignatureWriter;
-import dev.casty.processor.generate.codec.ValueCode;
-import dev.casty.processor.generate.output.Erasure;
-import dev.casty.processor.generate.output.RuntimeTypes;
-import dev.casty.processor.generate.output.SourceFile;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
+import dev.casty.processor.generate.codec.CodecTable;
+import dev.casty.processor.generate.codec.SignatureWriter;
+import dev.casty.processor.generate.codec.ValueCode;
+import dev.casty.processor.generate.output.Erasure;
+import dev.casty.processor.generate.output.RuntimeTypes;
+import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Durability.Field;
@@ -35,7 +35,8 @@ public final class StateWriter {
     }
 
     /** Adds the class {@code State} to the dispatch class, and the codecs that it needs to the table. */
-    public static void emit(ActorModel actor, Durable durable, CodecTable codecs, ClassName name, TypeSpec.Builder dispatch) {
+    public static void emit(
+            ActorModel actor, Durable durable, CodecTable codecs, ClassName name, TypeSpec.Builder dispatch) {
         new StateWriter(actor, durable, codecs).emit(name, dispatch);
     }
 
@@ -146,7 +147,8 @@ public final class StateWriter {
                 .addStatement(
                         durable.isQueryable()
                                 ? CodeBlock.of("return $T.all($L)", RuntimeTypes.QUERYABLE_FIELDS, hidden)
-                                : CodeBlock.of("return $T.of($L, $L)", RuntimeTypes.QUERYABLE_FIELDS, setOf(names), hidden))
+                                : CodeBlock.of(
+                                        "return $T.of($L, $L)", RuntimeTypes.QUERYABLE_FIELDS, setOf(names), hidden))
                 .build();
     }
 

@@ -1,8 +1,8 @@
 package dev.casty.processor.model.type;
 
-import dev.casty.processor.model.declaration.TypeNames;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeName;
+import dev.casty.processor.model.declaration.TypeNames;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -1,7 +1,7 @@
 package dev.casty.processor.model.type;
 
-import dev.casty.processor.model.declaration.Origin;
 import com.palantir.javapoet.TypeName;
+import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.type.TypeShape.Component;
 import java.util.List;
 

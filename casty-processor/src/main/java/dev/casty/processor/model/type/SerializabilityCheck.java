@@ -1,12 +1,11 @@
 package dev.casty.processor.model.type;
 
-import dev.casty.processor.model.declaration.TypeFormatter;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.WildcardTypeName;
+import dev.casty.processor.model.declaration.TypeFormatter;
 import dev.casty.processor.model.type.KotlinType.Unsupported;
-import dev.casty.processor.model.type.TypeShape.TypedRecipient;
 import dev.casty.processor.model.type.TypeShape.AnyReference;
 import dev.casty.processor.model.type.TypeShape.Array;
 import dev.casty.processor.model.type.TypeShape.Custom;
@@ -19,6 +18,7 @@ import dev.casty.processor.model.type.TypeShape.Product;
 import dev.casty.processor.model.type.TypeShape.Reference;
 import dev.casty.processor.model.type.TypeShape.Singleton;
 import dev.casty.processor.model.type.TypeShape.Sum;
+import dev.casty.processor.model.type.TypeShape.TypedRecipient;
 import dev.casty.processor.model.type.TypeShape.Unknown;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -112,7 +112,9 @@ public record SerializabilityCheck(TypeTable types, TypeFormatter formatter) {
                             step);
                 case Custom(var codec, var stableName, var problem) -> {
                     if (!problem.isEmpty()) {
-                        reject(step.into(label), formatter.label(codec) + " cannot be used for " + label + ": " + problem);
+                        reject(
+                                step.into(label),
+                                formatter.label(codec) + " cannot be used for " + label + ": " + problem);
                     }
                 }
                 case Hidden(var isPrivate) ->
@@ -175,7 +177,8 @@ public record SerializabilityCheck(TypeTable types, TypeFormatter formatter) {
         }
 
         private void checkNames(String holder, List<SerializedName> all, Step step) {
-            SerializedName.findProblem(all).ifPresent(problem -> reject(step.component(holder), "in " + holder + " " + problem.reason()));
+            SerializedName.findProblem(all)
+                    .ifPresent(problem -> reject(step.component(holder), "in " + holder + " " + problem.reason()));
         }
 
         private List<String> anotherTypeOrCodec(ClassName type) {

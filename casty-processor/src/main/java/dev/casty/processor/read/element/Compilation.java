@@ -61,8 +61,10 @@ public record Compilation(Elements elements, Types types, GeneratedNames names, 
         }
         var existing = elements.getTypeElement(elements.getModuleOf(owner), name.canonicalName());
         // A generated class file from an earlier compilation is about to be replaced, so it is no conflict.
-        var isHandwritten = existing != null && (isSource(existing) || !Annotations.has(existing, KnownTypes.GENERATED));
-        return new GeneratedName(name, isHandwritten || !names.isFirst(name, ClassName.get(owner)) ? State.TAKEN : State.FREE);
+        var isHandwritten =
+                existing != null && (isSource(existing) || !Annotations.has(existing, KnownTypes.GENERATED));
+        return new GeneratedName(
+                name, isHandwritten || !names.isFirst(name, ClassName.get(owner)) ? State.TAKEN : State.FREE);
     }
 
     /**

@@ -1,8 +1,8 @@
 package dev.casty.processor.read.element;
 
+import dev.casty.processor.model.SupervisionModel.DurationText;
 import dev.casty.processor.model.SupervisionModel.Malformed;
 import dev.casty.processor.model.SupervisionModel.Parsed;
-import dev.casty.processor.model.SupervisionModel.DurationText;
 import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,8 +1,8 @@
 package dev.casty.processor.read.element;
 
-import dev.casty.processor.read.source.SourceFiles;
 import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.declaration.Visibility;
+import dev.casty.processor.read.source.SourceFiles;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,16 +1,16 @@
 package dev.casty.processor.read.handler;
 
-import dev.casty.processor.read.element.Declarations;
-import dev.casty.processor.read.element.StableNames;
 import dev.casty.processor.model.BehaviorModel;
 import dev.casty.processor.model.BehaviorModel.Ambiguous;
 import dev.casty.processor.model.BehaviorModel.Case;
 import dev.casty.processor.model.BehaviorModel.Choice;
 import dev.casty.processor.model.BehaviorModel.Handled;
 import dev.casty.processor.model.BehaviorModel.Unhandled;
-import dev.casty.processor.model.declaration.Declaration;
 import dev.casty.processor.model.Handler;
 import dev.casty.processor.model.Message;
+import dev.casty.processor.model.declaration.Declaration;
+import dev.casty.processor.read.element.Declarations;
+import dev.casty.processor.read.element.StableNames;
 import dev.casty.processor.read.handler.HandlerReader.DeclaredHandler;
 import java.util.List;
 

@@ -1,20 +1,20 @@
 package dev.casty.processor.read.handler;
 
+import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.TypeName;
+import dev.casty.processor.model.Reply;
+import dev.casty.processor.model.RetryModel;
+import dev.casty.processor.model.declaration.Method;
+import dev.casty.processor.model.declaration.Origin;
+import dev.casty.processor.model.declaration.Parameter;
+import dev.casty.processor.model.declaration.Parameter.Role;
+import dev.casty.processor.model.declaration.Visibility;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.Members;
 import dev.casty.processor.read.element.TypeHierarchy;
 import dev.casty.processor.read.type.TypeReader;
 import dev.casty.processor.read.type.TypeUse;
-import com.palantir.javapoet.ClassName;
-import com.palantir.javapoet.TypeName;
-import dev.casty.processor.model.declaration.Method;
-import dev.casty.processor.model.declaration.Origin;
-import dev.casty.processor.model.declaration.Parameter;
-import dev.casty.processor.model.declaration.Parameter.Role;
-import dev.casty.processor.model.Reply;
-import dev.casty.processor.model.RetryModel;
-import dev.casty.processor.model.declaration.Visibility;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -75,8 +75,8 @@ public final class HandlerReader {
     }
 
     private DeclaredHandler read(ExecutableElement element, @Nullable RetryModel retry) {
-        var method =
-                methods.read(element, (type, erased) -> erased.equals(KnownTypes.REPLY_TO) ? Role.REPLY_TO : Role.MESSAGE);
+        var method = methods.read(
+                element, (type, erased) -> erased.equals(KnownTypes.REPLY_TO) ? Role.REPLY_TO : Role.MESSAGE);
         var seen = methods.typeOf(element);
         for (int i = 0; i < method.parameters().size(); i++) {
             if (method.parameters().get(i).role() == Role.REPLY_TO) {
@@ -90,13 +90,19 @@ public final class HandlerReader {
                         retry);
             }
         }
-        return returning(method, seen.getReturnType(), element, messageParameter(method, seen.getParameterTypes()), retry);
+        return returning(
+                method, seen.getReturnType(), element, messageParameter(method, seen.getParameterTypes()), retry);
     }
 
     private DeclaredHandler returning(
-            Method method, TypeMirror returned, Element where, Optional<MessageParameter> messageParameter, @Nullable RetryModel retry) {
+            Method method,
+            TypeMirror returned,
+            Element where,
+            Optional<MessageParameter> messageParameter,
+            @Nullable RetryModel retry) {
         if (returned.getKind() == TypeKind.VOID || method.returnType().equals(KnownTypes.VOID)) {
-            return new DeclaredHandler(method, new Reply.Acknowledgement(), Visibility.PUBLIC, returned, messageParameter, retry);
+            return new DeclaredHandler(
+                    method, new Reply.Acknowledgement(), Visibility.PUBLIC, returned, messageParameter, retry);
         }
         if (compilation
                 .classOf(returned)
@@ -104,10 +110,16 @@ public final class HandlerReader {
                 .isPresent()) {
             var reply = argument(returned, KnownTypes.COMPLETION_STAGE, where);
             return new DeclaredHandler(
-                    method, new Reply.Stage(reply.use().name()), reply.use().visibility(), reply.type(), messageParameter, retry);
+                    method,
+                    new Reply.Stage(reply.use().name()),
+                    reply.use().visibility(),
+                    reply.type(),
+                    messageParameter,
+                    retry);
         }
         var reply = types.read(returned, where);
-        return new DeclaredHandler(method, new Reply.Value(reply.name()), reply.visibility(), returned, messageParameter, retry);
+        return new DeclaredHandler(
+                method, new Reply.Value(reply.name()), reply.visibility(), returned, messageParameter, retry);
     }
 
     /** A type argument that is a reply type. */

@@ -1,7 +1,7 @@
 package dev.casty.processor.read.handler;
 
-import dev.casty.processor.read.element.TypeHierarchy;
 import com.palantir.javapoet.ClassName;
+import dev.casty.processor.read.element.TypeHierarchy;
 import dev.casty.processor.read.handler.HandlerReader.DeclaredHandler;
 import java.util.HashMap;
 import java.util.List;
@@ -16,8 +16,8 @@ final class HandlerSelector {
         this.handlers = handlers;
         for (var each : handlers) {
             each.message()
-                    .ifPresent(
-                            subject -> hierarchies.computeIfAbsent(subject.name(), any -> TypeHierarchy.of(subject.element())));
+                    .ifPresent(subject ->
+                            hierarchies.computeIfAbsent(subject.name(), any -> TypeHierarchy.of(subject.element())));
         }
     }
 

@@ -1,12 +1,12 @@
 package dev.casty.processor.read.handler;
 
-import dev.casty.processor.read.element.KnownTypes;
-import dev.casty.processor.read.element.Members;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeName;
 import dev.casty.processor.model.Hook;
 import dev.casty.processor.model.Hook.Kind;
 import dev.casty.processor.model.declaration.Parameter.Role;
+import dev.casty.processor.read.element.KnownTypes;
+import dev.casty.processor.read.element.Members;
 import java.util.ArrayList;
 import java.util.List;
 

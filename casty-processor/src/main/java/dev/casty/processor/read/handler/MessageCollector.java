@@ -1,16 +1,16 @@
 package dev.casty.processor.read.handler;
 
-import dev.casty.processor.read.element.Declarations;
-import dev.casty.processor.read.element.SealedTypes;
-import dev.casty.processor.read.element.TypeHierarchy;
-import dev.casty.processor.read.type.TypeReader;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.WildcardTypeName;
-import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.SealedSupertype;
+import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.declaration.Visibility;
+import dev.casty.processor.read.element.Declarations;
+import dev.casty.processor.read.element.SealedTypes;
+import dev.casty.processor.read.element.TypeHierarchy;
+import dev.casty.processor.read.type.TypeReader;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -123,7 +123,8 @@ public final class MessageCollector {
 
     private SealedSupertype supertype(TypeElement element) {
         types.recordUse(element);
-        return new SealedSupertype(ClassName.get(element), wildcards(element), Declarations.effectiveVisibility(element));
+        return new SealedSupertype(
+                ClassName.get(element), wildcards(element), Declarations.effectiveVisibility(element));
     }
 
     private boolean isCovered(TypeElement type) {

@@ -1,5 +1,14 @@
 package dev.casty.processor.read.handler;
 
+import static java.util.Objects.requireNonNull;
+
+import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.TypeName;
+import dev.casty.processor.model.declaration.MessageKind;
+import dev.casty.processor.model.declaration.Method;
+import dev.casty.processor.model.declaration.Parameter;
+import dev.casty.processor.model.declaration.Parameter.Role;
+import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.Declarations;
 import dev.casty.processor.read.element.GeneratedNames;
@@ -7,15 +16,6 @@ import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.TypeHierarchy;
 import dev.casty.processor.read.type.TypeReader;
 import dev.casty.processor.read.type.TypeUse;
-import static java.util.Objects.requireNonNull;
-
-import com.palantir.javapoet.ClassName;
-import com.palantir.javapoet.TypeName;
-import dev.casty.processor.model.declaration.TypeNames;
-import dev.casty.processor.model.declaration.MessageKind;
-import dev.casty.processor.model.declaration.Method;
-import dev.casty.processor.model.declaration.Parameter;
-import dev.casty.processor.model.declaration.Parameter.Role;
 import java.util.ArrayList;
 import java.util.function.BiFunction;
 import javax.lang.model.element.ExecutableElement;

@@ -1,15 +1,15 @@
 package dev.casty.processor.read.handler;
 
-import dev.casty.processor.read.element.Compilation;
-import dev.casty.processor.read.element.KnownTypes;
-import dev.casty.processor.read.type.TypeReader;
-import dev.casty.processor.read.type.TypeTableReader;
 import com.palantir.javapoet.TypeName;
 import dev.casty.processor.model.BehaviorModel.ReplyMatch;
 import dev.casty.processor.model.Message.ReplySource;
 import dev.casty.processor.model.Reply;
 import dev.casty.processor.model.declaration.Visibility;
+import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.handler.HandlerReader.DeclaredHandler;
+import dev.casty.processor.read.type.TypeReader;
+import dev.casty.processor.read.type.TypeTableReader;
 import java.util.List;
 import java.util.Optional;
 import javax.lang.model.element.TypeElement;
@@ -76,7 +76,9 @@ public final class ReplyResolver {
         if (isVoidFallback(handler, message)) {
             return resolved.type().equals(TypeName.VOID) ? ReplyMatch.MATCHES : ReplyMatch.VOID_FALLBACK;
         }
-        return agree(handler.reply().type(), resolved) || isNarrower(handler, message) ? ReplyMatch.MATCHES : ReplyMatch.MISMATCH;
+        return agree(handler.reply().type(), resolved) || isNarrower(handler, message)
+                ? ReplyMatch.MATCHES
+                : ReplyMatch.MISMATCH;
     }
 
     private static boolean agree(TypeName reply, ResolvedReply resolved) {

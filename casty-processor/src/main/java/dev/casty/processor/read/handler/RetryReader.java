@@ -1,14 +1,6 @@
 package dev.casty.processor.read.handler;
 
-import dev.casty.processor.read.element.Annotations;
-import dev.casty.processor.read.element.Compilation;
-import dev.casty.processor.read.element.DurationParser;
-import dev.casty.processor.read.element.KnownTypes;
-import dev.casty.processor.read.element.Members;
-import dev.casty.processor.read.element.TypeHierarchy;
-import dev.casty.processor.read.type.TypeReader;
 import com.palantir.javapoet.ClassName;
-import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.RetryModel;
 import dev.casty.processor.model.RetryModel.AbortOn;
 import dev.casty.processor.model.RetryModel.MaxAttempts;
@@ -16,6 +8,14 @@ import dev.casty.processor.model.RetryModel.Multiplier;
 import dev.casty.processor.model.RetryModel.Setting;
 import dev.casty.processor.model.RetryModel.Time;
 import dev.casty.processor.model.SupervisionModel.Value;
+import dev.casty.processor.model.declaration.Origin;
+import dev.casty.processor.read.element.Annotations;
+import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.DurationParser;
+import dev.casty.processor.read.element.KnownTypes;
+import dev.casty.processor.read.element.Members;
+import dev.casty.processor.read.element.TypeHierarchy;
+import dev.casty.processor.read.type.TypeReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -49,8 +49,8 @@ public final class RetryReader {
     /** Reads the handler's own annotation, or else that of the nearest method it overrides. */
     Optional<RetryModel> read(Members.Member handler) {
         return handler.declarations().stream()
-                .flatMap(
-                        method -> Annotations.find(method, KnownTypes.RETRY).stream().map(each -> read(method, each)))
+                .flatMap(method ->
+                        Annotations.find(method, KnownTypes.RETRY).stream().map(each -> read(method, each)))
                 .findFirst();
     }
 

@@ -1,14 +1,14 @@
 package dev.casty.processor.read.type;
 
+import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.TypeName;
+import dev.casty.processor.model.type.TypeShape.Custom;
 import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.Declarations;
 import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.SealedTypes;
 import dev.casty.processor.read.element.StableNames;
-import com.palantir.javapoet.ClassName;
-import com.palantir.javapoet.TypeName;
-import dev.casty.processor.model.type.TypeShape.Custom;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

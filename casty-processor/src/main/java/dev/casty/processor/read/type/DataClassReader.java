@@ -1,12 +1,8 @@
 package dev.casty.processor.read.type;
 
-import dev.casty.processor.read.element.Compilation;
-import dev.casty.processor.read.element.KnownTypes;
-import dev.casty.processor.read.element.KotlinClass;
-import dev.casty.processor.read.element.StableNames;
-import dev.casty.processor.read.element.TypeHierarchy;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeName;
+import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.type.JdkTypes;
 import dev.casty.processor.model.type.KotlinType;
 import dev.casty.processor.model.type.KotlinType.Argument;
@@ -17,8 +13,12 @@ import dev.casty.processor.model.type.KotlinType.Refill;
 import dev.casty.processor.model.type.KotlinType.Restore;
 import dev.casty.processor.model.type.KotlinType.Setter;
 import dev.casty.processor.model.type.KotlinType.Unsupported;
-import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.type.TypeShape.Component;
+import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.KnownTypes;
+import dev.casty.processor.read.element.KotlinClass;
+import dev.casty.processor.read.element.StableNames;
+import dev.casty.processor.read.element.TypeHierarchy;
 import dev.casty.processor.read.metadata.ClassMetadata.Constructor;
 import dev.casty.processor.read.metadata.ClassMetadata.Parameter;
 import dev.casty.processor.read.metadata.ClassMetadata.Property;

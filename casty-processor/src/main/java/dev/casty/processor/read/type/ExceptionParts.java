@@ -1,13 +1,13 @@
 package dev.casty.processor.read.type;
 
-import dev.casty.processor.read.element.Compilation;
-import dev.casty.processor.read.element.KnownTypes;
-import dev.casty.processor.read.element.TypeHierarchy;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeName;
 import dev.casty.processor.model.ExceptionModel.Argument;
 import dev.casty.processor.model.ExceptionModel.Cause;
 import dev.casty.processor.model.ExceptionModel.Part;
+import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.KnownTypes;
+import dev.casty.processor.read.element.TypeHierarchy;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -123,7 +123,8 @@ record ExceptionParts(ExecutableElement constructor, List<Argument> arguments, L
          * Finds the field with the parameter's name and type. Class files may lack parameter names, in which case the
          * next field of that type is used.
          */
-        private Optional<VariableElement> field(List<VariableElement> remaining, VariableElement parameter, TypeName type) {
+        private Optional<VariableElement> field(
+                List<VariableElement> remaining, VariableElement parameter, TypeName type) {
             var named = remaining.stream()
                     .filter(each -> each.getSimpleName().equals(parameter.getSimpleName()))
                     .findFirst();

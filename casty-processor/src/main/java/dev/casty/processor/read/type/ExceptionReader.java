@@ -1,5 +1,7 @@
 package dev.casty.processor.read.type;
 
+import com.palantir.javapoet.ClassName;
+import dev.casty.processor.model.ExceptionModel;
 import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.Declarations;
@@ -7,8 +9,6 @@ import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.SealedTypes;
 import dev.casty.processor.read.element.StableNames;
 import dev.casty.processor.read.element.TypeHierarchy;
-import com.palantir.javapoet.ClassName;
-import dev.casty.processor.model.ExceptionModel;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -44,7 +44,8 @@ public final class ExceptionReader {
     public List<ExceptionModel> read(TypeHierarchy hierarchy, List<TypeElement> behaviors) {
         var found = new LinkedHashSet<TypeElement>();
         hierarchy.classes().forEach(each -> found.addAll(declared(each)));
-        behaviors.forEach(behavior -> TypeHierarchy.of(behavior).classes().forEach(each -> found.addAll(declared(each))));
+        behaviors.forEach(
+                behavior -> TypeHierarchy.of(behavior).classes().forEach(each -> found.addAll(declared(each))));
         found.addAll(
                 new ThrowStatements(compilation.elements(), compilation.names().sourceFiles()).in(actor));
         found.addAll(KotlinExceptions.of(compilation, actor));

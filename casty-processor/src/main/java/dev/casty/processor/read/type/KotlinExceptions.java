@@ -21,8 +21,8 @@ final class KotlinExceptions {
         if (!KotlinClass.isKotlin(actor)) {
             return List.of();
         }
-        var imported =
-                compilation.names().sourceFiles().importsOf(actor).stream().flatMap(each -> imported(compilation, each));
+        var imported = compilation.names().sourceFiles().importsOf(actor).stream()
+                .flatMap(each -> imported(compilation, each));
         return Stream.concat(KotlinClass.classesIn(KotlinClass.packageOf(actor)), imported)
                 .filter(each -> TypeHierarchy.of(each).contains(KnownTypes.THROWABLE))
                 .toList();

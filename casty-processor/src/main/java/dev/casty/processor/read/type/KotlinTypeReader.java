@@ -1,9 +1,9 @@
 package dev.casty.processor.read.type;
 
-import dev.casty.processor.read.element.KotlinClass;
-import dev.casty.processor.read.element.SealedTypes;
 import dev.casty.processor.model.type.KotlinType.Unsupported;
 import dev.casty.processor.model.type.TypeShape.Constant;
+import dev.casty.processor.read.element.KotlinClass;
+import dev.casty.processor.read.element.SealedTypes;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,8 +1,5 @@
 package dev.casty.processor.read.type;
 
-import dev.casty.processor.read.element.Annotations;
-import dev.casty.processor.read.element.Compilation;
-import dev.casty.processor.read.element.Declarations;
 import com.palantir.javapoet.ArrayTypeName;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.ParameterizedTypeName;
@@ -12,6 +9,9 @@ import com.palantir.javapoet.WildcardTypeName;
 import dev.casty.processor.model.declaration.AmbiguousName;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.declaration.Visibility;
+import dev.casty.processor.read.element.Annotations;
+import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.Declarations;
 import dev.casty.processor.read.element.GeneratedNames.Ambiguous;
 import dev.casty.processor.read.element.GeneratedNames.Resolved;
 import dev.casty.processor.read.element.GeneratedNames.Unknown;
@@ -185,7 +185,9 @@ public final class TypeReader {
         }
 
         private TypeName argument(TypeMirror type) {
-            return type.getKind() == TypeKind.TYPEVAR && !keepVariables ? WildcardTypeName.subtypeOf(Object.class) : name(type);
+            return type.getKind() == TypeKind.TYPEVAR && !keepVariables
+                    ? WildcardTypeName.subtypeOf(Object.class)
+                    : name(type);
         }
 
         private TypeName variable(TypeVariable type) {

@@ -1,5 +1,23 @@
 package dev.casty.processor.read.type;
 
+import static java.util.Objects.requireNonNull;
+
+import com.palantir.javapoet.ArrayTypeName;
+import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.ParameterizedTypeName;
+import com.palantir.javapoet.TypeName;
+import com.palantir.javapoet.WildcardTypeName;
+import dev.casty.processor.model.declaration.TypeNames;
+import dev.casty.processor.model.declaration.Visibility;
+import dev.casty.processor.model.type.JdkTypes;
+import dev.casty.processor.model.type.KotlinType;
+import dev.casty.processor.model.type.KotlinType.DataClass;
+import dev.casty.processor.model.type.TypeShape;
+import dev.casty.processor.model.type.TypeShape.Alternative;
+import dev.casty.processor.model.type.TypeShape.Component;
+import dev.casty.processor.model.type.TypeShape.Constant;
+import dev.casty.processor.model.type.TypeShape.Custom;
+import dev.casty.processor.model.type.TypeTable;
 import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.Declarations;
@@ -8,24 +26,6 @@ import dev.casty.processor.read.element.KotlinClass;
 import dev.casty.processor.read.element.SealedTypes;
 import dev.casty.processor.read.element.StableNames;
 import dev.casty.processor.read.element.TypeHierarchy;
-import static java.util.Objects.requireNonNull;
-
-import com.palantir.javapoet.ArrayTypeName;
-import com.palantir.javapoet.ClassName;
-import com.palantir.javapoet.ParameterizedTypeName;
-import com.palantir.javapoet.TypeName;
-import com.palantir.javapoet.WildcardTypeName;
-import dev.casty.processor.model.type.JdkTypes;
-import dev.casty.processor.model.type.KotlinType;
-import dev.casty.processor.model.type.KotlinType.DataClass;
-import dev.casty.processor.model.declaration.TypeNames;
-import dev.casty.processor.model.type.TypeShape;
-import dev.casty.processor.model.type.TypeShape.Alternative;
-import dev.casty.processor.model.type.TypeShape.Component;
-import dev.casty.processor.model.type.TypeShape.Constant;
-import dev.casty.processor.model.type.TypeShape.Custom;
-import dev.casty.processor.model.type.TypeTable;
-import dev.casty.processor.model.declaration.Visibility;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,12 +1,12 @@
 package dev.casty.processor.validate.actor;
 
-import dev.casty.processor.validate.rule.Rule;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.declaration.Declaration;
 import dev.casty.processor.model.declaration.Declaration.Kind;
 import dev.casty.processor.model.declaration.Visibility;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
+import dev.casty.processor.validate.rule.Rule;
 import java.util.Locale;
 import java.util.stream.Stream;
 

@@ -1,14 +1,14 @@
 package dev.casty.processor.validate.actor;
 
-import dev.casty.processor.validate.rule.MethodStub;
-import dev.casty.processor.validate.rule.Rule;
 import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.declaration.Constructor;
-import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.declaration.Parameter;
+import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
+import dev.casty.processor.validate.rule.MethodStub;
+import dev.casty.processor.validate.rule.Rule;
 import java.util.stream.Stream;
 
 /** Checks that an actor has a non-private constructor, and that no constructor takes the actor's context. */

@@ -1,11 +1,11 @@
 package dev.casty.processor.validate.actor;
 
-import dev.casty.processor.validate.rule.Rule;
 import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.declaration.AmbiguousName;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
+import dev.casty.processor.validate.rule.Rule;
 import java.util.stream.Stream;
 
 /** Checks that each simple name of a generated class in an actor's signatures is unambiguous. */

@@ -1,6 +1,5 @@
 package dev.casty.processor.validate.actor;
 
-import dev.casty.processor.validate.rule.Rule;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.declaration.Declaration;
 import dev.casty.processor.model.declaration.GeneratedName;
@@ -8,6 +7,7 @@ import dev.casty.processor.model.declaration.GeneratedName.State;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.NameList;
 import dev.casty.processor.report.Violation;
+import dev.casty.processor.validate.rule.Rule;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,14 +1,14 @@
 package dev.casty.processor.validate.actor;
 
-import dev.casty.processor.validate.rule.Conflict;
-import dev.casty.processor.validate.rule.MethodLabel;
-import dev.casty.processor.validate.rule.Rule;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Hook;
 import dev.casty.processor.model.declaration.Method;
 import dev.casty.processor.model.declaration.Visibility;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
+import dev.casty.processor.validate.rule.Conflict;
+import dev.casty.processor.validate.rule.MethodLabel;
+import dev.casty.processor.validate.rule.Rule;
 import java.util.Arrays;
 import java.util.stream.Stream;
 

@@ -1,8 +1,5 @@
 package dev.casty.processor.validate.actor;
 
-import dev.casty.processor.validate.rule.ContextParameterCheck;
-import dev.casty.processor.validate.rule.MethodLabel;
-import dev.casty.processor.validate.rule.Rule;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Hook;
 import dev.casty.processor.model.declaration.Parameter;
@@ -10,6 +7,9 @@ import dev.casty.processor.model.declaration.Parameter.Role;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.NameList;
 import dev.casty.processor.report.Violation;
+import dev.casty.processor.validate.rule.ContextParameterCheck;
+import dev.casty.processor.validate.rule.MethodLabel;
+import dev.casty.processor.validate.rule.Rule;
 import java.util.List;
 import java.util.stream.Stream;
 

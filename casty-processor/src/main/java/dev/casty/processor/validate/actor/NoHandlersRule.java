@@ -1,9 +1,9 @@
 package dev.casty.processor.validate.actor;
 
-import dev.casty.processor.validate.rule.Rule;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
+import dev.casty.processor.validate.rule.Rule;
 import java.util.stream.Stream;
 
 /** Warns about an actor with neither handlers nor hooks, which usually lacks an {@code @On} annotation. */

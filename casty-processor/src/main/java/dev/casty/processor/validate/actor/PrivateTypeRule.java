@@ -1,6 +1,5 @@
 package dev.casty.processor.validate.actor;
 
-import dev.casty.processor.validate.rule.Rule;
 import com.palantir.javapoet.TypeName;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.BehaviorModel.Handled;
@@ -11,6 +10,7 @@ import dev.casty.processor.model.declaration.Visibility;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.NameList;
 import dev.casty.processor.report.Violation;
+import dev.casty.processor.validate.rule.Rule;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -58,7 +58,8 @@ public final class PrivateTypeRule implements Rule<ActorModel> {
 
     private static Stream<Violation> arguments(ActorModel actor) {
         return actor.constructors().stream()
-                .filter(each -> each.visibility() != Visibility.PRIVATE && each.argumentVisibility() == Visibility.PRIVATE)
+                .filter(each ->
+                        each.visibility() != Visibility.PRIVATE && each.argumentVisibility() == Visibility.PRIVATE)
                 .map(each -> hidden(each.origin(), "a type in the constructor's parameters", "spec", actor));
     }
 

@@ -1,11 +1,11 @@
 package dev.casty.processor.validate.actor;
 
-import dev.casty.processor.validate.rule.Rule;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.declaration.Constructor;
 import dev.casty.processor.model.declaration.ProvidedParameter;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
+import dev.casty.processor.validate.rule.Rule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,13 +1,13 @@
 package dev.casty.processor.validate.actor;
 
-import dev.casty.processor.validate.rule.Rule;
 import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.model.SupervisionModel.Malformed;
 import dev.casty.processor.model.SupervisionModel.DurationText;
+import dev.casty.processor.model.SupervisionModel.Malformed;
 import dev.casty.processor.model.SupervisionModel.Supervised;
 import dev.casty.processor.model.SupervisionModel.Value;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
+import dev.casty.processor.validate.rule.Rule;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -1,13 +1,13 @@
 package dev.casty.processor.validate.actor;
 
-import dev.casty.processor.validate.rule.Rule;
 import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.model.SupervisionModel.Parsed;
 import dev.casty.processor.model.SupervisionModel.DurationText;
+import dev.casty.processor.model.SupervisionModel.Parsed;
 import dev.casty.processor.model.SupervisionModel.Supervised;
 import dev.casty.processor.model.SupervisionModel.Value;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
+import dev.casty.processor.validate.rule.Rule;
 import java.util.stream.Stream;
 
 /**
@@ -34,7 +34,8 @@ public final class SupervisionRangeRule implements Rule<ActorModel> {
                 && max.duration().compareTo(initial.duration()) < 0) {
             violations.add(max(supervised.max(), initial, max));
         }
-        if (!(supervised.multiplier().value() >= 1) || supervised.multiplier().value().isInfinite()) {
+        if (!(supervised.multiplier().value() >= 1)
+                || supervised.multiplier().value().isInfinite()) {
             violations.add(outOfRange(
                             supervised.multiplier(),
                             "multiplier must be finite and at least 1, but is "
@@ -59,7 +60,9 @@ public final class SupervisionRangeRule implements Rule<ActorModel> {
     }
 
     private static Violation max(Value<DurationText> value, Parsed initial, Parsed max) {
-        return outOfRange(value, "max must be at least initial (\"" + initial.text() + "\"), but is \"" + max.text() + "\"")
+        return outOfRange(
+                        value,
+                        "max must be at least initial (\"" + initial.text() + "\"), but is \"" + max.text() + "\"")
                 .help("raise max to at least " + initial.text());
     }
 

@@ -1,19 +1,19 @@
 package dev.casty.processor.validate.handler;
 
-import dev.casty.processor.validate.rule.MethodLabel;
-import dev.casty.processor.validate.rule.MethodStub;
-import dev.casty.processor.validate.rule.Rule;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.BehaviorModel;
 import dev.casty.processor.model.BehaviorModel.Ambiguous;
-import dev.casty.processor.model.declaration.Declaration;
 import dev.casty.processor.model.Handler;
-import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.Message;
+import dev.casty.processor.model.declaration.Declaration;
 import dev.casty.processor.model.declaration.TypeFormatter;
+import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.NameList;
 import dev.casty.processor.report.Violation;
+import dev.casty.processor.validate.rule.MethodLabel;
+import dev.casty.processor.validate.rule.MethodStub;
+import dev.casty.processor.validate.rule.Rule;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,7 +42,12 @@ public final class AmbiguousHandlerRule implements Rule<ActorModel> {
     }
 
     private static boolean areOfSeveralTypes(List<Handler> handlers) {
-        return handlers.stream().map(HandledType::of).map(TypeNames::erased).distinct().count() > 1;
+        return handlers.stream()
+                        .map(HandledType::of)
+                        .map(TypeNames::erased)
+                        .distinct()
+                        .count()
+                > 1;
     }
 
     private static Violation ambiguous(List<Handler> handlers, List<Message> messages, Declaration holder) {

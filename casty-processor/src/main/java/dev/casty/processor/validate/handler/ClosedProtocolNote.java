@@ -11,8 +11,9 @@ final class ClosedProtocolNote {
     /** Returns a line such as {@code @Actor(Cart.Message.class) closes the protocol of Cart}. */
     static String of(ActorModel actor) {
         var members = actor.protocol().members();
-        var values =
-                members.stream().map(each -> TypeNames.of(each.type()) + ".class").collect(Collectors.joining(", "));
+        var values = members.stream()
+                .map(each -> TypeNames.of(each.type()) + ".class")
+                .collect(Collectors.joining(", "));
         return "@Actor(" + (members.size() == 1 ? values : "{" + values + "}") + ") closes the protocol of "
                 + actor.declaration().label();
     }

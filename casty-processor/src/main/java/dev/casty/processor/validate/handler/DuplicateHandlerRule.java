@@ -1,8 +1,5 @@
 package dev.casty.processor.validate.handler;
 
-import dev.casty.processor.validate.rule.Conflict;
-import dev.casty.processor.validate.rule.MethodLabel;
-import dev.casty.processor.validate.rule.Rule;
 import com.palantir.javapoet.TypeName;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.BehaviorModel;
@@ -10,6 +7,9 @@ import dev.casty.processor.model.Handler;
 import dev.casty.processor.model.declaration.TypeFormatter;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
+import dev.casty.processor.validate.rule.Conflict;
+import dev.casty.processor.validate.rule.MethodLabel;
+import dev.casty.processor.validate.rule.Rule;
 import java.util.HashMap;
 import java.util.stream.Stream;
 
@@ -27,7 +27,8 @@ public final class DuplicateHandlerRule implements Rule<ActorModel> {
         behavior.handlers().stream().filter(HandledType::isValid).forEach(each -> {
             var earlier = first.putIfAbsent(HandledType.of(each), each);
             if (earlier != null) {
-                violations.add(twice(Conflict.of(earlier.method(), each.method()), formatter.label(HandledType.of(each))));
+                violations.add(
+                        twice(Conflict.of(earlier.method(), each.method()), formatter.label(HandledType.of(each))));
             }
         });
         return violations.build();

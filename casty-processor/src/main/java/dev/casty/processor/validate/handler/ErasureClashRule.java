@@ -1,18 +1,18 @@
 package dev.casty.processor.validate.handler;
 
-import dev.casty.processor.validate.rule.Conflict;
-import dev.casty.processor.validate.rule.MethodLabel;
-import dev.casty.processor.validate.rule.Rule;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.WildcardTypeName;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.BehaviorModel;
 import dev.casty.processor.model.Handler;
-import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.declaration.TypeFormatter;
+import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
+import dev.casty.processor.validate.rule.Conflict;
+import dev.casty.processor.validate.rule.MethodLabel;
+import dev.casty.processor.validate.rule.Rule;
 import java.util.HashMap;
 import java.util.stream.Stream;
 

@@ -1,18 +1,18 @@
 package dev.casty.processor.validate.handler;
 
-import dev.casty.processor.validate.rule.MethodLabel;
-import dev.casty.processor.validate.rule.Rule;
 import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Handler;
-import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.Message;
 import dev.casty.processor.model.declaration.Parameter;
 import dev.casty.processor.model.declaration.TypeFormatter;
+import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.DidYouMean;
 import dev.casty.processor.report.NameList;
 import dev.casty.processor.report.Violation;
+import dev.casty.processor.validate.rule.MethodLabel;
+import dev.casty.processor.validate.rule.Rule;
 import java.util.stream.Stream;
 
 /**
@@ -25,7 +25,9 @@ public final class HandlerInProtocolRule implements Rule<ActorModel> {
         if (!actor.protocol().closed()) {
             return Stream.empty();
         }
-        return actor.allHandlers().filter(HandlerInProtocolRule::isOutsideProtocol).map(handler -> notInProtocol(handler, actor));
+        return actor.allHandlers()
+                .filter(HandlerInProtocolRule::isOutsideProtocol)
+                .map(handler -> notInProtocol(handler, actor));
     }
 
     /** Returns whether the handler takes a valid message type that is outside the protocol. */

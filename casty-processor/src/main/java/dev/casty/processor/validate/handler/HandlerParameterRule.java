@@ -1,8 +1,5 @@
 package dev.casty.processor.validate.handler;
 
-import dev.casty.processor.validate.rule.ContextParameterCheck;
-import dev.casty.processor.validate.rule.MethodLabel;
-import dev.casty.processor.validate.rule.Rule;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Handler;
 import dev.casty.processor.model.declaration.MessageKind;
@@ -10,6 +7,9 @@ import dev.casty.processor.model.declaration.Parameter;
 import dev.casty.processor.model.declaration.TypeFormatter;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
+import dev.casty.processor.validate.rule.ContextParameterCheck;
+import dev.casty.processor.validate.rule.MethodLabel;
+import dev.casty.processor.validate.rule.Rule;
 import java.util.List;
 import java.util.stream.Stream;
 

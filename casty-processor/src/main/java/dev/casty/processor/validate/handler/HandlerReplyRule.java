@@ -1,20 +1,20 @@
 package dev.casty.processor.validate.handler;
 
-import dev.casty.processor.validate.rule.MethodLabel;
-import dev.casty.processor.validate.rule.Rule;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.WildcardTypeName;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Handler;
+import dev.casty.processor.model.Reply;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.declaration.Parameter;
 import dev.casty.processor.model.declaration.Parameter.Role;
-import dev.casty.processor.model.Reply;
 import dev.casty.processor.model.declaration.TypeFormatter;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
+import dev.casty.processor.validate.rule.MethodLabel;
+import dev.casty.processor.validate.rule.Rule;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -59,7 +59,8 @@ public final class HandlerReplyRule implements Rule<ActorModel> {
         return Violation.of(
                         Code.UNTYPED_REPLY,
                         carrier.origin(),
-                        MethodLabel.of(handler) + " does not specify its reply type: " + formatter.label(carrier.type()))
+                        MethodLabel.of(handler) + " does not specify its reply type: "
+                                + formatter.label(carrier.type()))
                 .help("add a type argument, such as " + formatter.label(raw) + "<String>, or " + formatter.label(raw)
                         + "<Void> for an acknowledgement");
     }

@@ -1,19 +1,19 @@
 package dev.casty.processor.validate.handler;
 
-import dev.casty.processor.validate.rule.MethodStub;
-import dev.casty.processor.validate.rule.Rule;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.BehaviorModel;
 import dev.casty.processor.model.BehaviorModel.Case;
 import dev.casty.processor.model.BehaviorModel.Unhandled;
 import dev.casty.processor.model.Handler;
-import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.Message;
 import dev.casty.processor.model.Protocol.Member;
 import dev.casty.processor.model.declaration.TypeFormatter;
+import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.NameList;
 import dev.casty.processor.report.Violation;
+import dev.casty.processor.validate.rule.MethodStub;
+import dev.casty.processor.validate.rule.Rule;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,11 +1,11 @@
 package dev.casty.processor.validate.handler;
 
-import dev.casty.processor.validate.rule.Rule;
 import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.model.declaration.MessageKind;
 import dev.casty.processor.model.Protocol.Member;
+import dev.casty.processor.model.declaration.MessageKind;
 import dev.casty.processor.model.declaration.TypeFormatter;
 import dev.casty.processor.report.Violation;
+import dev.casty.processor.validate.rule.Rule;
 import java.util.stream.Stream;
 
 /** Checks that each type listed in {@code @Actor} is a class, a record or a sealed type. */

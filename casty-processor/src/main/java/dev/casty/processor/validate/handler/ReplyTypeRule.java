@@ -1,12 +1,10 @@
 package dev.casty.processor.validate.handler;
 
-import dev.casty.processor.validate.rule.MethodLabel;
-import dev.casty.processor.validate.rule.Rule;
 import com.palantir.javapoet.TypeName;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.BehaviorModel.Case;
-import dev.casty.processor.model.BehaviorModel.ReplyMatch;
 import dev.casty.processor.model.BehaviorModel.Handled;
+import dev.casty.processor.model.BehaviorModel.ReplyMatch;
 import dev.casty.processor.model.Handler;
 import dev.casty.processor.model.Message;
 import dev.casty.processor.model.Message.ReplySource;
@@ -14,6 +12,8 @@ import dev.casty.processor.model.Reply;
 import dev.casty.processor.model.declaration.TypeFormatter;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
+import dev.casty.processor.validate.rule.MethodLabel;
+import dev.casty.processor.validate.rule.Rule;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,7 +39,8 @@ public final class ReplyTypeRule implements Rule<ActorModel> {
     }
 
     private static boolean isComparable(Case each, ActorModel actor) {
-        return Stream.concat(handled(each).map(Handled::handler).stream(), definingHandler(each.message(), actor).stream())
+        return Stream.concat(
+                        handled(each).map(Handled::handler).stream(), definingHandler(each.message(), actor).stream())
                 .allMatch(HandlerReplyRule::isValid);
     }
 
@@ -93,8 +94,8 @@ public final class ReplyTypeRule implements Rule<ActorModel> {
         var violation = Violation.of(
                 Code.REPLY_TYPES_DIFFER,
                 handler.method().origin(),
-                MethodLabel.of(handler) + " replies " + replyLabel(handler, formatter) + " to " + name + ", but elsewhere "
-                        + actor.declaration().label() + " replies " + expected);
+                MethodLabel.of(handler) + " replies " + replyLabel(handler, formatter) + " to " + name
+                        + ", but elsewhere " + actor.declaration().label() + " replies " + expected);
         return definingHandler(message, actor)
                 .map(first -> violation.because(MethodLabel.of(first) + " replies " + replyLabel(first, formatter)))
                 .orElse(violation)

@@ -1,11 +1,11 @@
 package dev.casty.processor.validate.handler;
 
-import dev.casty.processor.validate.rule.MethodLabel;
-import dev.casty.processor.validate.rule.Rule;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.RetriedMessage;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
+import dev.casty.processor.validate.rule.MethodLabel;
+import dev.casty.processor.validate.rule.Rule;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.stream.Stream;

@@ -1,10 +1,6 @@
 package dev.casty.processor.validate.handler;
 
-import dev.casty.processor.validate.actor.SupervisionDurationRule;
-import dev.casty.processor.validate.rule.Rule;
 import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.model.declaration.TypeNames;
-import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.RetryModel;
 import dev.casty.processor.model.RetryModel.AbortOn;
 import dev.casty.processor.model.RetryModel.MaxAttempts;
@@ -12,8 +8,12 @@ import dev.casty.processor.model.RetryModel.Multiplier;
 import dev.casty.processor.model.RetryModel.Setting;
 import dev.casty.processor.model.RetryModel.Time;
 import dev.casty.processor.model.SupervisionModel.Value;
+import dev.casty.processor.model.declaration.Origin;
+import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
+import dev.casty.processor.validate.actor.SupervisionDurationRule;
+import dev.casty.processor.validate.rule.Rule;
 import java.util.Optional;
 import java.util.stream.Stream;
 

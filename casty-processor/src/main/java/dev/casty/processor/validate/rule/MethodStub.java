@@ -1,8 +1,8 @@
 package dev.casty.processor.validate.rule;
 
 import com.palantir.javapoet.TypeName;
-import dev.casty.processor.model.declaration.Declaration;
 import dev.casty.processor.model.Message;
+import dev.casty.processor.model.declaration.Declaration;
 import dev.casty.processor.model.declaration.TypeFormatter;
 import java.util.List;
 import java.util.Locale;
@@ -17,9 +17,11 @@ public final class MethodStub {
     /** Returns a handler for a message, with the message's reply type. */
     public static List<String> handler(Declaration holder, Message message) {
         var formatter = new TypeFormatter(holder.name());
-        var signature = formatter.code(message.reply()) + " " + name(message.name().simpleName()) + "("
-                + formatter.code(message.type()) + " msg)";
-        return message.reply().equals(TypeName.VOID) ? of(holder, "@On", signature) : returning(holder, "@On", signature);
+        var signature = formatter.code(message.reply()) + " "
+                + name(message.name().simpleName()) + "(" + formatter.code(message.type()) + " msg)";
+        return message.reply().equals(TypeName.VOID)
+                ? of(holder, "@On", signature)
+                : returning(holder, "@On", signature);
     }
 
     /** Returns an empty {@code void} method with this signature. */

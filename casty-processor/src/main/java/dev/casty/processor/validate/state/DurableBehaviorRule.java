@@ -1,18 +1,18 @@
 package dev.casty.processor.validate.state;
 
-import dev.casty.processor.validate.rule.Rule;
 import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.model.declaration.Constructor;
-import dev.casty.processor.model.declaration.Declaration.Kind;
 import dev.casty.processor.model.Durability.BehaviorState;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Durability.Field;
+import dev.casty.processor.model.declaration.Constructor;
+import dev.casty.processor.model.declaration.Declaration.Kind;
 import dev.casty.processor.model.declaration.Parameter;
 import dev.casty.processor.model.declaration.TypeFormatter;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.DidYouMean;
 import dev.casty.processor.report.NameList;
 import dev.casty.processor.report.Violation;
+import dev.casty.processor.validate.rule.Rule;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -31,7 +31,8 @@ public final class DurableBehaviorRule implements Rule<ActorModel> {
     private static Stream<Violation> check(BehaviorState behavior, ActorModel actor) {
         return behavior.recoveryConstructor().isPresent()
                 ? Stream.concat(
-                        fields(behavior, actor), behavior.lostFields().stream().map(each -> lost(each, behavior, actor)))
+                        fields(behavior, actor),
+                        behavior.lostFields().stream().map(each -> lost(each, behavior, actor)))
                 : Stream.of(unrestorable(behavior, behavior.callable()));
     }
 
@@ -51,8 +52,8 @@ public final class DurableBehaviorRule implements Rule<ActorModel> {
                         field.name() + " would be lost: recovery recreates " + holder
                                 + " with a constructor that does not take it")
                 .help(
-                        "add the constructor parameter " + new TypeFormatter(name).label(field.type()) + " " + field.name()
-                                + ", and store it in this field;",
+                        "add the constructor parameter " + new TypeFormatter(name).label(field.type()) + " "
+                                + field.name() + ", and store it in this field;",
                         "or move the field to " + name.simpleName() + ", whose fields are persisted;",
                         "if it is not state, mark it transient");
     }

@@ -1,17 +1,17 @@
 package dev.casty.processor.validate.state;
 
-import dev.casty.processor.validate.rule.MethodLabel;
-import dev.casty.processor.validate.rule.Rule;
 import com.palantir.javapoet.TypeName;
 import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.model.declaration.Declaration;
 import dev.casty.processor.model.Durability.Durable;
-import dev.casty.processor.model.type.KotlinType.Argument;
 import dev.casty.processor.model.Migration;
 import dev.casty.processor.model.MisplacedMigration;
+import dev.casty.processor.model.declaration.Declaration;
+import dev.casty.processor.model.type.KotlinType.Argument;
 import dev.casty.processor.model.type.TypeShape.Product;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
+import dev.casty.processor.validate.rule.MethodLabel;
+import dev.casty.processor.validate.rule.Rule;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,6 +1,5 @@
 package dev.casty.processor.validate.state;
 
-import dev.casty.processor.validate.rule.MethodLabel;
 import static dev.casty.processor.validate.state.MigrationMethodRule.violation;
 
 import com.palantir.javapoet.TypeName;
@@ -10,6 +9,7 @@ import dev.casty.processor.model.Migration;
 import dev.casty.processor.model.declaration.TypeFormatter;
 import dev.casty.processor.model.type.TypeShape.Component;
 import dev.casty.processor.report.Violation;
+import dev.casty.processor.validate.rule.MethodLabel;
 import java.util.Optional;
 import java.util.stream.Stream;
 

@@ -2,9 +2,9 @@ package dev.casty.processor.validate.state;
 
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Durability.Field;
+import dev.casty.processor.model.declaration.Visibility;
 import dev.casty.processor.model.type.SerializabilityCheck;
 import dev.casty.processor.model.type.SerializationProblem;
-import dev.casty.processor.model.declaration.Visibility;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import java.util.HashSet;
@@ -32,8 +32,9 @@ final class PersistedFieldCheck {
         var problems = serializability.problems(field.name(), field.type());
         if (!problems.isEmpty()) {
             // Report an invalid record component once, however many fields use the record.
-            var unreported =
-                    problems.stream().filter(each -> reported.add(each.culprit())).toList();
+            var unreported = problems.stream()
+                    .filter(each -> reported.add(each.culprit()))
+                    .toList();
             return unreported.isEmpty() ? Optional.empty() : Optional.of(unencodable(field, unreported));
         }
         return visible || field.accessible() ? Optional.empty() : Optional.of(inaccessible(field));

@@ -1,11 +1,11 @@
 package dev.casty.processor.validate.state;
 
-import dev.casty.processor.validate.rule.Rule;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Durability.Field;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
+import dev.casty.processor.validate.rule.Rule;
 import java.util.stream.Stream;
 
 /** Checks that each {@code @Queryable} field is persisted and is not {@code @Sensitive}. */

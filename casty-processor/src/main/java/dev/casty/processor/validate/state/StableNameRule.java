@@ -1,13 +1,13 @@
 package dev.casty.processor.validate.state;
 
-import dev.casty.processor.validate.rule.Rule;
 import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.model.type.SerializedName;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Durability.Field;
 import dev.casty.processor.model.declaration.Origin;
+import dev.casty.processor.model.type.SerializedName;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
+import dev.casty.processor.validate.rule.Rule;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -40,7 +40,8 @@ public final class StableNameRule implements Rule<ActorModel> {
                         new SerializedName(each.declaration().label(), each.stableName()),
                         each.declaration().origin()))
                 .toList();
-        return Stream.concat(check(all), durable.behaviors().stream().flatMap(each -> check(named(each.restoredFields()))));
+        return Stream.concat(
+                check(all), durable.behaviors().stream().flatMap(each -> check(named(each.restoredFields()))));
     }
 
     private static List<Named> named(List<Field> fields) {

@@ -1,7 +1,5 @@
 package dev.casty.processor.validate.state;
 
-import dev.casty.processor.validate.rule.MethodLabel;
-import dev.casty.processor.validate.rule.Rule;
 import com.palantir.javapoet.TypeName;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Durability.Durable;
@@ -9,6 +7,8 @@ import dev.casty.processor.model.declaration.Method;
 import dev.casty.processor.model.type.SerializationProblem;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
+import dev.casty.processor.validate.rule.MethodLabel;
+import dev.casty.processor.validate.rule.Rule;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,17 +1,17 @@
 package dev.casty.processor.validate.union;
 
-import dev.casty.processor.validate.rule.Rule;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeName;
-import dev.casty.processor.model.declaration.TypeFormatter;
 import dev.casty.processor.model.UnionModel;
 import dev.casty.processor.model.UnionModel.ActorMember;
 import dev.casty.processor.model.UnionModel.Circular;
+import dev.casty.processor.model.UnionModel.InvalidMember;
 import dev.casty.processor.model.UnionModel.Member;
 import dev.casty.processor.model.UnionModel.NestedUnion;
-import dev.casty.processor.model.UnionModel.InvalidMember;
+import dev.casty.processor.model.declaration.TypeFormatter;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
+import dev.casty.processor.validate.rule.Rule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

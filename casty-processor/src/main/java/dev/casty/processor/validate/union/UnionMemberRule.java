@@ -1,11 +1,11 @@
 package dev.casty.processor.validate.union;
 
-import dev.casty.processor.validate.rule.Rule;
-import dev.casty.processor.model.declaration.TypeFormatter;
 import dev.casty.processor.model.UnionModel;
 import dev.casty.processor.model.UnionModel.InvalidMember;
+import dev.casty.processor.model.declaration.TypeFormatter;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
+import dev.casty.processor.validate.rule.Rule;
 import java.util.stream.Stream;
 
 /** Checks that a union has members, and that each of them is an actor or a union. */

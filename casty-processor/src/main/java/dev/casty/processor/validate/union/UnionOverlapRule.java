@@ -1,18 +1,18 @@
 package dev.casty.processor.validate.union;
 
-import dev.casty.processor.validate.rule.MethodLabel;
-import dev.casty.processor.validate.rule.Rule;
 import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Message;
-import dev.casty.processor.model.declaration.TypeFormatter;
 import dev.casty.processor.model.UnionModel;
 import dev.casty.processor.model.UnionModel.ActorMember;
 import dev.casty.processor.model.UnionModel.Member;
 import dev.casty.processor.model.UnionModel.NestedUnion;
+import dev.casty.processor.model.declaration.TypeFormatter;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.NameList;
 import dev.casty.processor.report.Violation;
+import dev.casty.processor.validate.rule.MethodLabel;
+import dev.casty.processor.validate.rule.Rule;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -63,7 +63,8 @@ final class UnionOverlapRule implements Rule<UnionModel> {
                                 + " message");
     }
 
-    private static String fact(Member earlier, Member later, List<ClassName> both, TypeFormatter formatter, String union) {
+    private static String fact(
+            Member earlier, Member later, List<ClassName> both, TypeFormatter formatter, String union) {
         var first = name(earlier, formatter);
         var second = name(later, formatter);
         if (first.equals(second)) {

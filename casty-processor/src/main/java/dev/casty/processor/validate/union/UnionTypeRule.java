@@ -1,12 +1,12 @@
 package dev.casty.processor.validate.union;
 
-import dev.casty.processor.validate.actor.ActorClassRule;
-import dev.casty.processor.validate.rule.Rule;
-import dev.casty.processor.model.declaration.Declaration.Kind;
 import dev.casty.processor.model.UnionModel;
+import dev.casty.processor.model.declaration.Declaration.Kind;
 import dev.casty.processor.model.declaration.Visibility;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
+import dev.casty.processor.validate.actor.ActorClassRule;
+import dev.casty.processor.validate.rule.Rule;
 import java.util.stream.Stream;
 
 /** Checks that a union is an interface that is neither private nor generic. */

@@ -1,9 +1,9 @@
 package dev.casty.processor.validate.union;
 
-import dev.casty.processor.validate.actor.GeneratedNameRule;
-import dev.casty.processor.validate.rule.Rule;
 import dev.casty.processor.model.UnionModel;
 import dev.casty.processor.report.Violation;
+import dev.casty.processor.validate.actor.GeneratedNameRule;
+import dev.casty.processor.validate.rule.Rule;
 import java.util.List;
 
 /** Runs all validation rules for a union. */

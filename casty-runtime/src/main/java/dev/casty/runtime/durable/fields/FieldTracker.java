@@ -1,12 +1,12 @@
 package dev.casty.runtime.durable.fields;
 
-import dev.casty.runtime.durable.format.FieldChange;
-import dev.casty.runtime.durable.format.StateEncoder;
 import dev.casty.StateException;
 import dev.casty.codec.CodecException;
+import dev.casty.runtime.durable.format.FieldChange;
+import dev.casty.runtime.durable.format.StateEncoder;
+import dev.casty.runtime.signature.Signatures;
 import dev.casty.runtime.tracked.EditRecorder;
 import dev.casty.runtime.tracked.EditReplay;
-import dev.casty.runtime.signature.Signatures;
 import dev.casty.spi.Detection;
 import dev.casty.spi.StateType;
 import java.util.ArrayList;

@@ -1,13 +1,5 @@
 package dev.casty.runtime.durable.fields;
 
-import dev.casty.runtime.durable.format.ChangeEntry;
-import dev.casty.runtime.durable.format.EntryWriter;
-import dev.casty.runtime.durable.format.FieldChange;
-import dev.casty.runtime.durable.format.FormatGuard;
-import dev.casty.runtime.durable.format.PartChanges;
-import dev.casty.runtime.durable.format.StateDelta;
-import dev.casty.runtime.durable.format.StateEncoder;
-import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.Behavior;
 import dev.casty.StateException;
 import dev.casty.codec.CodecException;
@@ -17,9 +9,17 @@ import dev.casty.codec.Unpacker;
 import dev.casty.journal.QueryableState;
 import dev.casty.journal.WakeTime;
 import dev.casty.runtime.durable.fields.FieldTracker.Copy;
+import dev.casty.runtime.durable.format.ChangeEntry;
+import dev.casty.runtime.durable.format.EntryWriter;
+import dev.casty.runtime.durable.format.FieldChange;
+import dev.casty.runtime.durable.format.FormatGuard;
+import dev.casty.runtime.durable.format.PartChanges;
+import dev.casty.runtime.durable.format.StateDelta;
+import dev.casty.runtime.durable.format.StateEncoder;
+import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.runtime.json.JsonState;
-import dev.casty.runtime.tracked.EditRecorder;
 import dev.casty.runtime.signature.Signatures;
+import dev.casty.runtime.tracked.EditRecorder;
 import dev.casty.spi.Restored;
 import dev.casty.spi.StateType;
 import java.util.ArrayList;
@@ -277,12 +277,16 @@ public final class StateTracker<A> {
         var changed = detect(actor);
         var newBehaviors = encodeIfChanged(stack);
         var partChanges = parts == null ? null : parts.changes(encoder);
-        if (!isMigrated() && changed == null && newBehaviors == null && (partChanges == null || !partChanges.needsEntry())) {
+        if (!isMigrated()
+                && changed == null
+                && newBehaviors == null
+                && (partChanges == null || !partChanges.needsEntry())) {
             return null;
         }
         var fieldChanges = changed == null ? new @Nullable FieldChange[fields.size()] : changed;
         addUnstored(actor, fieldChanges);
-        var own = new StateDelta(fieldChanges, newBehaviors, !isTypeStored, hasNewSignature(fieldChanges, newBehaviors), partChanges);
+        var own = new StateDelta(
+                fieldChanges, newBehaviors, !isTypeStored, hasNewSignature(fieldChanges, newBehaviors), partChanges);
         var coalesced = pending == null ? null : own.mergedAfter(pending.merged(), encoder);
         var all = coalesced == null ? own : coalesced;
         var changes = new ChangeEntry(own, all, EntryWriter.write(type, all, encoder), queryable(actor));
@@ -316,8 +320,7 @@ public final class StateTracker<A> {
         return known;
     }
 
-    public @Nullable
-    StateParts partsIfAny() {
+    public @Nullable StateParts partsIfAny() {
         return parts;
     }
 
@@ -425,7 +428,9 @@ public final class StateTracker<A> {
         if (type.numberOf(StateType.CUSTOM) < 0) {
             for (int field = 0; field < fields.size(); field++) {
                 type.read(
-                        to, field, encoder.reader(fields.get(field).encodeFully(from).value()));
+                        to,
+                        field,
+                        encoder.reader(fields.get(field).encodeFully(from).value()));
             }
         }
     }

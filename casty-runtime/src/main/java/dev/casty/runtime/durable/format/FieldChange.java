@@ -6,5 +6,6 @@ package dev.casty.runtime.durable.format;
  * @param value the field's new value, or the edits that led to it
  * @param isEdits whether {@code value} holds edits
  */
-@SuppressWarnings("ArrayRecordComponent") public // never compared
+@SuppressWarnings("ArrayRecordComponent")
+public // never compared
 record FieldChange(byte[] value, boolean isEdits) {}

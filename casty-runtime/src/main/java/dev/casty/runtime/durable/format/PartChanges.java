@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param wakeMillis the actor's new wake time
  * @param needsEntry whether these changes alone justify a journal entry
  */
-@SuppressWarnings("ArrayRecordComponent") public // never compared
+@SuppressWarnings("ArrayRecordComponent")
+public // never compared
 record PartChanges(byte[] @Nullable [] values, long wakeMillis, boolean needsEntry) {
     private static final byte[] NEVER = WakeTime.put(WakeTime.NEVER, new byte[0]);
 

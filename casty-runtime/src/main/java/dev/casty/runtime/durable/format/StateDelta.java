@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param hasSignatures whether the entry must include signatures, because the stored ones are different or missing
  * @param parts the changes to everything other than fields and behaviors, or null if there are none
  */
-@SuppressWarnings("ArrayRecordComponent") public // never compared
+@SuppressWarnings("ArrayRecordComponent")
+public // never compared
 record StateDelta(
         @Nullable FieldChange[] fields,
         byte @Nullable [] behaviors,
@@ -19,8 +20,7 @@ record StateDelta(
         boolean hasSignatures,
         @Nullable PartChanges parts) {
     /** Merges this delta with an earlier one. Returns null if that is impossible, or slower than writing both. */
-    public @Nullable
-    StateDelta mergedAfter(StateDelta before, StateEncoder encoder) {
+    public @Nullable StateDelta mergedAfter(StateDelta before, StateEncoder encoder) {
         var merged = fields.clone();
         for (int field = 0; field < merged.length; field++) {
             var change = merged[field];

@@ -1,8 +1,8 @@
 package dev.casty.runtime.durable.parts;
 
-import dev.casty.runtime.durable.format.StateEncoder;
 import dev.casty.codec.Unpacker;
 import dev.casty.journal.WakeTime;
+import dev.casty.runtime.durable.format.StateEncoder;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

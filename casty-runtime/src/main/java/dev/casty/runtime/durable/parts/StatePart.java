@@ -1,7 +1,7 @@
 package dev.casty.runtime.durable.parts;
 
-import dev.casty.runtime.durable.format.StateEncoder;
 import dev.casty.codec.Unpacker;
+import dev.casty.runtime.durable.format.StateEncoder;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,11 +1,11 @@
 package dev.casty.runtime.durable.parts;
 
-import dev.casty.runtime.durable.format.EntryWriter;
-import dev.casty.runtime.durable.format.PartChanges;
-import dev.casty.runtime.durable.format.StateEncoder;
 import dev.casty.codec.Unpacker;
 import dev.casty.journal.Entry;
 import dev.casty.journal.WakeTime;
+import dev.casty.runtime.durable.format.EntryWriter;
+import dev.casty.runtime.durable.format.PartChanges;
+import dev.casty.runtime.durable.format.StateEncoder;
 import io.netty.buffer.Unpooled;
 import java.util.Arrays;
 import java.util.List;
@@ -198,8 +198,7 @@ public final class StateParts {
     }
 
     /** Returns the changes for the next entry, or null if there are none. */
-    public @Nullable
-    PartChanges changes(StateEncoder encoder) {
+    public @Nullable PartChanges changes(StateEncoder encoder) {
         var values = new byte[all.length] @Nullable [];
         boolean needsEntry = false;
         for (int index = 0; index < all.length; index++) {
@@ -213,8 +212,7 @@ public final class StateParts {
     }
 
     /** Returns the parts for a snapshot, or null. The activation record is omitted if nothing needs it. */
-    public @Nullable
-    PartChanges snapshot(StateEncoder encoder) {
+    public @Nullable PartChanges snapshot(StateEncoder encoder) {
         if (all[TOMBSTONE] != null) {
             tombstone().retainOrphans(outbox().sequences());
         }

@@ -1,9 +1,9 @@
 package dev.casty.runtime.durable.parts;
 
-import dev.casty.runtime.durable.format.StateEncoder;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.journal.WakeTime;
+import dev.casty.runtime.durable.format.StateEncoder;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;

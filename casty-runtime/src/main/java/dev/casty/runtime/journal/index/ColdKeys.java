@@ -59,8 +59,9 @@ final class ColdKeys {
     void orderTimes() {
         isOrdered = true;
         if (hasTimes) {
-            times = TournamentTree.of(
-                    IntStream.range(0, buckets.count()).mapToLong(this::earliest).toArray());
+            times = TournamentTree.of(IntStream.range(0, buckets.count())
+                    .mapToLong(this::earliest)
+                    .toArray());
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.casty.runtime.journal.index;
 
-import dev.casty.runtime.journal.segment.RecordPosition;
 import dev.casty.journal.Entry;
+import dev.casty.runtime.journal.segment.RecordPosition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -79,8 +79,7 @@ public class IndexedKey extends DueTimeHeap.Timed {
     }
 
     /** Returns the first record of the last entry, or null if there is none. */
-    public @Nullable
-    RecordPosition lastEntry() {
+    public @Nullable RecordPosition lastEntry() {
         int at = indexOf(sequence, 0);
         return at < entries.size() ? entries.get(at) : null;
     }

@@ -1,7 +1,7 @@
 package dev.casty.runtime.journal.index;
 
-import dev.casty.runtime.journal.segment.RecordPosition;
 import dev.casty.journal.Entry;
+import dev.casty.runtime.journal.segment.RecordPosition;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -101,7 +101,8 @@ final class IndexedKeyCodec {
         long location = BucketCursor.readVarint(in);
         int offset = (int) location & (1 << OFFSET_BITS) - 1;
         var kind = KINDS.get((int) first & (1 << FORM_BITS) - 1);
-        return new RecordPosition(segment, offset, (int) (location >>> OFFSET_BITS), kind, first >>> FORM_BITS, 0, true);
+        return new RecordPosition(
+                segment, offset, (int) (location >>> OFFSET_BITS), kind, first >>> FORM_BITS, 0, true);
     }
 
     static IndexedKey read(String key, byte[] bytes) {

@@ -1,9 +1,9 @@
 package dev.casty.runtime.journal.index;
 
-import dev.casty.runtime.journal.segment.RecordPosition;
 import dev.casty.journal.Entry;
 import dev.casty.journal.WakeTime;
 import dev.casty.runtime.journal.index.ColdKeys.Packed;
+import dev.casty.runtime.journal.segment.RecordPosition;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -158,8 +158,8 @@ public final class KeyIndex {
                 hot.all().stream(),
                 cold.all()
                         .filter(each -> filter.test(each.getValue().value()))
-                        .map(each ->
-                                IndexedKeyCodec.read(each.getKey(), each.getValue().value())));
+                        .map(each -> IndexedKeyCodec.read(
+                                each.getKey(), each.getValue().value())));
     }
 
     /** Returns a superset of the keys that are deleted or incomplete. */
@@ -190,7 +190,8 @@ public final class KeyIndex {
 
     /** Forgets all but the most recent deletions. Called at the end of recovery. */
     public void forgetOldDeletions() {
-        maybeDeletedOrIncomplete().filter(IndexedKey::isDeleted)
+        maybeDeletedOrIncomplete()
+                .filter(IndexedKey::isDeleted)
                 .sorted(Comparator.comparing(
                         each -> each.entries.getFirst(),
                         Comparator.comparingLong(RecordPosition::segment).thenComparingInt(RecordPosition::offset)))
@@ -336,7 +337,9 @@ public final class KeyIndex {
 
     /** Returns the first missing sequence number of each key that has a gap. */
     public Map<String, Long> gaps() {
-        return maybeDeletedOrIncomplete().filter(each -> each.firstGap() > 0).collect(Collectors.toMap(each -> each.key, IndexedKey::firstGap));
+        return maybeDeletedOrIncomplete()
+                .filter(each -> each.firstGap() > 0)
+                .collect(Collectors.toMap(each -> each.key, IndexedKey::firstGap));
     }
 
     /** Returns the keys that have a state. */
@@ -359,8 +362,7 @@ public final class KeyIndex {
     }
 
     /** Returns the key if the record at this position is live, or null if it was superseded or copied. */
-    public @Nullable
-    IndexedKey findIfLive(String key, RecordPosition position) {
+    public @Nullable IndexedKey findIfLive(String key, RecordPosition position) {
         var indexed = find(key);
         return indexed != null && indexed.isLive(position) ? indexed : null;
     }

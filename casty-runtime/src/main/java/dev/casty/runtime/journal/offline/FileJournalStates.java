@@ -1,13 +1,13 @@
 package dev.casty.runtime.journal.offline;
 
+import dev.casty.journal.JournalException;
+import dev.casty.journal.Stored;
 import dev.casty.runtime.journal.JournalRecovery;
 import dev.casty.runtime.journal.StoredStates;
 import dev.casty.runtime.journal.index.KeyIndex;
 import dev.casty.runtime.journal.segment.RecordFormat;
 import dev.casty.runtime.journal.segment.RecordPosition;
 import dev.casty.runtime.journal.segment.Segment;
-import dev.casty.journal.JournalException;
-import dev.casty.journal.Stored;
 import dev.casty.runtime.storage.DiskStorage;
 import java.io.Closeable;
 import java.io.IOException;

@@ -1,19 +1,19 @@
 package dev.casty.runtime.journal.offline;
 
-import dev.casty.runtime.journal.JournalRecovery;
-import dev.casty.runtime.journal.index.KeyIndex;
-import dev.casty.runtime.journal.segment.Segment;
-import dev.casty.runtime.journal.segment.SyncMark;
 import dev.casty.journal.FileJournal;
 import dev.casty.journal.JournalException;
+import dev.casty.runtime.journal.JournalRecovery;
+import dev.casty.runtime.journal.index.KeyIndex;
 import dev.casty.runtime.journal.offline.JournalReport.Damage;
 import dev.casty.runtime.journal.offline.JournalReport.End;
 import dev.casty.runtime.journal.offline.JournalReport.EntryReport;
 import dev.casty.runtime.journal.offline.JournalReport.KeyReport;
 import dev.casty.runtime.journal.offline.JournalReport.RecordLocation;
 import dev.casty.runtime.journal.offline.JournalReport.Rule;
-import dev.casty.runtime.journal.offline.JournalReport.SyncedPosition;
 import dev.casty.runtime.journal.offline.JournalReport.SegmentReport;
+import dev.casty.runtime.journal.offline.JournalReport.SyncedPosition;
+import dev.casty.runtime.journal.segment.Segment;
+import dev.casty.runtime.journal.segment.SyncMark;
 import dev.casty.runtime.storage.Storage;
 import dev.casty.runtime.storage.StorageFile;
 import java.io.IOException;
@@ -67,7 +67,8 @@ final class JournalAnalyzer {
         }
         file.read(buffer.clear().limit((int) size), 0);
         int syncedOffset = mark.segment() == number ? mark.offset() : 0;
-        var analyzer = new SegmentAnalyzer(number, buffer.rewind(), last, syncedOffset).run(recoveryError != null, index);
+        var analyzer =
+                new SegmentAnalyzer(number, buffer.rewind(), last, syncedOffset).run(recoveryError != null, index);
         analyzed.add(new Analyzed(analyzer.report(Segment.name(number), size), analyzer.dropped()));
     }
 

@@ -1,10 +1,10 @@
 package dev.casty.runtime.journal.offline;
 
+import dev.casty.runtime.journal.offline.JournalReport.EntryReport;
+import dev.casty.runtime.journal.offline.JournalReport.RecordLocation;
 import dev.casty.runtime.journal.segment.RecordFormat;
 import dev.casty.runtime.journal.segment.Segment;
 import dev.casty.runtime.journal.segment.SyncMark;
-import dev.casty.runtime.journal.offline.JournalReport.EntryReport;
-import dev.casty.runtime.journal.offline.JournalReport.RecordLocation;
 import dev.casty.runtime.storage.StorageFile;
 import java.io.Closeable;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.casty.runtime.journal.offline;
 
-import dev.casty.runtime.journal.segment.Segment;
 import dev.casty.journal.Entry;
+import dev.casty.runtime.journal.segment.Segment;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;

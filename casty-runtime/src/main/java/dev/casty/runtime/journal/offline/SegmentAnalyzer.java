@@ -1,10 +1,6 @@
 package dev.casty.runtime.journal.offline;
 
 import dev.casty.runtime.journal.index.KeyIndex;
-import dev.casty.runtime.journal.segment.RecordCursor;
-import dev.casty.runtime.journal.segment.RecordFormat;
-import dev.casty.runtime.journal.segment.RecordPosition;
-import dev.casty.runtime.journal.segment.Segment;
 import dev.casty.runtime.journal.offline.JournalReport.Damage;
 import dev.casty.runtime.journal.offline.JournalReport.End;
 import dev.casty.runtime.journal.offline.JournalReport.EntryReport;
@@ -13,6 +9,10 @@ import dev.casty.runtime.journal.offline.JournalReport.Hole;
 import dev.casty.runtime.journal.offline.JournalReport.RecordLocation;
 import dev.casty.runtime.journal.offline.JournalReport.Rule;
 import dev.casty.runtime.journal.offline.JournalReport.SegmentReport;
+import dev.casty.runtime.journal.segment.RecordCursor;
+import dev.casty.runtime.journal.segment.RecordFormat;
+import dev.casty.runtime.journal.segment.RecordPosition;
+import dev.casty.runtime.journal.segment.Segment;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -99,7 +99,10 @@ final class SegmentAnalyzer {
         var body = cursor.body();
         if (cursor.isDrop()) {
             dropped = Math.max(dropped, RecordFormat.dropped(body));
-        } else if (lastKind != RecordFormat.SEAL && lastKind != RecordFormat.CLOSE && !RecordFormat.isEntry(body) && unknownAt < 0) {
+        } else if (lastKind != RecordFormat.SEAL
+                && lastKind != RecordFormat.CLOSE
+                && !RecordFormat.isEntry(body)
+                && unknownAt < 0) {
             unknownAt = cursor.start();
         }
     }
@@ -113,7 +116,8 @@ final class SegmentAnalyzer {
 
     private EntryReport entry(ByteBuffer body, int start, int length) {
         var place = new RecordLocation(number, start, length);
-        return new EntryReport(RecordFormat.key(body), RecordFormat.kind(body), RecordFormat.sequence(body), List.of(place));
+        return new EntryReport(
+                RecordFormat.key(body), RecordFormat.kind(body), RecordFormat.sequence(body), List.of(place));
     }
 
     private void addNeighbor(EntryReport entry) {
@@ -172,7 +176,8 @@ final class SegmentAnalyzer {
     }
 
     private Damage damage(Rule rule, int at, int proof) {
-        boolean isHeader = rule != Rule.BEGINNING && rule != Rule.VERSION && at + RecordFormat.CONTROL_BYTES <= bytes.limit();
+        boolean isHeader =
+                rule != Rule.BEGINNING && rule != Rule.VERSION && at + RecordFormat.CONTROL_BYTES <= bytes.limit();
         return new Damage(
                 rule,
                 at,

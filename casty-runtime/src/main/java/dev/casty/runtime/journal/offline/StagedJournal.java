@@ -1,11 +1,11 @@
 package dev.casty.runtime.journal.offline;
 
-import dev.casty.runtime.journal.StoredStates;
-import dev.casty.runtime.journal.segment.Segment;
-import dev.casty.runtime.journal.segment.SyncMark;
 import dev.casty.journal.FileJournal;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
+import dev.casty.runtime.journal.StoredStates;
+import dev.casty.runtime.journal.segment.Segment;
+import dev.casty.runtime.journal.segment.SyncMark;
 import dev.casty.runtime.storage.DiskStorage;
 import java.io.Closeable;
 import java.io.IOException;
@@ -65,9 +65,7 @@ public final class StagedJournal implements Closeable {
             }
             delete(directory.resolve(STAGING));
             return new StagedJournal(
-                    directory,
-                    lock,
-                    FileJournal.at(directory.resolve(STAGING)).open());
+                    directory, lock, FileJournal.at(directory.resolve(STAGING)).open());
         } catch (IOException | RuntimeException | Error e) {
             lock.close();
             throw e;

@@ -124,7 +124,8 @@ public final class RecordFormat {
     }
 
     /** Assembles entries from the record bodies of their pieces, omitting deletions. */
-    public static List<Entry> readEntries(List<List<RecordPosition>> positions, Function<RecordPosition, ByteBuffer> bodies) {
+    public static List<Entry> readEntries(
+            List<List<RecordPosition>> positions, Function<RecordPosition, ByteBuffer> bodies) {
         var entries = new ArrayList<Entry>(positions.size());
         for (var pieces : positions) {
             var kind = pieces.getFirst().kind();
@@ -248,7 +249,11 @@ public final class RecordFormat {
     private static int crc(long segment, int offset, int length, int previousCrc, int batch, ByteBuffer body) {
         var crc = new CRC32C();
         var prefix = ByteBuffer.allocate(LOCATION_BYTES + 3 * Integer.BYTES);
-        prefix.putLong(segment).putInt(offset).putInt(length).putInt(previousCrc).putInt(batch);
+        prefix.putLong(segment)
+                .putInt(offset)
+                .putInt(length)
+                .putInt(previousCrc)
+                .putInt(batch);
         crc.update(prefix.array());
         crc.update(body);
         return (int) crc.getValue();

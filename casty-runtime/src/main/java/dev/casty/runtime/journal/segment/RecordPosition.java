@@ -9,7 +9,8 @@ import java.nio.ByteBuffer;
  * @param piece the index of the piece; 0 for an entry that has one record
  * @param isLast whether this record completes the entry
  */
-public record RecordPosition(long segment, int offset, int length, Entry.Kind kind, long sequence, int piece, boolean isLast) {
+public record RecordPosition(
+        long segment, int offset, int length, Entry.Kind kind, long sequence, int piece, boolean isLast) {
     /** Returns the position of the record with this body. */
     public static RecordPosition of(long segment, int offset, ByteBuffer body) {
         return new RecordPosition(

@@ -37,7 +37,8 @@ public final class EditReader {
     }
 
     /** Reads a key, a value or an element. */
-    @SuppressWarnings("NullAway") public // the value may be null
+    @SuppressWarnings("NullAway")
+    public // the value may be null
     <T> T value(Codec<T> codec) {
         consume();
         return in.unpackNullable(codec);

@@ -1,7 +1,7 @@
 package dev.casty.runtime.durable.parts;
 
-import dev.casty.runtime.durable.format.StateEncoder;
 import dev.casty.codec.Surroundings;
+import dev.casty.runtime.durable.format.StateEncoder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

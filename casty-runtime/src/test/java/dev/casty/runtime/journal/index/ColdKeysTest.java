@@ -1,12 +1,12 @@
 package dev.casty.runtime.journal.index;
 
-import dev.casty.runtime.journal.segment.RecordPosition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Depth;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.WakeTime;
 import dev.casty.runtime.journal.index.ColdKeys.Packed;
+import dev.casty.runtime.journal.segment.RecordPosition;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

@@ -1,6 +1,5 @@
 package dev.casty.runtime.journal.index;
 
-import dev.casty.runtime.journal.segment.RecordPosition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,6 +7,7 @@ import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.WakeTime;
+import dev.casty.runtime.journal.segment.RecordPosition;
 import java.lang.ref.WeakReference;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

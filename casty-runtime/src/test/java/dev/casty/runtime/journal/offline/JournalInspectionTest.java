@@ -1,8 +1,5 @@
 package dev.casty.runtime.journal.offline;
 
-import dev.casty.runtime.journal.segment.RecordFormat;
-import dev.casty.runtime.journal.segment.Segment;
-import dev.casty.runtime.journal.segment.SyncMark;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,6 +12,9 @@ import dev.casty.journal.Receipt;
 import dev.casty.runtime.journal.offline.JournalReport.End;
 import dev.casty.runtime.journal.offline.JournalReport.Rule;
 import dev.casty.runtime.journal.offline.JournalReport.SegmentReport;
+import dev.casty.runtime.journal.segment.RecordFormat;
+import dev.casty.runtime.journal.segment.Segment;
+import dev.casty.runtime.journal.segment.SyncMark;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

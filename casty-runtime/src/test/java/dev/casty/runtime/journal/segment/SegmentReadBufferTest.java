@@ -1,13 +1,13 @@
 package dev.casty.runtime.journal.segment;
 
-import dev.casty.runtime.journal.CrashingStorage;
-import dev.casty.runtime.journal.Outcome;
-import dev.casty.runtime.journal.StepwiseLog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.JournalException;
+import dev.casty.runtime.journal.CrashingStorage;
+import dev.casty.runtime.journal.Outcome;
+import dev.casty.runtime.journal.StepwiseLog;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -44,7 +44,10 @@ class ScheduleTest {
                         case DEAF, MUTE -> hosts - 1;
                         default -> cut.links().size();
                     };
-                    assertThat(cut.links()).as(step.toString()).hasSize(expected).isNotEmpty();
+                    assertThat(cut.links())
+                            .as(step.toString())
+                            .hasSize(expected)
+                            .isNotEmpty();
                     assertThat(cut.links()).as(step.toString()).allMatch(each -> each.from() != each.to());
                 }
             }

@@ -21,8 +21,7 @@ class RolloutTest {
     private final Duration mixed = Duration.ofSeconds(faults.length().isZero() ? 2 : 15);
 
     @Test
-    void historiesAreLinearizableDuringARollingUpgrade(@TempDir Path classes)
-            throws IOException, InterruptedException {
+    void historiesAreLinearizableDuringARollingUpgrade(@TempDir Path classes) throws IOException, InterruptedException {
         var released = ReleasedProgram.compile(Path.of(System.getProperty("casty.released")), classes);
         Faults.Factory<ReplicaRun> maker =
                 (lab, logs, nodes, pace) -> new ReplicaRun(lab, logs, nodes, pace).version(released);
