@@ -14,7 +14,7 @@ final class Database {
 
     private Database() {}
 
-    /** Started when it is needed, and ended with the JVM. */
+    /** Starts the server on first use and stops it when the JVM exits. */
     private static final class Server {
         private static final String URL = start();
 
@@ -33,7 +33,10 @@ final class Database {
         return PostgresJournal.at(Server.URL);
     }
 
-    /** The one that stands for a folder, also in other processes. A file there names it. */
+    /**
+     * Returns the journal that replaces a journal folder. A file in the folder records its URL and schema, so that
+     * other processes find the same journal.
+     */
     static PostgresJournal at(Path folder) {
         var file = folder.resolve("database");
         try {

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Checks or applies the house format: {@code java Format.java (check|apply)[-changed] root}. */
+/** Checks or applies the project's code format: {@code java Format.java (check|apply)[-changed] root}. */
 final class Format {
     private static final Set<String> NOT_OURS = Set.of("target", ".git");
     private static final Path COMPILED_BY_TESTS = Path.of("src", "test", "resources");
@@ -41,7 +41,7 @@ final class Format {
         System.exit(1);
     }
 
-    /** False if the source can't be, or isn't and shall not now be, formatted. */
+    /** Returns false if the source can't be parsed, or if it is unformatted and {@code apply} is false. */
     private boolean isFormatted(Path source, boolean apply) {
         try {
             var text = Files.readString(source);
@@ -60,7 +60,10 @@ final class Format {
         }
     }
 
-    /** The sources that differ from the upstream branch, or from main if there is none; all sources without Git. */
+    /**
+     * Returns the sources that differ from the upstream branch, or from main if there is none. Without Git, returns
+     * all.
+     */
     private static List<Path> changedSources(Path root) throws IOException {
         var changed = differingFrom(root, "@{upstream}").or(() -> differingFrom(root, "main"));
         var untracked = git(root, "ls-files", "--others", "--exclude-standard");

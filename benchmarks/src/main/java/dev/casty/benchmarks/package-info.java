@@ -1,2 +1,2 @@
-/** What Casty costs, measured. Not published, and not run by the build. */
+/** Casty's benchmarks. They are neither published nor run by the build. */
 package dev.casty.benchmarks;

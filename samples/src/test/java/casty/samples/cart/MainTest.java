@@ -26,7 +26,7 @@ class MainTest {
     }
 
     @Test
-    void theTotalsAreThoseOfAPlainLoopOverTheFile() throws Exception {
+    void theTotalsMatchAPlainLoopOverTheFile() throws Exception {
         var printed = Printed.by(Main::main, ORDERS.toString());
 
         var totals = new TreeMap<String, Long>();
@@ -37,7 +37,7 @@ class MainTest {
     }
 
     @Test
-    void ordersOfASecondRunCountOnce() throws Exception {
+    void ordersRepeatedInASecondRunCountOnce() throws Exception {
         run(HEADER, "1,ada,add,tea,1,2.50", "2,ada,add,cup,1,6.20");
 
         assertThat(run(HEADER, "1,ada,add,tea,1,2.50", "2,ada,add,cup,1,6.20", "3,ada,add,tea,1,2.50"))
@@ -46,7 +46,7 @@ class MainTest {
     }
 
     @Test
-    void anotherOrderWithTheNumberOfAnEarlierRunIsNamed() throws Exception {
+    void anOrderNumberReusedFromAnEarlierRunIsReported() throws Exception {
         run(HEADER, "1,ada,add,tea,1,2.50");
 
         assertThat(run(HEADER, "1,ada,add,tea,7,2.50"))
@@ -55,7 +55,7 @@ class MainTest {
     }
 
     @Test
-    void everyOrderThatFailsCostsItselfOnly() throws Exception {
+    void aFailingOrderDoesNotAffectOtherOrders() throws Exception {
         var lines = new ArrayList<>(List.of(HEADER));
         for (int i = 0; i < 6; i++) {
             lines.add("a" + i + ",ada,add,tea,1,0.10");
@@ -67,13 +67,13 @@ class MainTest {
                 .containsPattern("ada +0.60 for 6 orders");
     }
 
-    /** With the same journal each time. */
+    /** Runs the sample on these lines, with the same journal on every call. */
     private String run(String... lines) throws Exception {
         var file = Files.write(folder.resolve("orders.csv"), List.of(lines));
         return Printed.by(Main::main, file.toString(), folder.resolve("journal").toString());
     }
 
-    /** The same carts without actors, in whole cents; a voucher for a third can't be done. */
+    /** Computes the same carts without actors, in whole cents. A voucher for a third fails and is skipped. */
     private static Map<String, PlainCart> plainCarts(List<String> lines) {
         var carts = new HashMap<String, PlainCart>();
         for (var line : lines) {

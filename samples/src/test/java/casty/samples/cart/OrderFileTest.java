@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The same orders, as shops and spreadsheets save them. */
+/** Tests reading the same orders in the formats that shops and spreadsheets export. */
 class OrderFileTest {
     private static final String HEADER = "order,customer,action,article,quantity,price";
     private static final String ORDERS = """
@@ -124,7 +124,7 @@ class OrderFileTest {
         return totals;
     }
 
-    static Stream<Arguments> rowsThatAreWrong() {
+    static Stream<Arguments> invalidRows() {
         return Stream.of(
                 Arguments.of("2,ada,add,tea,1", "there is no price; write one"),
                 Arguments.of("2,ada,add,tea,1,much", "the price is 'much'; write an amount such as 12.50"),
@@ -151,8 +151,8 @@ class OrderFileTest {
     }
 
     @ParameterizedTest
-    @MethodSource("rowsThatAreWrong")
-    void aRowThatIsWrongIsNamedAndStopsNoOther(String row, String reason) throws Exception {
+    @MethodSource("invalidRows")
+    void anInvalidRowIsReportedAndOtherRowsAreStillRead(String row, String reason) throws Exception {
         var file = read(HEADER, "1,ada,add,tea,1,2.50", row, "3,ada,remove,tea");
 
         assertThat(file.leftOut()).containsExactly("orders.csv:3: " + reason);
@@ -160,7 +160,7 @@ class OrderFileTest {
     }
 
     @Test
-    void aPriceThatCouldBeTwoIsNotGuessed() throws Exception {
+    void anAmbiguousPriceIsRejected() throws Exception {
         var file = read("order;customer;action;article;quantity;price", "1;ada;add;tea;1;2", "2;ada;add;tea;1;1.250");
 
         assertThat(file.leftOut())
@@ -168,7 +168,7 @@ class OrderFileTest {
     }
 
     @Test
-    void theOtherPricesOfTheFileTellWhatAPriceIs() throws Exception {
+    void otherPricesInTheFileResolveAnAmbiguousPrice() throws Exception {
         var file =
                 read("order;customer;action;article;quantity;price", "1;ada;add;tea;1;2,50", "2;ada;add;tea;1;1.250");
 
@@ -176,7 +176,7 @@ class OrderFileTest {
     }
 
     @Test
-    void aSpreadsheetDoesNotChangeTheNumberOfAnOrder() throws Exception {
+    void spreadsheetFormattingDoesNotChangeAnOrderNumber() throws Exception {
         for (var number : List.of("1001", "1001.0", "\"1,001\"", "01001")) {
             assertThat(read(HEADER, number + ",ada,add,tea,1,2.50").entries())
                     .extracting(entry -> entry.order().number())
@@ -209,7 +209,7 @@ class OrderFileTest {
     }
 
     @Test
-    void aDayWithoutOrdersIsNoError() throws Exception {
+    void aFileWithoutOrdersIsValid() throws Exception {
         assertThat(read(HEADER)).isEqualTo(new OrderFile(List.of(), List.of()));
     }
 

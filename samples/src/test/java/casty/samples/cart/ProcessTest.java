@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The program as a process, with its exit status and what it leaves behind. */
+/** Runs the sample as a process, and checks its exit status and temporary files. */
 class ProcessTest {
     @TempDir
     Path folder;
@@ -21,7 +21,7 @@ class ProcessTest {
     private Path temporary;
 
     @BeforeEach
-    void makeTemporaryFolder() throws IOException {
+    void createTemporaryFolder() throws IOException {
         temporary = Files.createDirectory(folder.resolve("tmp"));
     }
 

@@ -10,9 +10,9 @@ import java.time.Duration;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The manifest says the same as the program. */
+/** Checks that the Kubernetes manifest is consistent with the program. */
 class ManifestTest {
-    /** What others need at most to take over, after actors have had their time. */
+    /** The maximum time that other nodes need to take over after the leave timeout has expired. */
     private static final Duration TAKEOVER = Duration.ofSeconds(15);
 
     private static long number(String name) throws IOException {
@@ -23,7 +23,7 @@ class ManifestTest {
     }
 
     @Test
-    void aPodThatIsToldToStopHasTheTimeToLeaveTheCluster() throws IOException {
+    void theGracePeriodIsLongEnoughToLeaveTheCluster() throws IOException {
         var needed = Duration.ofSeconds(number("sleep") + Shop.LAST_REQUESTS_SECONDS)
                 .plus(ClusterConfig.lan().build().leaveTimeout())
                 .plus(TAKEOVER);
@@ -32,7 +32,7 @@ class ManifestTest {
     }
 
     @Test
-    void podsListenAtThePortsOfTheManifest() throws IOException {
+    void podsListenOnThePortsInTheManifest() throws IOException {
         assertThat(number("name: http, containerPort")).isEqualTo(Shop.HTTP_PORT);
         assertThat(number("name: cluster, containerPort"))
                 .isEqualTo(ClusterConfig.lan().build().port());

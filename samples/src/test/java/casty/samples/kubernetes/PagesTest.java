@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A pod of the shop, alone on this machine. */
+/** Tests the HTTP endpoints of a single shop node that runs locally. */
 class PagesTest {
     @TempDir
     Path folder;
@@ -45,7 +45,7 @@ class PagesTest {
     }
 
     @Test
-    void anOrderThatComesTwiceIsTakenOnce() {
+    void aDuplicateOrderIsProcessedOnce() {
         assertThat(get("/order?ada/1")).isEqualTo("1");
         assertThat(get("/order?ada/1")).isEqualTo("1");
         assertThat(get("/order?ada/2")).isEqualTo("2");

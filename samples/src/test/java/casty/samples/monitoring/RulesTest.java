@@ -17,11 +17,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The alerts and the dashboard read what there is: the meters of the guide, as Prometheus names them. */
+/**
+ * Checks that the alerts and the Grafana dashboard use only meters that the guide lists, under their Prometheus names.
+ */
 class RulesTest {
     private static final Path GUIDE = Path.of("../docs/guide/see-what-runs.md");
     private static final Pattern NAME = Pattern.compile("\\bcasty_[a-z_]+");
-    /** A line of a table: name, type and unit. */
+    /** Matches a row of the guide's meter table: name, type and unit. */
     private static final Pattern METER = Pattern.compile("(?m)^\\| `(casty\\.[a-z.]+)` \\| (\\w+) \\| (\\w*) \\|");
 
     private static Set<String> namesIn(String text) {
@@ -43,12 +45,12 @@ class RulesTest {
     }
 
     @Test
-    void alertsReadMetersThatThereAre() throws IOException {
+    void alertsUseOnlyDocumentedMeters() throws IOException {
         assertThat(known()).containsAll(namesIn(Files.readString(Path.of("monitoring/prometheus/alerts.yml"))));
     }
 
     @Test
-    void theDashboardReadsMetersThatThereAre() throws IOException {
+    void theDashboardUsesOnlyDocumentedMeters() throws IOException {
         assertThat(known()).containsAll(namesIn(Files.readString(Path.of("monitoring/grafana/casty.json"))));
     }
 }

@@ -14,7 +14,10 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The dashboard names what is wrong on its first page. A test has no small disk, so that one is left out. */
+/**
+ * Checks that the dashboard's overview reports the sample's faults, except for the full disk, which a test can't set
+ * up.
+ */
 @Slow
 class FaultsTest {
     private static final Pattern ADDRESS = Pattern.compile("\"address\":\"([^\"]+)\"");
@@ -30,7 +33,7 @@ class FaultsTest {
         }
     }
 
-    /** What the page puts together, too. */
+    /** Combines the overviews of all nodes, as the page does. */
     private static String ofAllNodes(URI page) throws IOException {
         var nodes = ADDRESS.matcher(get(page, "cluster"))
                 .results()
@@ -41,14 +44,14 @@ class FaultsTest {
             try {
                 all.append(get(page, "overview?node=" + each));
             } catch (IOException e) {
-                all.append(e); // it has just died
+                all.append(e); // the node has just died
             }
         }
         return all.toString();
     }
 
     @Test
-    void theFirstPageNamesWhatIsWrong(@TempDir Path folder) throws IOException, InterruptedException {
+    void theOverviewReportsEveryFault(@TempDir Path folder) throws IOException, InterruptedException {
         try (var shop = new Main(folder)) {
             shop.open();
             long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(3);

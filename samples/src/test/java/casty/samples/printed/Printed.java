@@ -9,8 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * What a sample prints, and what it should. The expected output lies in the resources of the sample's test as {@code output.txt}, where
- * the guide takes it from; {@code -Dcasty.rewrite=true} replaces it by what the sample prints now.
+ * Captures a sample's output and compares it with the expected output. That is the test resource {@code output.txt},
+ * which the guide quotes. {@code -Dcasty.rewrite=true} replaces the file with the current output.
  */
 public final class Printed {
     private Printed() {}
@@ -21,7 +21,7 @@ public final class Printed {
         void run(String... args) throws Exception;
     }
 
-    /** What {@code program} writes to {@code System.out}, with its threads, until it returns. Not for two at once. */
+    /** Returns what {@code program} and its threads write to {@code System.out} until it returns. Not thread-safe. */
     public static String by(Program program, String... args) throws Exception {
         var bytes = new ByteArrayOutputStream();
         var before = System.out;

@@ -5,7 +5,7 @@ import dev.casty.annotation.On;
 import dev.casty.benchmarks.workload.Workload;
 import java.util.concurrent.CompletableFuture;
 
-/** An actor asks another one: continued by {@code pipeToSelf}, or waiting in the handler. */
+/** Measures asks between two actors, either continued with {@code pipeToSelf} or blocking in the handler. */
 final class AskFromActor extends SystemScenario {
     private final boolean blocking;
     private final AskFromActor_AskerRef asker;

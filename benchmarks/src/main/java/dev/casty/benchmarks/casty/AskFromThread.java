@@ -3,7 +3,7 @@ package dev.casty.benchmarks.casty;
 import dev.casty.benchmarks.workload.AskingThreads;
 import dev.casty.benchmarks.workload.Workload;
 
-/** Threads outside ask. */
+/** Measures asks from threads outside the actor system. */
 final class AskFromThread extends SystemScenario {
     private final Workload workload;
     private final ServerRef server = system.actor("server", ServerRef.spec());

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Accounts that ask each other, and stash what comes meanwhile. */
+/** The banking workload: accounts ask each other, and stash other messages while they wait. */
 final class Bank extends SystemScenario {
     private final Bank_TellerRef teller = system.actor("teller", Bank_TellerRef.spec());
 
@@ -70,10 +70,10 @@ final class Bank extends SystemScenario {
 
         record Deposit(int amount) {}
 
-        /** Fifty thousand transfers at a time may well take longer than the five seconds of the default. */
+        /** With 50,000 transfers in flight, an ask can exceed the default timeout of five seconds. */
         private static final Duration PATIENCE = Duration.ofMinutes(1);
 
-        @SuppressWarnings("unused") // an account has one
+        @SuppressWarnings("unused") // written only to model a real account
         private long balance;
 
         @On

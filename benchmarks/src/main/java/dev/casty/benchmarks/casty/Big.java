@@ -9,7 +9,7 @@ import dev.casty.benchmarks.workload.Workload;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Many actors that ping one another. */
+/** The big workload: many actors ping one another at random. */
 final class Big extends SystemScenario {
     private final List<Big_NodeRef> nodes = new ArrayList<>();
 
@@ -46,7 +46,7 @@ final class Big extends SystemScenario {
         private long pings;
         private long pongs;
 
-        @SuppressWarnings("NullAway.Init") // begin comes first
+        @SuppressWarnings("NullAway.Init") // initialized by the @OnStart hook
         Node(int number) {
             neighbours = new Neighbours(number);
         }

@@ -5,11 +5,11 @@ import dev.casty.benchmarks.workload.Workload;
 import dev.casty.micrometer.CastyMetrics;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 
-/** The workloads with Casty. */
+/** Creates the Casty implementation of each workload. */
 public final class CastyScenarios {
     private CastyScenarios() {}
 
-    /** This workload, ready to run, with all meters of {@code casty-micrometer} on. */
+    /** Creates the scenario for a workload, with all {@code casty-micrometer} meters enabled. */
     public static Scenario openMeasured(Workload workload) {
         var scenario = open(workload);
         if (scenario instanceof SystemScenario known) {
@@ -18,7 +18,7 @@ public final class CastyScenarios {
         return scenario;
     }
 
-    /** The same, while somebody looks at the dashboard. */
+    /** Like {@link #openMeasured}, but also polls the dashboard. */
     public static Scenario openWatched(Workload workload) {
         var scenario = openMeasured(workload);
         if (scenario instanceof SystemScenario known) {
@@ -27,7 +27,7 @@ public final class CastyScenarios {
         return scenario;
     }
 
-    /** This workload, ready to run. */
+    /** Creates the scenario for a workload. */
     public static Scenario open(Workload workload) {
         return switch (workload) {
             case TELL_1 -> new Tell(1);

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Creatures that meet in a mall. */
+/** The chameneos workload: a mall pairs up creatures, which change color when they meet. */
 final class Chameneos extends SystemScenario {
     private final Chameneos_MallRef mall = system.actor("mall", Chameneos_MallRef.spec());
 

@@ -6,7 +6,7 @@ import dev.casty.annotation.OnStop;
 import dev.casty.benchmarks.workload.Tally;
 import dev.casty.benchmarks.workload.Workload;
 
-/** Actors that handle one message and stop. */
+/** Creates actors that handle one message and stop. */
 final class Create extends SystemScenario {
     @Override
     public long run(long size) {

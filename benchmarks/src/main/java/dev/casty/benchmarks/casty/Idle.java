@@ -5,7 +5,7 @@ import dev.casty.annotation.On;
 import dev.casty.benchmarks.workload.Tally;
 import dev.casty.benchmarks.workload.Workload;
 
-/** Actors that have handled one message. */
+/** Creates actors that handle one message and stay idle, so that their memory can be measured. */
 final class Idle extends SystemScenario {
     private final Idle_SleeperRef[] kept = new Idle_SleeperRef[Workload.IDLE_ACTORS];
 

@@ -7,15 +7,18 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-/** Does to a system what two people do who look at its dashboard: one at the first page, and one at the view of messages, which costs most. */
+/**
+ * Simulates two dashboard users: one on the overview page, and one on the message flow view, which is the most
+ * expensive.
+ */
 final class OpenDashboard {
     private static final List<URI> VIEWS = List.of(URI.create("/api/overview"), URI.create("/api/flow"));
-    /** Twice as often as the page, so that the short time of a fork has its share of it. */
+    /** Twice as often as the real page polls, so that even a short fork includes its share of requests. */
     private static final long EVERY_MILLIS = 1_000;
 
     private OpenDashboard() {}
 
-    /** Until the JVM ends. */
+    /** Polls the system's dashboard until the JVM exits. */
     static void watch(ActorSystem system) {
         var pages = DashboardPages.of(system);
         var browser = Executors.newSingleThreadScheduledExecutor(

@@ -7,7 +7,7 @@ import dev.casty.benchmarks.workload.Tally;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Pairs of actors with one message between them. */
+/** The ping-pong workload: pairs of actors pass one message back and forth. */
 final class PingPong extends SystemScenario {
     private final List<PingPong_PingerRef> pingers = new ArrayList<>();
 
@@ -39,7 +39,7 @@ final class PingPong extends SystemScenario {
         private long rounds;
         private long pongs;
 
-        @SuppressWarnings("NullAway.Init") // begin comes first
+        @SuppressWarnings("NullAway.Init") // initialized by the @OnStart hook
         Pinger(PingPong_PongerRef ponger) {
             this.ponger = ponger;
         }

@@ -6,7 +6,7 @@ import dev.casty.benchmarks.workload.Workload;
 import java.util.ArrayList;
 import java.util.concurrent.CompletableFuture;
 
-/** Actors that pass on a token. */
+/** The thread ring workload: actors pass a token around a ring. */
 final class Ring extends SystemScenario {
     private final Ring_NodeRef first;
 
@@ -37,7 +37,7 @@ final class Ring extends SystemScenario {
         private final long position;
         private Ring_NodeRef next;
 
-        @SuppressWarnings("NullAway.Init") // Connect comes first
+        @SuppressWarnings("NullAway.Init") // initialized by Connect, the first message
         Node(long position) {
             this.position = position;
         }

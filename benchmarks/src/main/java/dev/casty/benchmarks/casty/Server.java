@@ -3,7 +3,7 @@ package dev.casty.benchmarks.casty;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 
-/** Answers a number with the next one. */
+/** An actor that replies to a number with its successor. */
 @Actor
 final class Server {
     record Next(long number) {}

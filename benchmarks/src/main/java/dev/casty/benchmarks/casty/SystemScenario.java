@@ -3,7 +3,7 @@ package dev.casty.benchmarks.casty;
 import dev.casty.ActorSystem;
 import dev.casty.benchmarks.workload.Scenario;
 
-/** A scenario with an actor system. */
+/** A scenario that owns a Casty actor system. */
 abstract class SystemScenario implements Scenario {
     final ActorSystem system = ActorSystem.create();
 

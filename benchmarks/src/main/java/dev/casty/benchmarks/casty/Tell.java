@@ -5,7 +5,7 @@ import dev.casty.annotation.On;
 import dev.casty.benchmarks.workload.Numbers;
 import java.util.concurrent.CompletableFuture;
 
-/** Outside threads tell numbers to an actor. */
+/** The counting workload: external threads send numbers to one actor. */
 final class Tell extends SystemScenario {
     private final int producers;
     private final Tell_CounterRef counter = system.actor("counter", Tell_CounterRef.spec());

@@ -1,2 +1,2 @@
-/** The workloads with ordinary {@code @Actor} classes and a system with all defaults. */
+/** The workloads implemented with ordinary {@code @Actor} classes on a system with default settings. */
 package dev.casty.benchmarks.casty;

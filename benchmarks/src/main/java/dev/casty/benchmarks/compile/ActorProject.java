@@ -4,14 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Sources of a made-up project of many actors, such as a team might have: each with a closed protocol of six messages, three
- * kinds of replies, hooks, a timer, a reference to the next actor, and every third with a second behaviour. Ten to a
- * package.
+ * Generates the sources of a synthetic project with many actors, ten per package. Each actor has a closed protocol of
+ * six messages, three reply types, lifecycle hooks, a timer and a ref to the next actor. Every third actor also has a
+ * second behavior.
  */
 final class ActorProject {
     private static final int ACTORS_IN_A_PACKAGE = 10;
 
-    /** A source file: the name of its class, and its text. */
+    /** A generated source file. */
     record Source(String className, String text) {}
 
     private ActorProject() {}

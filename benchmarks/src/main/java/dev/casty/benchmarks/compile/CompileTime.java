@@ -14,11 +14,13 @@ import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 
 /**
- * Compiles a project of 300 actors again and again in one warm JVM, by turns with the processor, and with
- * {@code -proc:none} from the same sources plus the generated ones. Prints the medians and their ratio.
+ * Measures how much the annotation processor adds to compile time. It repeatedly compiles a project of 300 actors in
+ * one warm JVM, alternating between running the processor and compiling the same sources plus the generated ones with
+ * {@code -proc:none}. It prints both medians and their ratio.
  *
- * <p>{@code mvn -q -Pbenchmarks -pl benchmarks -am compile exec:exec -Dexec.mainClass=dev.casty.benchmarks.compile.CompileTime} runs it,
- * some ten minutes; docs/decisions/compile-time.md has the figures.
+ * <p>Run it with {@code mvn -q -Pbenchmarks -pl benchmarks -am compile exec:exec
+ * -Dexec.mainClass=dev.casty.benchmarks.compile.CompileTime}, which takes about ten minutes. The results are in
+ * docs/decisions/compile-time.md.
  */
 public final class CompileTime {
     private static final int ACTORS = 300;
@@ -88,7 +90,7 @@ public final class CompileTime {
         return compile(sources, List.of("-proc:none"));
     }
 
-    /** The milliseconds that a compilation takes. */
+    /** Compiles the sources and returns the elapsed milliseconds. */
     private double compile(List<Path> sources, List<String> more) throws IOException {
         var options = new ArrayList<>(List.of(
                 "-cp",

@@ -1,2 +1,2 @@
-/** What the processor adds to the time that a project takes to compile. */
+/** Measures how much the annotation processor adds to a project's compile time. */
 package dev.casty.benchmarks.compile;

@@ -7,8 +7,9 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * Sends messages of 1, 10, 100, 200 and 400 kinds to one actor from one thread, protocols by turns, and prints nanoseconds a
- * message: medians with min and max, and the ratio to one kind.
+ * Measures how dispatch cost depends on protocol size. One thread sends to actors with 1, 10, 100, 200 and 400 message
+ * types, in interleaved rounds. Prints the median, minimum and maximum nanoseconds per message, and the ratio to a
+ * single type.
  */
 public final class DispatchCost {
     private static final int[] SIZES = {1, 10, 100, 200, 400};
@@ -18,7 +19,6 @@ public final class DispatchCost {
 
     private DispatchCost() {}
 
-    /** Runs all. */
     public static void main(String[] args) throws Exception {
         var protocols = new WideProtocol[SIZES.length];
         for (int i = 0; i < SIZES.length; i++) {
@@ -49,7 +49,7 @@ public final class DispatchCost {
         }
     }
 
-    /** The nanoseconds from the first tell until the last was handled, for each. */
+    /** Returns the nanoseconds per message, measured from the first send until the last message is handled. */
     private static double measure(WideProtocol protocol) throws ReflectiveOperationException {
         try (var system = ActorSystem.create()) {
             ActorRef ref = system.actor(protocol.spec());

@@ -14,21 +14,23 @@ import java.util.Locale;
 import javax.tools.ToolProvider;
 
 /**
- * An actor with so many messages as one likes, written, compiled with the processor and loaded on the spot: two hundred
- * records would be no pleasure to keep in a source file.
+ * An actor with any number of message types, which is generated, compiled and loaded at run time so that hundreds of
+ * records need not be kept in a source file.
  */
-@SuppressWarnings("ArrayRecordComponent") // for the loop that is measured
+@SuppressWarnings("ArrayRecordComponent") // an array keeps the measured loop cheap
 public record WideProtocol(ActorSpec<?> spec, Object[] messages) {
     private static final int COUNTED_AT_ONCE = 1_000;
 
-    /** An actor that takes {@code size} kinds of messages and counts what it handles in a static {@code long}. */
+    /**
+     * Creates an actor that accepts {@code size} message types and counts handled messages in a static {@code long}.
+     */
     static WideProtocol ofSize(int size) throws IOException, ReflectiveOperationException {
         var folder = Files.createTempDirectory("casty-wide");
         compile(folder, size);
         return load(folder, size);
     }
 
-    /** Compiles the protocol of this size into the folder, which may hold others too. */
+    /** Compiles a protocol of the given size into a folder, which may also contain other sizes. */
     public static void compile(Path folder, int size) throws IOException {
         var root = classes(folder, size);
         var file =
@@ -36,7 +38,7 @@ public record WideProtocol(ActorSpec<?> spec, Object[] messages) {
         compile(file, root);
     }
 
-    /** Loads the protocol of this size, which was compiled into the folder. */
+    /** Loads a protocol that was compiled into the folder earlier. */
     public static WideProtocol load(Path folder, int size) throws IOException, ReflectiveOperationException {
         var urls = new URL[] {classes(folder, size).toUri().toURL()};
         var loader = new URLClassLoader(urls, ActorRef.class.getClassLoader());
@@ -53,7 +55,7 @@ public record WideProtocol(ActorSpec<?> spec, Object[] messages) {
         return folder.resolve(Integer.toString(size));
     }
 
-    /** How many messages its actor has handled, a multiple of {@value #COUNTED_AT_ONCE}: the rest is not known yet. */
+    /** Returns the number of handled messages, rounded down to a multiple of {@value #COUNTED_AT_ONCE}. */
     public long handled() throws ReflectiveOperationException {
         return spec.type().actorClass().getField("handled").getLong(null);
     }

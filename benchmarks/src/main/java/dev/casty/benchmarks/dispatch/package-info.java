@@ -1,2 +1,2 @@
-/** What the number of messages in a protocol costs when one of them is handled. */
+/** Measures how the number of message types in a protocol affects the cost of dispatch. */
 package dev.casty.benchmarks.dispatch;

@@ -7,15 +7,15 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.LongFunction;
 
 /**
- * Who asks, and how many asks of each are in flight.
+ * The number of threads that ask, and the number of asks that each keeps in flight.
  *
- * @param threads virtual ones; 0 is the plain thread that measures
+ * @param threads the number of virtual threads, or 0 to ask from the measuring platform thread
  */
 record Askers(int threads, int inFlight) {
-    /** One plain thread that asks, and asks again when it has the answer. */
+    /** One platform thread that waits for each reply before it asks again. */
     static final Askers ONE_BY_ONE = new Askers(0, 1);
 
-    /** Asks so often, each thread for its share. */
+    /** Performs {@code size} asks, divided evenly among the threads. */
     void ask(long size, LongFunction<CompletableFuture<Long>> ask) throws InterruptedException, ExecutionException {
         if (threads == 0) {
             Window.ask(inFlight, size, ask);

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** A state of some kB, as many programs have them: numbers, and a list of small records. */
+/** A durable actor with a typical state of a few kilobytes: a counter and a list of small records. */
 @Actor
 @Durable
 final class Basket {
@@ -22,7 +22,7 @@ final class Basket {
     int visits;
     List<Line> lines = new ArrayList<>();
 
-    /** As many lines as were asked for. */
+    /** Replaces the lines and returns their number. */
     @On
     long fill(Fill message) {
         var filled = new ArrayList<Line>();
@@ -33,14 +33,13 @@ final class Basket {
         return message.lines;
     }
 
-    /** One more. */
     @On
     long visit(Visit message) {
         visits++;
         return 1;
     }
 
-    /** The visits, and all amounts. */
+    /** Returns the number of visits plus the sum of all amounts. */
     @On
     long sum(Sum message) {
         return visits + lines.stream().mapToLong(Line::amount).sum();

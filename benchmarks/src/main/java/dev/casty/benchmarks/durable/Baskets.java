@@ -6,19 +6,21 @@ import dev.casty.benchmarks.workload.Window;
 import dev.casty.journal.FileJournal;
 import java.nio.file.Path;
 
-/** The journal of many actors with a state of some kB: written once, and then recovered by several forks. */
+/**
+ * Writes and verifies a journal of many {@link Basket} actors. It is written once and then recovered by several forks.
+ */
 final class Baskets {
     private static final int IN_FLIGHT = 512;
     private static final int LINES = 150;
     private static final int VISITS = 4;
-    /** About what the state of one takes in its encoding. */
+    /** The approximate encoded size of one actor's state. */
     static final int BYTES = 6_570;
-    /** It is written as a change and as a snapshot. */
+    /** Each state is written twice: as a change and as a snapshot. */
     private static final int WRITTEN = 2;
 
     private Baskets() {}
 
-    /** Called by {@link DurableForks} in a JVM of its own: writes it. */
+    /** Writes the journal. {@link DurableForks} runs this in a separate JVM. */
     public static void main(String[] args) {
         int number = number(Extent.atEndOf(args));
         try (var system = open(Path.of(args[0]))) {
@@ -30,7 +32,7 @@ final class Baskets {
         new Reading("actors", number).print();
     }
 
-    /** How many they are. */
+    /** Returns the number of actors that fill a journal of the requested size. */
     static int number(Extent extent) {
         return (extent.megabytes() << 20) / (WRITTEN * BYTES);
     }
@@ -39,12 +41,12 @@ final class Baskets {
         return system.actor("basket-" + number, BasketRef.spec());
     }
 
-    /** A system with this journal. */
+    /** Creates a system on the journal in this folder. */
     static ActorSystem open(Path folder) {
         return ActorSystem.builder().journal(FileJournal.at(folder)).build();
     }
 
-    /** Has every actor read its state back. */
+    /** Makes every actor recover its state, and verifies the result. */
     static void read(ActorSystem system, Extent extent) {
         long number = number(extent);
         long sum = Window.ask(IN_FLIGHT, number, i -> basket(system, i).askAsync(new Basket.Sum()));

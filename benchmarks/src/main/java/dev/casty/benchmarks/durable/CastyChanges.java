@@ -5,9 +5,9 @@ import dev.casty.journal.FileJournal;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
 
-/** One {@code int} of a durable actor, or of many by turns. */
+/** Increments an {@code int} in one durable actor, or in many actors round-robin. */
 final class CastyChanges extends Changes {
-    /** Long enough for a record to have {@link RawChanges#RECORD_BYTES}. */
+    /** Long enough to pad a journal record to {@link RawChanges#RECORD_BYTES}. */
     private static final String NAME = "current-account-of-customer-0123456789-at-branch-";
 
     private final Path folder;

@@ -5,11 +5,14 @@ import dev.casty.benchmarks.page.Results;
 import dev.casty.benchmarks.page.Table;
 import java.util.List;
 
-/** What a change costs: the only one in flight, and many of them. */
+/** Formats the tables of durable write cost, with one write in flight and with many. */
 final class ChangeTables {
-    /** What one ask may take, as a ratio to a record that is appended and synced. */
+    /** The target for the latency of one ask, relative to appending and syncing a record. */
     private static final double MOST = 1.3;
-    /** How many changes a second are to be acknowledged, and how many of those that are appended and synced in groups, if that is more. */
+    /**
+     * The target throughput in changes per second, unless the following fraction of the raw group-commit throughput is
+     * higher.
+     */
     private static final double LEAST = 300_000;
 
     private static final double LEAST_OF_APPENDED = 0.3;

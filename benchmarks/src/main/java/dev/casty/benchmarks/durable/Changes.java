@@ -6,21 +6,24 @@ import dev.casty.benchmarks.fork.Timing;
 import dev.casty.benchmarks.workload.Scenario;
 import java.util.List;
 
-/** Changes that one peer makes and says to be safe; at the end it is opened again, and has to have all of them. */
+/**
+ * A scenario that performs durable writes. After the measurement, the store is reopened and must contain every
+ * acknowledged write.
+ */
 abstract class Changes implements Scenario {
-    /** The names of the readings: changes a second. */
+    /** The name of the reading for changes per second. */
     static final String RATE = "rate";
-    /** Microseconds a change. */
+    /** The name of the reading for microseconds per change. */
     static final String MICROS = "micros";
 
     private static final double MICROS_A_SECOND = 1e6;
 
     private long made;
 
-    /** Makes so many. */
+    /** Performs {@code size} changes and waits until they are durable. */
     abstract void make(long size) throws Exception;
 
-    /** Closed before: opens what is on disk, and counts the changes in it. */
+    /** Reopens the store and counts the changes in it. The scenario must have been closed. */
     abstract long kept() throws Exception;
 
     @Override
@@ -30,7 +33,10 @@ abstract class Changes implements Scenario {
         return size;
     }
 
-    /** Measures how many it makes in a second, some at a time; closes it, and checks what it has kept. */
+    /**
+     * Measures throughput in multiples of {@code step} changes, then closes the scenario and verifies that none was
+     * lost.
+     */
     static List<Reading> measure(Changes changes, int step, Timing timing) throws Exception {
         double rate = new Rate(new Groups(step), changes).measure(timing);
         changes.close();

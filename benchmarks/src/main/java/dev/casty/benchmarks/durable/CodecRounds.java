@@ -12,8 +12,8 @@ import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
 /**
- * {@link CodecRoundTrip}: nanoseconds to write and to read a record of three fields. JMH starts a JVM for each, which it tells
- * not to optimize away what is measured.
+ * Runs {@link CodecRoundTrip} and reports the nanoseconds to write and to read a record of three fields. JMH forks a
+ * JVM for each direction and prevents the measured code from being optimized away.
  */
 final class CodecRounds {
     /** The names of the readings. */
@@ -21,12 +21,12 @@ final class CodecRounds {
 
     static final String READ = "read";
 
-    /** Several, because each begins the loop anew, which the JIT compiler takes as a reason to compile it better. */
+    /** Each warm-up iteration re-enters the loop, which prompts the JIT compiler to optimize it further. */
     private static final int WARM_UPS = 10;
 
     private CodecRounds() {}
 
-    /** By one of the three ways, as the names of the methods end. */
+    /** Measures one of the three codecs, selected by the suffix of its benchmark methods. */
     static List<Reading> measure(String way, Timing timing) throws RunnerException {
         return List.of(measure(WRITE, way, timing), measure(READ, way, timing));
     }

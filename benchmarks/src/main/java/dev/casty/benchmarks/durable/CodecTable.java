@@ -5,9 +5,9 @@ import dev.casty.benchmarks.page.Results;
 import dev.casty.benchmarks.page.Table;
 import java.util.List;
 
-/** What it takes to write and to read a record. */
+/** Formats the table of the time to encode and decode a record. */
 final class CodecTable {
-    /** What Casty's codec may take, as a ratio to what was written by hand. */
+    /** The target for the time of Casty's codec, relative to the hand-written codec. */
     private static final double MOST = 1.5;
 
     private final Results<Subject> results;

@@ -4,7 +4,7 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
 
-/** A number that survives. */
+/** A durable counter. */
 @Actor
 @Durable
 final class Counter {
@@ -14,7 +14,6 @@ final class Counter {
 
     int count;
 
-    /** One more was counted. */
     @On
     long increment(Increment message) {
         count++;

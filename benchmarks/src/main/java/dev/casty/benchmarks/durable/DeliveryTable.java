@@ -5,11 +5,11 @@ import dev.casty.benchmarks.page.Results;
 import dev.casty.benchmarks.page.Table;
 import java.util.List;
 
-/** What a delivery between two durable actors costs, beside an ask of one. */
+/** Formats the tables that compare a delivery between two durable actors with an ask of a durable actor. */
 final class DeliveryTable {
-    /** What a delivery may take, as a ratio to an ask. */
+    /** The target for the latency of a delivery, relative to an ask. */
     private static final double MOST = 1.5;
-    /** How many a second there are to be, or how many of the asks, if that is less. */
+    /** The target throughput in deliveries per second, unless the following fraction of the ask throughput is lower. */
     private static final double LEAST = 300_000;
 
     private static final double LEAST_OF_ASKS = 0.5;

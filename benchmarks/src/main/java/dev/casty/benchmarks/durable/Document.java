@@ -4,7 +4,7 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
 
-/** A text, and a number that changes often. */
+/** A durable actor with a constant string and a frequently changing counter. */
 @Actor
 @Durable
 final class Document {
@@ -22,14 +22,13 @@ final class Document {
         text = message.text;
     }
 
-    /** One more. */
     @On
     long revise(Revise message) {
         revision++;
         return 1;
     }
 
-    /** The revisions and the characters. */
+    /** Returns the number of revisions plus the length of the text. */
     @On
     long sum(Sum message) {
         return (long) revision + text.length();

@@ -19,26 +19,26 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The parts of the benchmarks about durable actors: the subjects of one by turns, in several forks. Each fork has a folder of its own,
- * which is deleted when it has ended; the journal that is recovered is written once, before.
+ * Runs the durability and delivery benchmarks, interleaving their subjects over several forks. Each fork gets its own
+ * folder, which is deleted afterwards. The journal for the recovery benchmark is written once in advance.
  */
 public final class DurableForks {
     private final Plan plan;
     private final Path disk;
     private final Results<Subject> results = new Results<>(Subject.class);
 
-    /** To be measured like this, in a new folder of this one. */
+    /** Creates a runner that writes to a temporary folder inside {@code disk}. */
     public DurableForks(Plan plan, Path disk) {
         this.plan = plan;
         this.disk = disk;
     }
 
-    /** Measures changes of state, recovery, and space on disk. */
+    /** Measures state changes, recovery and disk usage. */
     public Section measure() throws IOException, InterruptedException {
         return measure(Subject.DURABLE, this::markdown);
     }
 
-    /** Measures deliveries, and asks beside them. */
+    /** Measures deliveries, and asks for comparison. */
     public Section measureDeliveries() throws IOException, InterruptedException {
         return measure(Subject.DELIVERIES, store -> new DeliveryTable(results).toString());
     }
@@ -72,7 +72,10 @@ public final class DurableForks {
         Folders.delete(own);
     }
 
-    /** Whose temporary files, which are libraries and locks of the peers, go with its folder. */
+    /**
+     * Describes a fork whose temporary files, such as the peers' native libraries and locks, are deleted with its
+     * folder.
+     */
     private ForkedJvm jvm(String name, Class<?> program, Path temporary, String... arguments) {
         var all = new ArrayList<>(List.of(arguments));
         all.addAll(Extent.of(plan).toArguments());

@@ -3,11 +3,10 @@ package dev.casty.benchmarks.durable;
 import dev.casty.benchmarks.fork.Reading;
 import java.nio.file.Path;
 
-/** What a fork of {@link DurableForks} does: it measures one subject. */
+/** The main class of a {@link DurableForks} fork, which measures one subject. */
 final class DurableMeasurement {
     private DurableMeasurement() {}
 
-    /** Called by {@link DurableForks} in a JVM of its own. */
     public static void main(String[] args) {
         try {
             Subject.valueOf(args[0])

@@ -6,25 +6,25 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How much a fork does.
+ * The size of the durability benchmarks in one fork.
  *
- * @param changes how many changes are made to see what they leave on disk
- * @param megabytes about how much is on disk of which actors are recovered
- * @param timing of everything else
+ * @param changes the number of changes in the disk usage benchmark
+ * @param megabytes the approximate size of the journal in the recovery benchmark
+ * @param timing the timing of all other benchmarks
  */
 record Extent(int changes, int megabytes, Timing timing) {
     static Extent of(Plan plan) {
         return new Extent(plan.changes(), plan.recovered(), plan.durable());
     }
 
-    /** For the command line of a fork. */
+    /** Returns the command-line arguments that pass these settings to a fork. */
     List<String> toArguments() {
         var arguments = new ArrayList<>(List.of(Integer.toString(changes), Integer.toString(megabytes)));
         arguments.addAll(timing.toArguments());
         return arguments;
     }
 
-    /** From the command line of a fork, at whose end it stands. */
+    /** Parses the last arguments of a fork's command line. */
     static Extent atEndOf(String... arguments) {
         int timing = arguments.length - Timing.ARGUMENTS;
         return new Extent(

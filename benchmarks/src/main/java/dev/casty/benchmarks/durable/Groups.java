@@ -3,9 +3,9 @@ package dev.casty.benchmarks.durable;
 import dev.casty.benchmarks.workload.Work;
 
 /**
- * Changes in groups.
+ * Work that consists of batches of changes.
  *
- * @param step how many are in a group
+ * @param step the number of changes per batch
  */
 record Groups(long step) implements Work {
     private static final long MOST = 16_384;

@@ -6,23 +6,23 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What a journal has on disk. */
+/** Lists and measures the files of a file journal. */
 final class JournalFiles {
     private JournalFiles() {}
 
-    /** Its segments, the oldest first. */
+    /** Returns the segments, oldest first. */
     static List<Path> segments(Path folder) throws IOException {
         return all(folder).stream()
                 .filter(file -> file.toString().endsWith(".segment"))
                 .toList();
     }
 
-    /** What its segments take. */
+    /** Returns the total size of the segments. */
     static long bytesOfSegments(Path folder) throws IOException {
         return bytes(segments(folder));
     }
 
-    /** What all of its files take, the mark and segments that are being made among them. */
+    /** Returns the total size of all files, including the mark and segments that are still being created. */
     static long bytes(Path folder) throws IOException {
         return bytes(all(folder));
     }
@@ -39,7 +39,7 @@ final class JournalFiles {
             try {
                 bytes += Files.size(file);
             } catch (NoSuchFileException e) {
-                // A segment that was deleted meanwhile.
+                // The segment was deleted after the folder was listed.
             }
         }
         return bytes;

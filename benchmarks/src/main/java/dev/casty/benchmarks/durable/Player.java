@@ -5,18 +5,18 @@ import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
 import java.util.concurrent.CountDownLatch;
 
-/** Counts what is delivered to it, and delivers it back as long as that is to go on. */
+/** A durable actor that counts deliveries and returns each to its sender until the rally ends. */
 @Actor
 @Durable
 final class Player {
-    /** To be returned so often. */
+    /** A delivery that must be returned {@code returns} more times. */
     record Hit(int returns, PlayerRef by) {}
 
     record Begin(int hits, PlayerRef with) {}
 
     record Count() {}
 
-    /** Not a part of its state: how many rallies have yet to end. */
+    /** The number of unfinished rallies. Not part of the durable state. */
     static volatile CountDownLatch rallies = new CountDownLatch(0);
 
     int count;

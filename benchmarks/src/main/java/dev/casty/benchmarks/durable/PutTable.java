@@ -5,9 +5,9 @@ import dev.casty.benchmarks.page.Results;
 import dev.casty.benchmarks.page.Table;
 import java.util.List;
 
-/** What a put into a map costs. */
+/** Formats the table of the cost of a put into a durable map. */
 final class PutTable {
-    /** What a put into the large map may take, as a ratio to one into the small one. */
+    /** The target for the time of a put into the large map, relative to the small map. */
     private static final double MOST = 2;
 
     private final Results<Subject> results;

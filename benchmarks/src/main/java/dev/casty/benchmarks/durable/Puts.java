@@ -6,19 +6,19 @@ import dev.casty.journal.FileJournal;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** Values put into a durable map that has all of the keys, so many in flight that what is measured is not the disk. */
+/** Overwrites existing keys of a durable map, with enough puts in flight that the disk is not the bottleneck. */
 final class Puts extends Changes {
     static final int IN_FLIGHT = 4_096;
 
-    /** Prime, and so with every size but its multiples a way through all keys, not in their order. */
+    /** A prime, so that it visits all keys out of order for any map size that is not a multiple of it. */
     private static final long STRIDE = 7_919;
-    /** As long as it takes while a put still writes all of the map. */
+    /** Long enough even if every put were to write the whole map. */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private final Path folder;
     private final ActorSystem system;
     private final StockRef stock;
-    /** How often each key was put: its value. */
+    /** The value of each key, which equals the number of times it was put. */
     private final int[] values;
 
     private long put;

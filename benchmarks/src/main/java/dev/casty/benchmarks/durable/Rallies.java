@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 
-/** Pairs of durable actors that deliver a message to each other again and again. What is counted is deliveries. */
+/** Measures deliveries between pairs of durable actors that pass a message back and forth. */
 final class Rallies extends Changes {
     private final Path folder;
     private final int pairs;
@@ -30,7 +30,7 @@ final class Rallies extends Changes {
                 .toArray(PlayerRef[]::new);
     }
 
-    /** So many, shared by the pairs. */
+    /** Performs {@code size} deliveries, divided evenly among the pairs. */
     @Override
     void make(long size) throws InterruptedException {
         int hits = Math.toIntExact(size / pairs);

@@ -9,18 +9,18 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** The floor: records written one behind the other, with one sync for a group of them. */
+/** The baseline for durable writes: writes records sequentially to a file, with one sync per batch. */
 final class RawChanges extends Changes {
-    /** What a change of {@link CastyChanges} takes in its journal, give or take the digits of a number. */
+    /** The journal size of one {@link CastyChanges} change, give or take the digits of a number. */
     static final int RECORD_BYTES = 92;
 
-    /** About a segment's worth, and groups do not straddle the end. */
+    /** About one segment's worth, rounded so that no batch straddles the end of the file. */
     private static final int SEGMENT_RECORDS =
             FileJournal.MAX_SEGMENT_BYTES / RECORD_BYTES / Subject.IN_FLIGHT * Subject.IN_FLIGHT;
 
     private final Path path;
     private final int group;
-    /** After how many records the file is overwritten from its beginning. */
+    /** The number of records after which writing wraps around to the start of the file. */
     private final long records;
 
     private final FileChannel file;
@@ -35,7 +35,7 @@ final class RawChanges extends Changes {
         buffer = ByteBuffer.allocateDirect(group * RECORD_BYTES);
     }
 
-    /** Into a new file in this folder whose zeros are on disk already, with a sync after so many records. */
+    /** Overwrites a new file that is preallocated with zeros, and syncs after every {@code batchSize} records. */
     static RawChanges overwriting(Path folder, int group) throws IOException {
         var changes = new RawChanges(folder.resolve("overwritten"), group, SEGMENT_RECORDS);
         changes.write(ByteBuffer.allocateDirect(SEGMENT_RECORDS * RECORD_BYTES), 0);
@@ -43,7 +43,9 @@ final class RawChanges extends Changes {
         return changes;
     }
 
-    /** To the end of a new file in this folder, with a sync after so many records, which has the new length to write as well. */
+    /**
+     * Appends to a new file and syncs after every {@code batchSize} records. Each sync must also write the new file length.
+     */
     static RawChanges appending(Path folder, int group) throws IOException {
         return new RawChanges(folder.resolve("appended"), group, Long.MAX_VALUE);
     }
@@ -79,7 +81,7 @@ final class RawChanges extends Changes {
         }
     }
 
-    /** The number of the last record, if all that were not overwritten are there. */
+    /** Returns the number of the last record, provided that all records that were not overwritten are present. */
     @Override
     long kept() throws IOException {
         try (var reopened = FileChannel.open(path, StandardOpenOption.READ)) {

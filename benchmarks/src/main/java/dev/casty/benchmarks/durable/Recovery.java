@@ -9,21 +9,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32C;
 
-/** How fast the journal of {@link Baskets} is read back: how many of its MB a second. */
+/** Measures how fast the journal of {@link Baskets} is recovered, in MB per second. */
 final class Recovery {
-    /** The names of the readings, in MB a second: until the journal is open. */
+    /** The name of the reading for MB per second until the journal is open. */
     static final String OPEN = "open";
-    /** Until all actors have their state, too. */
+    /** MB per second until all actors have also recovered their state. */
     static final String ALL = "all";
-    /** As {@link #OPEN}, in a JVM that has done it before. */
+    /** Like {@link #OPEN}, but for the second recovery in the same JVM. */
     static final String OPEN_AGAIN = "open-again";
-    /** As {@link #ALL}, in a JVM that has done it before. */
+    /** Like {@link #ALL}, but for the second recovery in the same JVM. */
     static final String AGAIN = "again";
-    /** And what was read: MB of segments. */
+    /** The total size of the segments, in MB. */
     static final String SIZE = "size";
-    /** How many actors. */
+    /** The number of actors. */
     static final String ACTORS = "actors";
-    /** The kB of the state of one. */
+    /** The size of one actor's state, in kB. */
     static final String STATE = "state";
 
     private static final double KILO = 1e3;
@@ -33,7 +33,7 @@ final class Recovery {
 
     private Recovery() {}
 
-    /** By Casty. */
+    /** Measures Casty's recovery. */
     static List<Reading> measure(Path folder, Extent extent) throws IOException {
         double megabytes = JournalFiles.bytesOfSegments(folder) / MEGA;
         var readings = new ArrayList<Reading>();
@@ -57,7 +57,7 @@ final class Recovery {
         }
     }
 
-    /** The floor: the same files read one after the other, and a checksum of all that is in them. */
+    /** Measures the baseline, which reads the same files sequentially and computes their checksum. */
     static List<Reading> readAndCheck(Path folder) throws IOException {
         double first = megabytesASecond(folder);
         return List.of(new Reading(ALL, first), new Reading(AGAIN, megabytesASecond(folder)));

@@ -5,9 +5,9 @@ import dev.casty.benchmarks.page.Results;
 import dev.casty.benchmarks.page.Table;
 import java.util.List;
 
-/** How fast a journal is read back. */
+/** Formats the table of recovery throughput. */
 final class RecoveryTable {
-    /** MB a second, of reading what is on disk; what it costs to make actors of it has no aim. */
+    /** The target in MB per second for reading the journal. Activating the actors has no target. */
     private static final double LEAST = 200;
 
     private final Results<Subject> results;

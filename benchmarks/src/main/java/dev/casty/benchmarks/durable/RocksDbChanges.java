@@ -8,7 +8,7 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
-/** Counters in RocksDB, put one by one or in batches, with a sync each. */
+/** Writes counters to RocksDB, individually or in batches, with a sync per write. */
 final class RocksDbChanges extends Changes {
     static {
         RocksDB.loadLibrary();
@@ -22,7 +22,7 @@ final class RocksDbChanges extends Changes {
     private final long[] counts;
     private final RocksDB db;
 
-    /** In this folder: so many counters, of which so many are put at a time. */
+    /** Opens a database in the folder. Each write puts {@code batchSize} of the counters. */
     RocksDbChanges(Path folder, int counters, int group) throws RocksDBException {
         this.group = group;
         path = folder.resolve("rocksdb").toString();
@@ -34,7 +34,7 @@ final class RocksDbChanges extends Changes {
         }
     }
 
-    /** One more of the counter whose turn it is. */
+    /** Increments a counter and returns its encoded value. */
     private byte[] count(int counter) {
         return ByteBuffer.allocate(RawChanges.RECORD_BYTES - 2 * Long.BYTES)
                 .putLong(++counts[counter])

@@ -10,18 +10,21 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What {@value #ACTORS} actors take on disk after many changes of an {@code int}, beside what is worth keeping of them. */
+/**
+ * Measures the disk usage of {@value #ACTORS} actors after many changes of an {@code int}, and the size of their live
+ * state.
+ */
 final class Space {
-    /** The names of the readings, in bytes: on disk at the end. */
+    /** The name of the reading for the bytes on disk at the end. */
     static final String DISK = "disk";
-    /** The most that was on disk meanwhile. */
+    /** The peak number of bytes on disk during the run. */
     static final String PEAK = "peak";
-    /** The newest snapshot of every actor, as it is encoded. */
+    /** The total encoded size of every actor's latest snapshot. */
     static final String LIVE = "live";
 
     static final int ACTORS = 100;
     private static final int IN_FLIGHT = 512;
-    /** How often the files are looked at: in each of so many parts. */
+    /** The number of times that disk usage is sampled during the run. */
     private static final int PARTS = 200;
 
     private final Path folder;
@@ -32,7 +35,7 @@ final class Space {
         this.characters = characters;
     }
 
-    /** Of actors that have a text so long, too, which does not change. */
+    /** Measures actors whose state also contains a constant string of the given length. */
     static List<Reading> measure(Path folder, int characters, Extent extent) throws IOException {
         return new Space(folder, characters).measure(extent.changes());
     }
@@ -52,7 +55,7 @@ final class Space {
         return system.actor("document-" + number % ACTORS, DocumentRef.spec());
     }
 
-    /** Makes the changes; returns the most bytes that were seen. */
+    /** Performs the changes and returns the peak disk usage in bytes. */
     private long change(int changes) throws IOException {
         long peak = 0;
         try (var system = open()) {

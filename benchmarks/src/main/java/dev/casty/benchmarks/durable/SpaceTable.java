@@ -6,16 +6,15 @@ import dev.casty.benchmarks.page.Table;
 import dev.casty.journal.FileJournal;
 import java.util.List;
 
-/** What many changes leave on disk. */
+/** Formats the table of disk usage after many changes. */
 final class SpaceTable {
     private static final double MEGA = 1e6;
-    /** How many times the live state may be on disk, beside two segments. */
+    /** The target for disk usage as a multiple of the live state, not counting two segments. */
     private static final int MOST = 4;
 
     private final Results<Subject> results;
     private final int changes;
 
-    /** After so many changes. */
     SpaceTable(Results<Subject> results, int changes) {
         this.results = results;
         this.changes = changes;

@@ -6,11 +6,11 @@ import dev.casty.annotation.On;
 import java.util.HashMap;
 import java.util.Map;
 
-/** How many there are of each article, by its number. */
+/** A durable map from article number to quantity. */
 @Actor
 @Durable
 final class Stock {
-    /** Zeros under so many keys. */
+    /** Replaces the map with {@code size} entries whose values are zero. */
     record Fill(int size) {}
 
     record Put(int key, int value) {}
@@ -28,7 +28,6 @@ final class Stock {
         entries = filled;
     }
 
-    /** One more was put. */
     @On
     long put(Put message) {
         entries.put(message.key, message.value);

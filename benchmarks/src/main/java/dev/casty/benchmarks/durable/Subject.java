@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** What is measured in a fork of its own. Those that are compared stand next to each other, and so take turns. */
+/**
+ * The durability benchmarks, each of which runs in its own fork. Subjects that are compared are adjacent, so they run
+ * back to back.
+ */
 enum Subject {
     RAW_ONE,
     APPENDED_ONE,
@@ -35,39 +38,39 @@ enum Subject {
     ASKED_SPREAD,
     DELIVERED_MANY;
 
-    /** Those of the part about durable actors. */
+    /** The subjects of the {@code durable} part. */
     static final Set<Subject> DURABLE = Set.copyOf(EnumSet.range(RAW_ONE, CODEC_BY_REFERENCE));
-    /** Those of the part about deliveries. */
+    /** The subjects of the {@code deliveries} part. */
     static final Set<Subject> DELIVERIES = Set.copyOf(EnumSet.range(ASKED_ONE, DELIVERED_MANY));
 
-    /** How many changes are in flight where there are many. */
+    /** The number of changes in flight in the throughput benchmarks. */
     static final int IN_FLIGHT = 512;
-    /** Of how many virtual threads they are, where that is not said. */
+    /** The default number of virtual threads that share those changes. */
     static final int ASKERS = 8;
-    /** How often a message goes to and fro at least. */
+    /** The minimum number of deliveries in a rally. */
     private static final int HITS = 32;
-    /** How many actors are asked. */
+    /** The number of actors that are asked. */
     static final int ACTORS = 64;
-    /** The characters of actors with a small state. */
+    /** The string length of an actor with a small state. */
     static final int SMALL = 100;
-    /** And with a large one. */
+    /** The string length of an actor with a large state. */
     static final int LARGE = 64 << 10;
-    /** The entries of a small map. */
+    /** The number of entries in the small map. */
     static final int FEW = 10;
-    /** And of a large one. */
+    /** The number of entries in the large map. */
     static final int MANY = 1_000_000;
     /**
-     * How much longer actors run until they are warm: when all wait for a disk, the JIT compiler sees few calls a second, and those
-     * of many classes.
+     * Actors need a longer warm-up: while they wait for the disk, the JIT compiler sees few calls per second, spread
+     * over many classes.
      */
     private static final int WARMER = 10;
-    /** The same for deliveries and the asks beside them: on two slow cores the compiler is busy with them for 20 seconds. */
+    /** Deliveries, and the asks they are compared with, keep the JIT compiler busy for 20 seconds on two slow cores. */
     private static final int WARMEST = 40;
 
     /**
-     * Measures it, and checks what was measured.
+     * Measures this subject and verifies the result.
      *
-     * @param folder an empty one on the disk that is measured, or what {@link Baskets} has written
+     * @param folder an empty folder on the disk under test, or the journal that {@link Baskets} wrote
      */
     List<Reading> measure(Path folder, Extent extent) throws Exception {
         var timing = extent.timing();
@@ -106,17 +109,17 @@ enum Subject {
         return Changes.measure(new CastyChanges(folder, ACTORS, askers), IN_FLIGHT, timing);
     }
 
-    /** As names of files and the output call it, such as {@code "casty-one"}. */
+    /** Returns the name used in output and file names, such as {@code "casty-one"}. */
     String id() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** In how many forks it is measured at most: the space on disk comes out alike, and takes its time. */
+    /** Returns the maximum number of forks. The disk usage benchmarks are slow, and their results barely vary. */
     int mostForks() {
         return this == SPACE_SMALL || this == SPACE_LARGE ? 2 : Integer.MAX_VALUE;
     }
 
-    /** Whether it reads what {@link Baskets} has written. */
+    /** Returns whether this subject reads the journal that {@link Baskets} wrote. */
     boolean readsBaskets() {
         return this == CHECKED_READ || this == RECOVERY;
     }

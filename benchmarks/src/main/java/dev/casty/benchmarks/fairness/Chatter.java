@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Actors that tell themselves, which so use all of their turns, and pairs that tell each other, which hand the worker on. */
+/**
+ * A load of actors that send to themselves, and thus use up every turn, and of pairs that send to each other, and thus
+ * hand off the worker.
+ */
 final class Chatter implements Saturation {
     private static final int EACH_KIND_A_CORE = 4;
 
@@ -45,7 +48,7 @@ final class Chatter implements Saturation {
 
     @Actor
     static final class Talker {
-        /** What is answered to {@code from}. */
+        /** A message that the receiver answers by sending another to {@code from}. */
         record Word(Chatter_TalkerRef from) {}
 
         private final AtomicLong handled;

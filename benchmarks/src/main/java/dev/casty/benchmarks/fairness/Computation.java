@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Actors whose handlers compute for long, and begin again: more of them than there are cores. */
+/** A load of more actors than cores, whose handlers compute for a long time and then start over. */
 final class Computation implements Saturation {
     private static final int FOR_EACH_CORE = 4;
     private static final Duration LENGTH = Duration.ofSeconds(10);

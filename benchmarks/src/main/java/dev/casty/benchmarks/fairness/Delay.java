@@ -6,9 +6,12 @@ import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 
-/** What has to wait while all workers are busy. A sample is taken by a platform thread, which needs no worker. */
+/**
+ * The kinds of scheduling delay that are measured while all workers are busy. Samples are taken by a platform thread,
+ * which needs no worker.
+ */
 enum Delay {
-    /** What the operating system makes a thread wait when all cores are busy: a part of all the others. */
+    /** The operating system's scheduling delay when all cores are busy, which is part of every other delay. */
     PLATFORM_SLEEP("for comparison: a platform thread after `Thread.sleep`", false) {
         @Override
         CompletableFuture<Long> begin(ProberRef prober, SplittableRandom random) throws InterruptedException {
@@ -18,7 +21,7 @@ enum Delay {
             return CompletableFuture.completedFuture(System.nanoTime() - due);
         }
     },
-    /** A handler's sleep ends; until it goes on. */
+    /** From the end of a handler's sleep until the handler resumes. */
     SLEEP("a handler after `Thread.sleep`", true) {
         @Override
         CompletableFuture<Long> begin(ProberRef prober, SplittableRandom random) {
@@ -27,7 +30,7 @@ enum Delay {
             return delay;
         }
     },
-    /** A platform thread opens what a handler waits for; until it goes on. */
+    /** From a platform thread's release of a latch until the waiting handler resumes. */
     WAKE("a handler after a platform thread's `countDown`", true) {
         @Override
         CompletableFuture<Long> begin(ProberRef prober, SplittableRandom random) throws InterruptedException {
@@ -41,7 +44,7 @@ enum Delay {
             return delay;
         }
     },
-    /** A timer is due; until its message is handled. */
+    /** From a timer's due time until its message is handled. */
     TIMER("a timer, beyond the time that was asked for", true) {
         @Override
         CompletableFuture<Long> begin(ProberRef prober, SplittableRandom random) {
@@ -50,7 +53,7 @@ enum Delay {
             return delay;
         }
     },
-    /** The user starts a virtual thread; until it runs. */
+    /** From the start of an application's virtual thread until it runs. */
     VIRTUAL_START("a virtual thread of the user, from `start` until it runs", false) {
         @Override
         CompletableFuture<Long> begin(ProberRef prober, SplittableRandom random) {
@@ -60,10 +63,10 @@ enum Delay {
             return delay;
         }
     },
-    /** A virtual thread of the user's yields; until it goes on. */
+    /** From the yield of an application's virtual thread until it resumes. */
     VIRTUAL_YIELD("a virtual thread of the user in `Thread.yield`", false) {
         @Override
-        @SuppressWarnings("ThreadPriorityCheck") // this is what is measured
+        @SuppressWarnings("ThreadPriorityCheck") // the yield is being measured
         CompletableFuture<Long> begin(ProberRef prober, SplittableRandom random) {
             var delay = new CompletableFuture<Long>();
             Thread.ofVirtual().start(() -> {
@@ -74,7 +77,7 @@ enum Delay {
             return delay;
         }
     },
-    /** A platform thread asks an actor that is idle; until the question is handled. */
+    /** From a platform thread's ask of an idle actor until the message is handled. */
     TELL("a message to an idle actor, until it is handled", false) {
         @Override
         CompletableFuture<Long> begin(ProberRef prober, SplittableRandom random) {
@@ -82,7 +85,7 @@ enum Delay {
             return prober.askAsync(new Prober.Ping()).thenApply(handled -> handled - begin);
         }
     },
-    /** A platform thread asks an actor that is idle; until it has the answer. */
+    /** From a platform thread's ask of an idle actor until the thread has the reply. */
     ASK("an ask of an idle actor, until the asking platform thread has the answer", false) {
         @Override
         CompletableFuture<Long> begin(ProberRef prober, SplittableRandom random) {
@@ -90,13 +93,13 @@ enum Delay {
             try {
                 prober.ask(new Prober.Ping(), PATIENCE);
             } catch (AskTimeoutException starved) {
-                // It took this long, which says enough.
+                // The elapsed time already shows the starvation.
             }
             return CompletableFuture.completedFuture(System.nanoTime() - begin);
         }
     };
 
-    /** Who has to wait for that long starves; nobody waits for its end. */
+    /** A delay of this length counts as starvation, and the sample is cut short. */
     static final Duration PATIENCE = Duration.ofMillis(500);
 
     private static final long LEAST_NANOS = 300_000;
@@ -110,25 +113,25 @@ enum Delay {
         this.limited = limited;
     }
 
-    /** Takes one sample: nanoseconds, some time later. */
+    /** Starts one sample. The future completes with the delay in nanoseconds. */
     abstract CompletableFuture<Long> begin(ProberRef prober, SplittableRandom random) throws InterruptedException;
 
-    /** Neither in step with the workers' turns nor with the monitor's looks. */
+    /** Returns a random duration, so that samples are not in phase with the workers' turns or the monitor's checks. */
     static Duration someTime(SplittableRandom random) {
         return Duration.ofNanos(random.nextLong(LEAST_NANOS, MOST_NANOS));
     }
 
-    /** As the readings call it. */
+    /** Returns the name used in readings. */
     String id() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** As a reader's table calls it. */
+    /** Returns the label used in result tables. */
     String title() {
         return title;
     }
 
-    /** Whether its p99 is to stay within {@link FairnessTable#AIM_MILLIS}. */
+    /** Returns whether the p99 has a target of {@link FairnessTable#AIM_MILLIS}. */
     boolean limited() {
         return limited;
     }

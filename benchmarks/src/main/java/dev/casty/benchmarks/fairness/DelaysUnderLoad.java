@@ -7,9 +7,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** What a fork of {@link FairnessForks} does: it takes samples of all delays under one load. */
+/** The main class of a {@link FairnessForks} fork that samples every kind of delay under one load. */
 final class DelaysUnderLoad {
-    /** The reading of how many messages a second the loading actors handled meanwhile. */
+    /** The name of the reading for the messages per second that the load handled during sampling. */
     static final String RATE = "rate";
 
     private static final double NANOS = 1e9;
@@ -25,7 +25,6 @@ final class DelaysUnderLoad {
         prober = system.actor(ProberRef.spec());
     }
 
-    /** Called by {@link FairnessForks} in a JVM of its own. */
     public static void main(String[] args) {
         try {
             var system = ActorSystem.create();
@@ -54,7 +53,7 @@ final class DelaysUnderLoad {
         try {
             return delay.begin(prober, random).get(Delay.PATIENCE.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException starved) {
-            // This one may have something to do for long.
+            // The old prober may stay busy for a long time.
             prober = system.actor(ProberRef.spec());
             return Delay.PATIENCE.toNanos();
         } catch (ExecutionException e) {

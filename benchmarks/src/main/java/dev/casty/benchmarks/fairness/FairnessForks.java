@@ -11,18 +11,17 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** The part of the benchmarks about fairness: delays under each load, and turns, by turns in several forks. */
+/** Runs the fairness benchmarks, interleaving the delays under each load and the turn length over several forks. */
 public final class FairnessForks {
     private final Plan plan;
     private final Map<Load, Forks> delays = new EnumMap<>(Load.class);
     private final Forks turns = new Forks();
 
-    /** To be measured like this. */
     public FairnessForks(Plan plan) {
         this.plan = plan;
     }
 
-    /** Measures. */
+    /** Runs the benchmarks and returns their section of the results page. */
     public Section measure() throws IOException, InterruptedException {
         for (int fork = 1; fork <= plan.forks(); fork++) {
             for (var load : Load.values()) {

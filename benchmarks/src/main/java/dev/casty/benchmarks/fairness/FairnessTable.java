@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.DoubleFunction;
 
-/** What the forks came to, as Markdown. */
+/** Formats the results of the fairness benchmarks as Markdown. */
 final class FairnessTable {
-    /** What a handler that was woken, and a timer, may be late. */
+    /** The target for the p99 delay of a woken handler and of a timer. */
     static final long AIM_MILLIS = 10;
-    /** How many messages an actor handles while others wait. */
+    /** The maximum number of messages that an actor handles while other actors wait. */
     private static final int TURN = 64;
 
     private final Map<Load, Forks> delays;

@@ -6,12 +6,12 @@ import dev.casty.annotation.On;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-/** An actor that always has a backlog: platform threads tell it more whenever that becomes small. */
+/** A load of one actor that always has a backlog, which platform threads top up whenever it runs low. */
 final class Flood implements Saturation {
     private static final int PRODUCERS = 2;
-    /** Some ten milliseconds of work: a producer that doesn't get a core for a while is not noticed. */
+    /** Tens of milliseconds of work, so that the backlog survives a producer being descheduled. */
     private static final long BACKLOG = 100_000;
-    /** With less than a turn's messages there is no flood. */
+    /** A backlog of less than one turn does not count as a flood. */
     private static final long LEAST_BACKLOG = 64;
 
     private static final int AT_A_TIME = 1_000;
@@ -63,12 +63,12 @@ final class Flood implements Saturation {
     static final class Flooded {
         record Drop() {}
 
-        /** Some hundred nanoseconds of work, so that the producers need not keep all cores busy themselves. */
+        /** A few hundred nanoseconds of work, so that the producers can keep up without occupying all cores. */
         private static final int STEPS = 50;
 
         private final AtomicLong handled;
 
-        @SuppressWarnings("unused") // the work
+        @SuppressWarnings("unused") // written only to consume CPU time
         private long state = 1;
 
         Flooded(AtomicLong handled) {

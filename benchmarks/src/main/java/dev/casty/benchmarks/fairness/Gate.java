@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 
-/** A latch that knows when it was opened. For one thread that waits and one that opens. */
+/** A latch that records when it was opened. Supports one waiting thread and one opening thread. */
 final class Gate {
     private static final Duration LOOK = Duration.ofNanos(200_000);
 
@@ -12,14 +12,14 @@ final class Gate {
     private volatile @Nullable Thread waiting;
     private long opened;
 
-    /** Waits until the gate is open; returns how long ago, in nanoseconds, that has been. */
+    /** Waits until the gate is open, and returns the nanoseconds since it was opened. */
     long pass() throws InterruptedException {
         waiting = Thread.currentThread();
         latch.await();
         return System.nanoTime() - opened;
     }
 
-    /** Returns when somebody stands before it, for whom it has to be opened; false if nobody came in time. */
+    /** Waits until a thread is blocked at the gate. Returns false on timeout. */
     boolean awaitThatSomebodyWaits(Duration atMost) throws InterruptedException {
         long begin = System.nanoTime();
         while (!isWaitedFor()) {

@@ -3,7 +3,7 @@ package dev.casty.benchmarks.fairness;
 import dev.casty.ActorSystem;
 import java.util.Locale;
 
-/** What keeps the workers busy. */
+/** The kinds of load that keep all workers busy. */
 enum Load {
     /** More actors than cores, each of which always has a message. */
     CHATTER("actors that tell themselves and each other for ever") {
@@ -12,14 +12,14 @@ enum Load {
             return Chatter.begin(system);
         }
     },
-    /** One actor, which always has more messages than it may handle in a turn. */
+    /** One actor that always has more messages than it may handle in a turn. */
     FLOOD("one actor flooded by two platform threads") {
         @Override
         Saturation begin(ActorSystem system) {
             return Flood.begin(system);
         }
     },
-    /** More handlers than cores, which compute for seconds. */
+    /** More handlers than cores, each of which computes for seconds. */
     COMPUTATION("four handlers for each core, which compute for 10 s") {
         @Override
         Saturation begin(ActorSystem system) {
@@ -35,12 +35,12 @@ enum Load {
 
     abstract Saturation begin(ActorSystem system);
 
-    /** As the readings and the names of files call it. */
+    /** Returns the name used in readings and file names. */
     String id() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** As a reader's table calls it. */
+    /** Returns the label used in result tables. */
     String title() {
         return title;
     }

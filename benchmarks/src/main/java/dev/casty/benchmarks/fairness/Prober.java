@@ -5,7 +5,7 @@ import dev.casty.annotation.On;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** The actor that has to wait for its turn: it says how much later than it could have it went on, in nanoseconds. */
+/** An actor that competes with the load for a worker, and reports its scheduling delay in nanoseconds. */
 @Actor
 final class Prober {
     record Sleep(Duration time, CompletableFuture<Long> delay) {}
@@ -40,7 +40,7 @@ final class Prober {
         message.delay.complete(System.nanoTime() - message.due);
     }
 
-    /** Answers when it was handled. */
+    /** Returns the time at which the message was handled. */
     @On
     long ping(Ping message) {
         return System.nanoTime();

@@ -4,9 +4,9 @@ import dev.casty.benchmarks.fork.Reading;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Samples of one kind, and where most of them lie. */
+/** Collects samples of one kind and reports their percentiles. */
 final class Samples {
-    /** The names under which {@link #print} reports. */
+    /** The percentiles that {@link #print} reports. */
     enum Statistic {
         P50(0.5),
         P99(0.99),
@@ -18,7 +18,7 @@ final class Samples {
             this.part = part;
         }
 
-        /** The name of the reading of samples of this kind. */
+        /** Returns the name of this percentile's reading for the given kind of sample. */
         String of(String kind) {
             return kind + "." + name();
         }
@@ -38,11 +38,11 @@ final class Samples {
         return values.size();
     }
 
-    /** Reports all statistics of samples of this kind. In the fork. */
+    /** Reports all percentiles to the parent JVM. */
     void print(String kind) {
         values.sort(null);
         for (var statistic : Statistic.values()) {
-            // The smallest value that so large a part of the samples doesn't exceed.
+            // The nearest-rank percentile.
             int index = (int) Math.ceil(statistic.part * values.size()) - 1;
             new Reading(statistic.of(kind), values.get(index)).print();
         }

@@ -5,9 +5,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** How a fork takes samples of a kind while a load goes on: so many, or as many as fit into the time. */
+/** Takes samples under load, up to a maximum count or until a time limit is reached. */
 record Sampling(int samples, Duration atMost) {
-    /** Something that can be sampled. */
+    /** Produces one sample per call. */
     interface Source {
         long sample() throws InterruptedException;
     }
@@ -19,18 +19,18 @@ record Sampling(int samples, Duration atMost) {
         return new Sampling(plan.samples(), plan.sampling());
     }
 
-    /** For the command line of a fork. */
+    /** Returns the command-line arguments that pass these settings to a fork. */
     List<String> toArguments() {
         return List.of(Integer.toString(samples), atMost.toString());
     }
 
-    /** From the command line of a fork, at whose end it stands. */
+    /** Parses the last arguments of a fork's command line. */
     static Sampling atEndOf(String... arguments) {
         int end = arguments.length;
         return new Sampling(Integer.parseInt(arguments[end - 2]), Duration.parse(arguments[end - 1]));
     }
 
-    /** Runs the source until it is warm. */
+    /** Calls the source several times to warm it up. */
     void warmUp(Source source) throws InterruptedException {
         long begin = System.nanoTime();
         for (int i = 0; i < WARM_UP && System.nanoTime() - begin < atMost.toNanos() / WARM_UP_PART; i++) {
@@ -38,7 +38,7 @@ record Sampling(int samples, Duration atMost) {
         }
     }
 
-    /** Takes the samples, at moments that nobody foresees. Those between which the load gave out are dropped. */
+    /** Takes samples at random moments. A sample is dropped if the load had run dry before or after it. */
     Samples take(Saturation load, SplittableRandom random, Source source) throws InterruptedException {
         var taken = new Samples();
         long begin = System.nanoTime();

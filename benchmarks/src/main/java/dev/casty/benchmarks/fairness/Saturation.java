@@ -1,10 +1,10 @@
 package dev.casty.benchmarks.fairness;
 
-/** A {@link Load} that goes on until the JVM ends. */
+/** A running {@link Load}, which continues until the JVM exits. */
 interface Saturation {
-    /** How many messages its actors have handled. From any thread. */
+    /** Returns the number of messages that the load's actors have handled. Thread-safe. */
     long handled();
 
-    /** Whether there is work at this moment. What is measured while there is none doesn't count. */
+    /** Returns whether the load currently has work. Samples taken while it has none are dropped. */
     boolean holds();
 }

@@ -6,19 +6,19 @@ import dev.casty.annotation.On;
 import java.util.SplittableRandom;
 
 /**
- * What another fork of {@link FairnessForks} does, which has one worker only: it counts how many messages a flooded actor
- * handles between the sending of another actor's message and its handling. No machine is too slow for that.
+ * The main class of a single-worker {@link FairnessForks} fork that measures the length of a turn. It counts the
+ * messages that a flooded actor handles between the sending and the handling of another actor's message, so the result
+ * does not depend on the machine's speed.
  */
 final class TurnsUnderFlood {
-    /** The kind of its samples. */
+    /** The name under which the samples are reported. */
     static final String KIND = "messages";
 
-    /** What the flooded actor handles in the microsecond or two that a send takes. */
+    /** The number of messages that the flooded actor can handle in the microsecond or two that a send takes. */
     private static final int MAX_WHILE_SENDING = 32;
 
     private TurnsUnderFlood() {}
 
-    /** Called by {@link FairnessForks} in a JVM of its own. */
     public static void main(String[] args) {
         try {
             var system = ActorSystem.create();
@@ -35,7 +35,9 @@ final class TurnsUnderFlood {
         Runtime.getRuntime().halt(0);
     }
 
-    /** Not where the sender itself lost its core between counting and sending: that says nothing of anybody's turn. */
+    /**
+     * Takes one sample. Retries if the sender was descheduled during the send, because that says nothing about turns.
+     */
     private static long sample(TurnsUnderFlood_OtherRef other, Saturation flood) {
         while (true) {
             long before = flood.handled();

@@ -1,5 +1,5 @@
 /**
- * How long others wait while actors keep every worker busy: handlers that were woken, timers, virtual threads of the user's
- * own, other actors. Start at {@link dev.casty.benchmarks.fairness.FairnessForks}.
+ * Measures how long woken handlers, timers, application virtual threads and other actors wait while actors keep every
+ * worker busy. Start at {@link dev.casty.benchmarks.fairness.FairnessForks}.
  */
 package dev.casty.benchmarks.fairness;

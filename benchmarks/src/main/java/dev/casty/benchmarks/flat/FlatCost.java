@@ -8,14 +8,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/** What a plain thread tells, in series whose first one is the smallest. */
+/** The benchmarks of send cost from a platform thread, in series that each start with the smallest configuration. */
 enum FlatCost implements Work {
     ACTORS_10("10 live actors, told by turns"),
     ACTORS_1000("1,000 live actors, told by turns", ACTORS_10),
     ACTORS_100000("100,000 live actors, told by turns", ACTORS_10),
     BUSY_OF_1000("1,000 live actors, 10 of them told", ACTORS_10),
     BUSY_OF_100000("100,000 live actors, 10 of them told", ACTORS_10),
-    /** What the caches of the machine make of so many, whoever wrote them. */
+    /** Shows the CPU cache effects of many actors, independent of the framework. */
     LIMIT_10("for comparison: 10 actors of `limit`, told by turns"),
     LIMIT_100000("for comparison: 100,000 actors of `limit`, told by turns", LIMIT_10),
     KINDS_1("a protocol of 1 message"),
@@ -25,9 +25,9 @@ enum FlatCost implements Work {
     BEHAVIORS_1("an actor with 1 behaviour on the stack", BEHAVIORS_0),
     BEHAVIORS_10("an actor with 10 behaviours on the stack", BEHAVIORS_0);
 
-    /** How many messages the protocols have that have to be compiled beforehand. */
+    /** The sizes of the protocols that must be compiled in advance. */
     static final int[] PROTOCOLS = {1, 10, 100};
-    /** So many messages are told before all of them must have been handled: a multiple of all numbers of actors. */
+    /** The number of messages sent before waiting for all to be handled. A multiple of every actor count. */
     private static final long ROUND = 1_000_000;
 
     private final String title;
@@ -43,7 +43,7 @@ enum FlatCost implements Work {
         this.base = base;
     }
 
-    /** Ready to run; in the folder are the compiled {@link WideProtocol}s of {@link #PROTOCOLS}. */
+    /** Creates the scenario. The folder must contain the compiled {@link WideProtocol}s of {@link #PROTOCOLS}. */
     Scenario open(Path folder) throws IOException, ReflectiveOperationException {
         return switch (this) {
             case ACTORS_10 -> new Population(10, 10);
@@ -67,12 +67,12 @@ enum FlatCost implements Work {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** As a reader's table calls it. */
+    /** Returns the label used in result tables. */
     String title() {
         return title;
     }
 
-    /** The smallest of the series. */
+    /** Returns the smallest configuration of this series. */
     FlatCost base() {
         return base;
     }

@@ -16,12 +16,11 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** The part of the benchmarks about costs that are to stay flat: all of them by turns, in several forks. */
+/** Runs the benchmarks of costs that must not grow with scale, interleaved over several forks. */
 public final class FlatForks {
     private final Plan plan;
     private final Map<FlatCost, Forks> results = new EnumMap<>(FlatCost.class);
 
-    /** To be measured like this. */
     public FlatForks(Plan plan) {
         this.plan = plan;
         for (var cost : FlatCost.values()) {
@@ -29,7 +28,7 @@ public final class FlatForks {
         }
     }
 
-    /** Measures. */
+    /** Runs the benchmarks and returns their section of the results page. */
     public Section measure() throws IOException, InterruptedException {
         var folder = Files.createDirectories(Path.of("target", "protocols")).toAbsolutePath();
         for (int size : FlatCost.PROTOCOLS) {

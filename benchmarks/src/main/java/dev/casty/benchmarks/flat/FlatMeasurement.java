@@ -5,14 +5,13 @@ import dev.casty.benchmarks.fork.Reading;
 import dev.casty.benchmarks.fork.Timing;
 import java.nio.file.Path;
 
-/** What a fork of {@link FlatForks} does: it measures one cost. */
+/** The main class of a {@link FlatForks} fork, which measures one {@link FlatCost}. */
 final class FlatMeasurement {
     /** The name of the only {@link Reading}. */
     static final String RATE = "rate";
 
     private FlatMeasurement() {}
 
-    /** Called by {@link FlatForks} in a JVM of its own. */
     public static void main(String[] args) {
         try {
             var cost = FlatCost.valueOf(args[0]);

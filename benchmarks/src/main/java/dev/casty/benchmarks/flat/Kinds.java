@@ -6,7 +6,7 @@ import dev.casty.benchmarks.dispatch.WideProtocol;
 import dev.casty.benchmarks.workload.Scenario;
 import dev.casty.spi.GeneratedRef;
 
-/** An actor with so many kinds of messages, of which it is told all by turns. */
+/** A scenario that sends one actor each of its message types round-robin. */
 final class Kinds implements Scenario {
     private final ActorSystem system = ActorSystem.create();
     private final WideProtocol protocol;

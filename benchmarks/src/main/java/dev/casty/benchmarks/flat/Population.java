@@ -5,7 +5,7 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 import dev.casty.benchmarks.workload.Scenario;
 
-/** Many actors, all or some of which are told by turns. */
+/** A scenario that creates many actors and sends to all or some of them round-robin. */
 final class Population implements Scenario {
     private final ActorSystem system = ActorSystem.create();
     private final Population_MemberRef[] told;
@@ -17,7 +17,7 @@ final class Population implements Scenario {
         for (int i = 0; i < live; i++) {
             var member = system.actor("member-" + i, Population_MemberRef.spec());
             member.send(first);
-            // Those that are told lie among those that are not.
+            // Spread the receivers evenly among the idle actors.
             this.told[(int) ((long) i * told / live)] = member;
         }
         round.tally().await();

@@ -3,19 +3,19 @@ package dev.casty.benchmarks.flat;
 import dev.casty.benchmarks.workload.Tally;
 
 /**
- * Messages that are told before all of them must have been handled, so that mailboxes stay small. Each message carries its
- * round.
+ * A batch of messages that must all be handled before the next batch is sent, which keeps mailboxes small. Each message
+ * carries its round.
  *
- * @param share how many each actor gets
- * @param tally where it reports when it has handled them
+ * @param share the number of messages that each actor receives
+ * @param tally receives each actor's report that it has handled its share
  */
 record Round(long share, Tally tally) {
-    /** One of {@code size} messages, evenly told to so many actors. */
+    /** Creates a round of {@code size} messages, divided evenly among the actors. */
     static Round of(int actors, long size) {
         return new Round(size / actors, new Tally(actors));
     }
 
-    /** Counts one more message of an actor that has handled so many of the round; returns how many it has now. */
+    /** Returns an actor's count after one more message. When the share is complete, reports it and returns 0. */
     long count(long before) {
         long handled = before + 1;
         if (handled < share) {

@@ -7,7 +7,7 @@ import dev.casty.annotation.On;
 import dev.casty.annotation.OnStart;
 import dev.casty.benchmarks.workload.Scenario;
 
-/** An actor with behaviours on the stack, the last of which handles what it is told. */
+/** A scenario that sends to an actor with a stack of behaviors, of which the top one handles the messages. */
 final class Stack implements Scenario {
     private final ActorSystem system = ActorSystem.create();
     private final Stack_StackedRef stacked;

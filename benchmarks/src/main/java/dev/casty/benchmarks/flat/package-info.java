@@ -1,5 +1,5 @@
 /**
- * What a tell costs as everything around it grows: the number of actors, of messages in a protocol, of behaviours on the
- * stack. Start at {@link dev.casty.benchmarks.flat.FlatForks}.
+ * Measures the cost of a send as the numbers of actors, message types and stacked behaviors grow. Start at
+ * {@link dev.casty.benchmarks.flat.FlatForks}.
  */
 package dev.casty.benchmarks.flat;

@@ -5,11 +5,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 
-/** Folders in which forks have written. */
+/** Deletes the folders that forks have written to. */
 public final class Folders {
     private Folders() {}
 
-    /** With all that is in it. */
+    /** Deletes a folder recursively. */
     public static void delete(Path folder) throws IOException {
         try (var all = Files.walk(folder)) {
             for (var each : all.sorted(Comparator.reverseOrder()).toList()) {

@@ -10,18 +10,18 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A JVM that measures something, on the class path of this one.
+ * A child JVM that runs one measurement on this JVM's class path.
  *
- * @param name for people and for the names of files, such as {@code "ring-casty-1"}
- * @param options the JVM's, such as {@code "-Xmx2g"}
- * @param program its main class, which prints at least one {@link Reading}
- * @param arguments the program's
- * @param timeout after which it is killed; its threads are written to {@code target/}
+ * @param name the name used in output and file names, such as {@code "ring-casty-1"}
+ * @param options the JVM options, such as {@code "-Xmx2g"}
+ * @param program the main class, which must print at least one {@link Reading}
+ * @param arguments the program's arguments
+ * @param timeout the time after which the JVM is killed and a thread dump is written to {@code target/}
  */
 public record ForkedJvm(String name, List<String> options, Class<?> program, List<String> arguments, Duration timeout) {
     private static final long DUMP_SECONDS = 10;
 
-    /** Starts the JVM and waits for its end, or ends it. */
+    /** Starts the JVM and waits until it exits or times out. */
     public Outcome run() throws IOException, InterruptedException {
         var output = Files.createTempFile("casty-fork", ".txt");
         try {
@@ -59,7 +59,7 @@ public record ForkedJvm(String name, List<String> options, Class<?> program, Lis
         return command;
     }
 
-    /** Asks the JVM itself: only it knows its virtual threads. */
+    /** Uses {@code Thread.dump_to_file}, because that dump includes virtual threads. */
     private Path dumpThreads(long process) throws IOException, InterruptedException {
         var folder = Files.createDirectories(Path.of("target")).toAbsolutePath();
         var file = folder.resolve("hung-" + name + ".txt");
@@ -74,7 +74,7 @@ public record ForkedJvm(String name, List<String> options, Class<?> program, Lis
         return file;
     }
 
-    /** The path of a program of the JDK that runs this one. */
+    /** Returns the path of a tool in the running JDK. */
     public static String tool(String name) {
         return System.getProperty("java.home") + File.separator + "bin" + File.separator + name;
     }

@@ -3,12 +3,12 @@ package dev.casty.benchmarks.fork;
 import java.util.HashMap;
 import java.util.Map;
 
-/** What the forks that measure the same thing came to. */
+/** Aggregates the outcomes of all forks of one benchmark. */
 public final class Forks {
     private final Map<String, Spread> spreads = new HashMap<>();
     private int failed;
 
-    /** Counts one in. */
+    /** Records the outcome of a fork. */
     public void add(Outcome outcome) {
         switch (outcome) {
             case Outcome.Measured measured -> measured.readings().forEach(this::add);
@@ -20,12 +20,12 @@ public final class Forks {
         spreads.computeIfAbsent(reading.name(), name -> new Spread()).add(reading.value());
     }
 
-    /** What they say of this; empty if none does. */
+    /** Returns the values of a reading, which are empty if no fork reported it. */
     public Spread of(String reading) {
         return spreads.getOrDefault(reading, new Spread());
     }
 
-    /** How many gave no figure. */
+    /** Returns the number of forks that produced no result. */
     public int failed() {
         return failed;
     }

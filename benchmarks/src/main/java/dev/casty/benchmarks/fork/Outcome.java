@@ -2,16 +2,16 @@ package dev.casty.benchmarks.fork;
 
 import java.util.List;
 
-/** How a fork ended. */
+/** The result of running a fork. */
 public sealed interface Outcome {
-    /** With figures, at least one. */
+    /** The fork reported at least one reading. */
     record Measured(List<Reading> readings) implements Outcome {
-        /** Its first, where it has but one. */
+        /** Returns the value of the first reading, for forks that report only one. */
         public double value() {
             return readings.getFirst().value();
         }
     }
 
-    /** Without one. */
+    /** The fork failed, hung or reported nothing. */
     record Failed(String reason) implements Outcome {}
 }

@@ -3,21 +3,21 @@ package dev.casty.benchmarks.fork;
 import java.time.Duration;
 
 /**
- * How much is measured.
+ * The sizes and durations of a benchmark run.
  *
- * @param forks how many JVMs for everything that is measured; with fewer than 5 the spread says nothing
- * @param timing how long a fork measures a workload
- * @param flat how long a fork measures one of the costs that are to stay flat; an iteration's size is given there
- * @param samples how many delays of one kind a fork measures; with fewer than some hundred, p99 says nothing
- * @param sampling how long it takes samples of one kind at most, when each is late
- * @param durable how long a fork makes durable changes; actors are given a multiple of the time to get warm
- * @param changes how many of them are made to see what they leave on disk
- * @param recovered about how many MB are on disk of which actors are recovered
- * @param starts how many JVMs are started to see how long that takes
- * @param losses how often a node is lost of each kind
- * @param moved how many replicated actors are there when nodes come and go
+ * @param forks the number of JVMs per benchmark; with fewer than 5, the spread is meaningless
+ * @param timing the timing of a workload benchmark
+ * @param flat the timing of a flat-cost benchmark, whose iterations have a fixed size
+ * @param samples the number of samples per kind of delay; p99 needs at least a few hundred
+ * @param sampling the time limit for sampling one kind of delay
+ * @param durable the timing of a durability benchmark; actors get a multiple of its warm-up
+ * @param changes the number of changes in the disk usage benchmark
+ * @param recovered the approximate size of the journal in the recovery benchmark, in MB
+ * @param starts the number of JVM starts per program in the startup benchmark
+ * @param losses the number of failovers per kind of node failure
+ * @param moved the number of replicated actors while nodes join and leave
  * @param heap the {@code -Xmx} of every fork
- * @param timeout after which a fork is killed and counted as hung; well above all of the others together
+ * @param timeout the time after which a fork is killed and counted as hung; must be well above all other times combined
  */
 public record Plan(
         int forks,
@@ -33,7 +33,7 @@ public record Plan(
         int moved,
         String heap,
         Duration timeout) {
-    /** For figures to rely on. */
+    /** The plan for reliable results. */
     public static final Plan FULL = new Plan(
             5,
             new Timing(Duration.ofSeconds(2), 5, Duration.ofMillis(300)),
@@ -48,7 +48,7 @@ public record Plan(
             10_000,
             "2g",
             Duration.ofSeconds(150));
-    /** For everything in three minutes. */
+    /** The plan that runs everything in three minutes. */
     public static final Plan QUICK = new Plan(
             1,
             new Timing(Duration.ofMillis(600), 3, Duration.ofMillis(100)),
@@ -64,7 +64,7 @@ public record Plan(
             "2g",
             Duration.ofSeconds(30));
 
-    /** The same with so many forks. */
+    /** Returns a copy with a different number of forks. */
     public Plan withForks(int changed) {
         return new Plan(
                 changed, timing, flat, samples, sampling, durable, changes, recovered, starts, losses, moved, heap,

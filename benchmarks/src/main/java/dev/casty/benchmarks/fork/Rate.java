@@ -5,26 +5,25 @@ import dev.casty.benchmarks.workload.Work;
 import java.util.Arrays;
 
 /**
- * How many operations a second a scenario does. It runs until it is warm, while it is found out how many operations take an
- * iteration's time; then several iterations of that size are measured. Each run's result is checked.
+ * Measures the throughput of a scenario. The warm-up also calibrates how many operations fill one iteration, and
+ * several iterations of that size are then timed. The result of every run is verified.
  */
 public final class Rate {
     private static final double NANOS = 1e9;
-    /** How much larger an iteration may be than the one before, while the size is looked for. */
+    /** The maximum factor by which the size grows from one calibration run to the next. */
     private static final int GROWTH = 8;
-    /** How many times as long as planned a scenario may take, for which one step is too much already, before it measures less. */
+    /** If even the minimum size is too slow, measuring stops after this multiple of the planned time. */
     private static final long PATIENCE = 8L;
 
     private final Work work;
     private final Scenario scenario;
 
-    /** Of this scenario, which does this work. */
     public Rate(Work work, Scenario scenario) {
         this.work = work;
         this.scenario = scenario;
     }
 
-    /** Operations a second: the median of the iterations. */
+    /** Returns the median number of operations per second over the iterations. */
     public double measure(Timing timing) throws Exception {
         long iterationNanos = timing.iteration().toNanos();
         long size = work.step();
@@ -54,7 +53,7 @@ public final class Rate {
         return System.nanoTime() - begin;
     }
 
-    /** Does it once, and checks what it came to. */
+    /** Runs the scenario once and verifies its result. */
     public void run(long size) throws Exception {
         long counted = scenario.run(size);
         if (counted != work.expected(size)) {

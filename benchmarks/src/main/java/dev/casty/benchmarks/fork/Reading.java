@@ -3,20 +3,20 @@ package dev.casty.benchmarks.fork;
 import java.util.List;
 
 /**
- * A figure that a fork reports by printing it.
+ * A measured value that a fork reports to its parent on standard output.
  *
- * @param name what was measured, without spaces
+ * @param name the name of the measurement, without spaces
  */
 public record Reading(String name, double value) {
-    /** What such a line of the output begins with. */
+    /** The prefix of an output line that contains a reading. */
     private static final String MARK = "RESULT ";
 
-    /** Reports it. In the fork. */
+    /** Reports this reading to the parent JVM. */
     public void print() {
         System.out.println(MARK + name + " " + value);
     }
 
-    /** All that a fork reported. In the parent. */
+    /** Parses all readings in a fork's output. */
     static List<Reading> allOf(String output) {
         return output.lines()
                 .filter(line -> line.startsWith(MARK))

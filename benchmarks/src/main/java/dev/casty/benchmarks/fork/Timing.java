@@ -4,22 +4,22 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * How long a fork measures.
+ * The warm-up and measurement times of a fork.
  *
- * @param warmUp how long it runs before it measures; too short, and the JIT compiler's work is measured
- * @param iterations how many iterations are measured; it reports their median
- * @param iteration how long an iteration is to take; too short, and one collection of garbage decides
+ * @param warmUp the time before measuring starts; if it is too short, the result includes JIT compilation
+ * @param iterations the number of measured iterations, whose median is reported
+ * @param iteration the target duration of an iteration; if it is too short, a single garbage collection dominates
  */
 public record Timing(Duration warmUp, int iterations, Duration iteration) {
-    /** How many {@link #toArguments} gives. */
+    /** The number of arguments that {@link #toArguments} returns. */
     public static final int ARGUMENTS = 3;
 
-    /** For the command line of a fork. */
+    /** Returns the command-line arguments that pass these settings to a fork. */
     public List<String> toArguments() {
         return List.of(warmUp.toString(), Integer.toString(iterations), iteration.toString());
     }
 
-    /** From the command line of a fork, at whose end it stands. */
+    /** Parses the last arguments of a fork's command line. */
     public static Timing atEndOf(String... arguments) {
         int begin = arguments.length - ARGUMENTS;
         return new Timing(
@@ -28,7 +28,7 @@ public record Timing(Duration warmUp, int iterations, Duration iteration) {
                 Duration.parse(arguments[begin + 2]));
     }
 
-    /** The same with so many times the warm-up. */
+    /** Returns a copy whose warm-up is {@code times} as long. */
     public Timing warmer(int times) {
         return new Timing(warmUp.multipliedBy(times), iterations, iteration);
     }

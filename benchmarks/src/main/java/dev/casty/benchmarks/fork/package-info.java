@@ -1,2 +1,2 @@
-/** JVMs of their own in which something is measured, and what several of them come to. */
+/** Runs measurements in forked JVMs and aggregates their results. */
 package dev.casty.benchmarks.fork;

@@ -3,26 +3,32 @@ package dev.casty.benchmarks.harness;
 import java.io.IOException;
 
 /**
- * Measures Casty and its peers, and puts the figures into {@code docs/performance.md}:
+ * Benchmarks Casty and its peers, and writes the results to {@code docs/performance.md}:
  *
  * <pre>
- * mvn -B -q -Pbenchmarks -pl benchmarks -am compile exec:exec                         # everything, 5 forks each
- * mvn -B -q -Pbenchmarks -pl benchmarks -am compile exec:exec -Dbenchmark=--quick     # everything, in 3 minutes, printed only
- * mvn -B -q -Pbenchmarks -pl benchmarks -am compile exec:exec "-Dbenchmark=--workload ring,big --peer casty,limit --forks 3"
- * mvn -B -q -Pbenchmarks -pl benchmarks -am compile exec:exec "-Dbenchmark=--part fairness"
- * mvn -B -q -Pbenchmarks -pl benchmarks -am compile exec:exec "-Dbenchmark=--part durable --disk /mnt/fast"
- * mvn -B -q -Pbenchmarks -pl benchmarks -am compile exec:exec "-Dbenchmark=--part remote --output ../docs/performance.md"
+ * mvn -B -q -Pbenchmarks -pl benchmarks -am compile exec:exec                      # everything, 5 forks each
+ * mvn -B -q -Pbenchmarks -pl benchmarks -am compile exec:exec -Dbenchmark=--quick  # 3 minutes, printed only
+ * mvn -B -q -Pbenchmarks -pl benchmarks -am compile exec:exec "-Dbenchmark=OPTIONS"
  * </pre>
  *
- * <p>Each figure comes from several JVMs (forks), and the peers take turns: fork 1 of every peer, then fork 2 of every peer.
- * Other work of the machine therefore slows all peers alike. A fork runs a workload until it is warm, then several times
- * more, checks each result, and reports the median. A fork that takes too long is killed, and its threads are written to
+ * <p>Examples of {@code OPTIONS}:
+ *
+ * <pre>
+ * --workload ring,big --peer casty,limit --forks 3
+ * --part fairness
+ * --part durable --disk /mnt/fast
+ * --part remote --output ../docs/performance.md
+ * </pre>
+ *
+ * <p>Each result comes from several JVMs (forks). The peers are interleaved, first fork 1 of every peer and then fork
+ * 2, so that background load affects them equally. A fork warms up a workload, runs it several more times, verifies
+ * each result and reports the median. A fork that times out is killed, and its thread dump is written to
  * {@code target/}.
  */
 public final class Harness {
     private Harness() {}
 
-    /** Runs what {@link Options} says. */
+    /** Runs the benchmarks that the {@link Options} select. */
     public static void main(String[] args) throws IOException, InterruptedException {
         Options options;
         try {

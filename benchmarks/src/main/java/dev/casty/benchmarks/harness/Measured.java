@@ -8,10 +8,10 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 
 /**
- * A part that was measured.
+ * The result of measuring one {@link Part}.
  *
- * @param markdown its section of the page, with a last line that says when, where and how often it was measured
- * @param failures how many of its forks gave no figure
+ * @param markdown the part's section of the page, whose last line states when, where and how often it was measured
+ * @param failures the number of forks that produced no result
  */
 record Measured(String markdown, int failures) {
     /** Measures a part, which may take half an hour. */

@@ -6,14 +6,13 @@ import dev.casty.benchmarks.fork.Reading;
 import dev.casty.benchmarks.fork.Timing;
 import dev.casty.benchmarks.workload.Workload;
 
-/** What a fork of {@link Workloads} does: it measures one workload of one peer. */
+/** The main class of a {@link Workloads} fork, which measures one workload of one peer. */
 final class Measurement {
-    /** The name of the only {@link Reading}: a rate a second, or bytes. */
+    /** The name of the only {@link Reading}, which is in operations per second or in bytes. */
     static final String FIGURE = "figure";
 
     private Measurement() {}
 
-    /** Called by {@link Workloads} in a JVM of its own. */
     public static void main(String[] args) {
         try {
             var workload = Workload.valueOf(args[0]);
@@ -24,7 +23,7 @@ final class Measurement {
             e.printStackTrace();
             Runtime.getRuntime().halt(1);
         }
-        // A peer takes its time to shut down, and nobody measures that.
+        // Skip the peer's shutdown, which is slow and is not measured.
         Runtime.getRuntime().halt(0);
     }
 

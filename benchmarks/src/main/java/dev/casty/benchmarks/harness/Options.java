@@ -14,10 +14,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the command line asks for.
+ * The command-line options of the harness.
  *
- * @param disk a folder on the disk that durable actors are measured on
- * @param output the page whose figures are replaced; null prints them only
+ * @param disk a folder on the disk that the durability benchmarks use
+ * @param output the page whose results are replaced, or null to only print them
  */
 record Options(
         Plan plan,
@@ -42,9 +42,10 @@ record Options(
                     Arrays.stream(Peer.values()).map(Peer::id).collect(Collectors.joining(" ")));
 
     /**
-     * Reads them. An argument may hold several, apart by spaces: Maven passes all of them as one.
+     * Parses the arguments. One argument may contain several options separated by spaces, because Maven passes them
+     * that way.
      *
-     * @throws IllegalArgumentException saying which argument is not understood
+     * @throws IllegalArgumentException if an argument is invalid
      */
     static Options read(String... arguments) {
         var words = Arrays.stream(arguments)

@@ -8,11 +8,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code docs/performance.md}. Each part of the benchmarks has a {@link Place} in it. A run fills the places of the parts that
- * it has measured; all other text is written by people and stays.
+ * Updates the results in {@code docs/performance.md}. Each part of the benchmarks has a {@link Place} on the page. A
+ * run replaces the contents of the places for the parts it measured, and leaves all other text unchanged.
  */
 record Page(Path file) {
-    /** The page of the checkout in or above the current folder, or null. */
+    /** Returns the page of the checkout that contains the working directory, or null if there is none. */
     static @Nullable Path inCheckout() {
         for (var folder = Path.of("").toAbsolutePath(); folder != null; folder = folder.getParent()) {
             var page = folder.resolve("docs/performance.md");
@@ -24,9 +24,10 @@ record Page(Path file) {
     }
 
     /**
-     * Finds the place of each part, before a long run measures them.
+     * Checks that each part has a region on the page, so that a long run does not fail at the end. Creates a missing
+     * page.
      *
-     * @throws IllegalStateException if a part has no place, or more than one
+     * @throws IllegalStateException if a part does not have exactly one region
      */
     void check(Collection<Part> parts) throws IOException {
         if (!Files.exists(file)) {
@@ -41,7 +42,7 @@ record Page(Path file) {
         }
     }
 
-    /** Puts what was measured into the place of its part. If there is none, the file stays as it is. */
+    /** Writes results to the part's region. If the region is missing, the file is left unchanged. */
     void write(Part part, String markdown) throws IOException {
         Files.writeString(file, filled(part, markdown));
     }

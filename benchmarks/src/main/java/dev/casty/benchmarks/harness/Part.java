@@ -14,51 +14,51 @@ import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A part of the benchmarks: it can be measured without the others, and has a {@link Place} of its own on the page. */
+/** A group of benchmarks that can run independently and has its own {@link Place} on the results page. */
 enum Part {
-    /** Whole workloads of Casty and its peers. */
+    /** Complete workloads on Casty and its peers. */
     WORKLOADS {
         @Override
         Section measure(Options options) throws IOException, InterruptedException {
             return new Workloads(options).measure();
         }
     },
-    /** Delays of other work while actors keep every worker busy. */
+    /** Scheduling delays while actors keep every worker busy. */
     FAIRNESS {
         @Override
         Section measure(Options options) throws IOException, InterruptedException {
             return new FairnessForks(options.plan()).measure();
         }
     },
-    /** What a tell costs as actors, messages and behaviours become many. */
+    /** The cost of a send as the numbers of actors, message types and behaviors grow. */
     FLAT {
         @Override
         Section measure(Options options) throws IOException, InterruptedException {
             return new FlatForks(options.plan()).measure();
         }
     },
-    /** Durable actors: a change of state, recovery, space on disk. */
+    /** State changes, recovery and disk usage of durable actors. */
     DURABLE {
         @Override
         Section measure(Options options) throws IOException, InterruptedException {
             return new DurableForks(options.plan(), options.disk()).measure();
         }
     },
-    /** What durable actors deliver to each other. */
+    /** Deliveries between durable actors. */
     DELIVERIES {
         @Override
         Section measure(Options options) throws IOException, InterruptedException {
             return new DurableForks(options.plan(), options.disk()).measureDeliveries();
         }
     },
-    /** What messages to another process cost. */
+    /** Messages to another process. */
     REMOTE {
         @Override
         Section measure(Options options) throws IOException, InterruptedException {
             return new RemoteForks(options.plan()).measure();
         }
     },
-    /** Asks of replicated actors while nodes are lost, join and leave. */
+    /** Asks of replicated actors while nodes fail, join and leave. */
     REPLICAS {
         @Override
         Section measure(Options options) throws IOException, InterruptedException {
@@ -70,7 +70,7 @@ enum Part {
             return "";
         }
     },
-    /** How long a JVM takes until an actor has answered. */
+    /** The time from JVM start to an actor's first reply. */
     START_UP {
         @Override
         Section measure(Options options) throws IOException, InterruptedException {
@@ -85,13 +85,15 @@ enum Part {
 
     abstract Section measure(Options options) throws IOException, InterruptedException;
 
-    /** How often each figure is measured, for the line that says where the figures come from; empty if the section says it. */
+    /**
+     * Describes how often each result was measured, for the section's last line. Empty if the section already says so.
+     */
     String repeated(Plan plan) {
         return ", %d %s of each row by turns, `-Xmx%s` and default flags"
                 .formatted(plan.forks(), plan.forks() == 1 ? "fork" : "forks", plan.heap());
     }
 
-    /** As the command line calls it, such as {@code "start-up"}. */
+    /** Returns the name used on the command line, such as {@code "start-up"}. */
     String id() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Whom Casty is compared with. Why these: docs/decisions/benchmark-peers.md. */
+/** The implementations that the workloads compare. See docs/decisions/benchmark-peers.md for why these were chosen. */
 enum Peer {
     /** Casty with all features and defaults. */
     CASTY("Casty") {
@@ -21,7 +21,7 @@ enum Peer {
             return CastyScenarios.open(workload);
         }
     },
-    /** Casty with meters: what it costs to see what runs. */
+    /** Casty with metrics enabled. */
     CASTY_MEASURED("Casty, measured") {
         @Override
         boolean offers(Workload workload) {
@@ -33,7 +33,7 @@ enum Peer {
             return CastyScenarios.openMeasured(workload);
         }
     },
-    /** The same with an open dashboard. */
+    /** Casty with metrics enabled and an open dashboard. */
     CASTY_WATCHED("Casty, watched") {
         @Override
         boolean offers(Workload workload) {
@@ -45,14 +45,14 @@ enum Peer {
             return CastyScenarios.openWatched(workload);
         }
     },
-    /** The floor: what an expert writes by hand. All ratios are to this one. */
+    /** The baseline for all ratios: minimal hand-written actors. */
     LIMIT("limit") {
         @Override
         Scenario open(Workload workload) throws Exception {
             return LimitScenarios.open(workload);
         }
     },
-    /** Apache Pekko Typed as it comes. */
+    /** Apache Pekko Typed with its default settings. */
     PEKKO("Pekko") {
         @Override
         boolean offers(Workload workload) {
@@ -64,7 +64,7 @@ enum Peer {
             return PekkoScenarios.open(workload, false);
         }
     },
-    /** Apache Pekko Typed with a thread a core and 64 messages a turn. */
+    /** Apache Pekko Typed with one thread per core and 64 messages per turn. */
     PEKKO_TUNED("Pekko, tuned") {
         @Override
         boolean offers(Workload workload) {
@@ -93,19 +93,19 @@ enum Peer {
         this.title = title;
     }
 
-    /** Whether the peer has a way to do this. */
+    /** Returns whether this peer can run the workload. */
     boolean offers(Workload workload) {
         return true;
     }
 
     abstract Scenario open(Workload workload) throws Exception;
 
-    /** As the command line calls it, such as {@code "pekko-tuned"}. */
+    /** Returns the name used on the command line, such as {@code "pekko-tuned"}. */
     String id() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** As a reader's table calls it. */
+    /** Returns the label used in result tables. */
     String title() {
         return title;
     }

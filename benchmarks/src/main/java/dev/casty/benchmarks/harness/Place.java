@@ -1,13 +1,13 @@
 package dev.casty.benchmarks.harness;
 
 /**
- * The place of a part on the page: between two comments, which the page has once each. Nothing else stands between them, so
- * that filling a place loses no text of a person and no figure of another part.
+ * The region of the results page that belongs to one part, delimited by two marker comments that each occur once. The
+ * region contains only generated text, so replacing it loses neither other text nor another part's results.
  */
 record Place(Part part) {
     private static final String COMMENT = "<!--";
 
-    /** The page with this text in the place, instead of what stood there. */
+    /** Returns the page with the contents of this region replaced. */
     String fill(String page, String markdown) {
         int begin = only(page, begin()) + begin().length();
         int end = only(page, end());
@@ -22,7 +22,7 @@ record Place(Part part) {
         return page.substring(0, begin) + markdown + page.substring(end);
     }
 
-    /** The place with nothing in it, for a new page. */
+    /** Returns the markers with nothing between them, for a new page. */
     String empty() {
         return begin() + end();
     }

@@ -7,7 +7,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.OptionalDouble;
 
-/** What the forks of all workloads and peers came to. */
+/** Collects the outcomes of the forks for each workload and peer. */
 final class Results {
     private final Map<Workload, Map<Peer, Forks>> cells = new EnumMap<>(Workload.class);
 
@@ -17,12 +17,12 @@ final class Results {
                 .add(outcome);
     }
 
-    /** The forks of this workload and peer; none where there were none. */
+    /** Returns the forks of this workload and peer, which are empty if none ran. */
     Forks of(Workload workload, Peer peer) {
         return cells.getOrDefault(workload, Map.of()).getOrDefault(peer, new Forks());
     }
 
-    /** The median, relative to that of {@link Peer#LIMIT}. */
+    /** Returns the median relative to that of {@link Peer#LIMIT}. */
     OptionalDouble ratio(Workload workload, Peer peer) {
         var own = of(workload, peer).of(Measurement.FIGURE);
         var limit = of(workload.ratioTo(), Peer.LIMIT).of(Measurement.FIGURE);
@@ -31,7 +31,7 @@ final class Results {
                 : OptionalDouble.of(own.median() / limit.median());
     }
 
-    /** How many forks gave no figure. */
+    /** Returns the number of forks that produced no result. */
     int failures() {
         return cells.values().stream()
                 .flatMap(row -> row.values().stream())

@@ -4,14 +4,16 @@ import dev.casty.benchmarks.fork.Heap;
 import dev.casty.benchmarks.workload.Workload;
 import java.util.Objects;
 
-/** An object with one {@code long}, as the actors of {@link Workload#IDLE} are. */
+/**
+ * An object with one {@code long} field, like the actors of {@link Workload#IDLE}. Its size is subtracted from theirs.
+ */
 final class UserObject {
-    @SuppressWarnings("unused") // it takes room
+    @SuppressWarnings("unused") // only occupies memory
     private long handled;
 
     private UserObject() {}
 
-    /** What one takes on the heap. */
+    /** Measures the heap size of one instance. */
     static double bytes() throws InterruptedException {
         var objects = new Object[Workload.IDLE_ACTORS];
         long before = Heap.used();

@@ -8,7 +8,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** What the forks of all workloads and peers came to, as Markdown. */
+/** Formats the results of all workloads and peers as Markdown. */
 final class WorkloadTables {
     private final Options options;
     private final Results results;

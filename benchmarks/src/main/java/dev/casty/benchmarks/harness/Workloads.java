@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The workloads of all peers, each in several forks, the peers by turns. */
+/** Runs each workload in several forks per peer, interleaving the peers. */
 final class Workloads {
     private final Options options;
     private final Results results = new Results();

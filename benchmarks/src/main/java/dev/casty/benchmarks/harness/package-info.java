@@ -1,5 +1,5 @@
 /**
- * Runs the parts of the benchmarks, each in JVMs of its own, and writes {@code docs/performance.md}. Start at
+ * Runs the benchmarks in forked JVMs and writes the results to {@code docs/performance.md}. Start at
  * {@link dev.casty.benchmarks.harness.Harness}.
  */
 package dev.casty.benchmarks.harness;

@@ -5,8 +5,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
 
 /**
- * An actor asks another one: continued by a message to itself, or waiting in the handler, for which the pool starts another
- * thread.
+ * Measures asks between two actors, either continued by a message to self or blocking in the handler. Blocking makes
+ * the pool start a compensation thread.
  */
 final class AskFromActor extends PoolScenario {
     private final boolean blocking;

@@ -3,7 +3,7 @@ package dev.casty.benchmarks.limit;
 import dev.casty.benchmarks.workload.AskingThreads;
 import dev.casty.benchmarks.workload.Workload;
 
-/** Threads outside ask. */
+/** Measures asks from threads outside the actor system. */
 final class AskFromThread extends PoolScenario {
     private final Workload workload;
     private final Server server = new Server(pool);

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
 import org.jspecify.annotations.Nullable;
 
-/** Accounts that ask each other, and stash what comes meanwhile. */
+/** The banking workload: accounts ask each other, and stash other messages while they wait. */
 final class Bank extends PoolScenario {
     private final Teller teller = new Teller(pool);
 
@@ -76,7 +76,7 @@ final class Bank extends PoolScenario {
         private final Queue<ToAccount> stash = new ArrayDeque<>();
         private @Nullable Transfer pending;
 
-        @SuppressWarnings("unused") // an account has one
+        @SuppressWarnings("unused") // written only to model a real account
         private long balance;
 
         Account(ForkJoinPool pool) {

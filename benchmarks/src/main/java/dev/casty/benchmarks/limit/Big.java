@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ForkJoinPool;
 
-/** Many actors that ping one another. */
+/** The big workload: many actors ping one another at random. */
 final class Big extends PoolScenario {
     private final List<Node> nodes = new ArrayList<>();
 

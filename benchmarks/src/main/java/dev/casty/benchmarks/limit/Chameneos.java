@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
 import org.jspecify.annotations.Nullable;
 
-/** Creatures that meet in a mall. */
+/** The chameneos workload: a mall pairs up creatures, which change color when they meet. */
 final class Chameneos extends PoolScenario {
     private final Mall mall = new Mall(pool);
 

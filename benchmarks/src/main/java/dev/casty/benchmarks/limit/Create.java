@@ -4,7 +4,7 @@ import dev.casty.benchmarks.workload.Tally;
 import dev.casty.benchmarks.workload.Workload;
 import java.util.concurrent.ForkJoinPool;
 
-/** Actors that handle one message and stop. */
+/** Creates actors that handle one message and stop. */
 final class Create extends PoolScenario {
     @Override
     public long run(long size) {

@@ -7,14 +7,15 @@ import java.util.concurrent.ForkJoinTask;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A linked queue of many producers and one consumer (Vyukov's), a flag that says whether the actor runs or waits for its
- * turn, and turns of up to 64 messages on a {@link ForkJoinPool} with a worker a core.
+ * A minimal actor that serves as the baseline. It consists of a linked multi-producer, single-consumer queue (Vyukov's)
+ * and a flag that is set while the actor is scheduled or running. It handles up to 64 messages per turn on a
+ * {@link ForkJoinPool} with one worker per core.
  *
- * <p>Two traps are avoided. Each turn is a task of its own: one {@link ForkJoinTask} that is submitted again and again gets
- * lost on JDK 25. And an actor that has more to do after its turn goes to the end of the pool's shared queue: a task that a
- * worker gives to itself would keep outside work waiting.
+ * <p>It avoids two pitfalls. Each turn is a new task, because a {@link ForkJoinTask} that is resubmitted repeatedly
+ * gets lost on JDK 25. An actor that still has messages after its turn goes to the end of the pool's shared queue,
+ * because a task in the worker's local queue would starve external submissions.
  *
- * @param <M> what it takes
+ * @param <M> the message type
  */
 abstract class HandWrittenActor<M> implements Runnable {
     private static final int BATCH = 64;
@@ -34,7 +35,7 @@ abstract class HandWrittenActor<M> implements Runnable {
     }
 
     private final ForkJoinPool pool;
-    /** Already handled; what waits comes after it. Only the running turn reads and writes it. */
+    /** The last node that was handled; pending messages follow it. Accessed only by the running turn. */
     private Node<M> handled = new Node<>(null);
 
     private volatile Node<M> newest = handled;
@@ -45,7 +46,7 @@ abstract class HandWrittenActor<M> implements Runnable {
         this.pool = pool;
     }
 
-    /** The pool that the actors of a workload share. */
+    /** Creates the pool that the actors of a workload share. */
     static ForkJoinPool newPool() {
         return new ForkJoinPool(
                 Runtime.getRuntime().availableProcessors(),
@@ -54,10 +55,10 @@ abstract class HandWrittenActor<M> implements Runnable {
                 true);
     }
 
-    /** Handles a message, one at a time. */
+    /** Handles a message. Never called concurrently. */
     abstract void receive(M message);
 
-    /** Sends a message. From any thread. */
+    /** Sends a message. Thread-safe. */
     final void tell(M message) {
         var node = new Node<>(message);
         @SuppressWarnings("unchecked")
@@ -68,7 +69,7 @@ abstract class HandWrittenActor<M> implements Runnable {
         }
     }
 
-    /** Takes no more messages after this one. From {@link #receive}. */
+    /** Discards all messages after the current one. Must be called from {@link #receive}. */
     final void stop() {
         stopped = true;
     }
@@ -97,14 +98,14 @@ abstract class HandWrittenActor<M> implements Runnable {
     private static final class Node<M> {
         private @Nullable M message;
 
-        @SuppressWarnings("unused") // by NEXT
+        @SuppressWarnings("unused") // accessed through NEXT
         private volatile @Nullable Node<M> next;
 
         Node(@Nullable M message) {
             this.message = message;
         }
 
-        @SuppressWarnings("NullAway") // only the first node has none, and it is never taken
+        @SuppressWarnings("NullAway") // only the initial node has no message, and it is never taken
         M take() {
             var taken = message;
             message = null;

@@ -4,7 +4,7 @@ import dev.casty.benchmarks.workload.Tally;
 import dev.casty.benchmarks.workload.Workload;
 import java.util.concurrent.ForkJoinPool;
 
-/** Actors that have handled one message. */
+/** Creates actors that handle one message and stay idle, so that their memory can be measured. */
 final class Idle extends PoolScenario {
     private final Sleeper[] kept = new Sleeper[Workload.IDLE_ACTORS];
 

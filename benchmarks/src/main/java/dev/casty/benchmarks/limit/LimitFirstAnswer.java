@@ -3,11 +3,10 @@ package dev.casty.benchmarks.limit;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
 
-/** A {@code main} that asks a hand-written actor once, prints the answer, and ends the pool. */
+/** A program that asks a hand-written actor once, prints the reply and shuts down the pool. */
 public final class LimitFirstAnswer {
     private LimitFirstAnswer() {}
 
-    /** Asks it. */
     public static void main(String[] args) {
         try (var pool = HandWrittenActor.newPool()) {
             var answer = new CompletableFuture<Long>();

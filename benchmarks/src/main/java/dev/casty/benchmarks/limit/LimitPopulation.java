@@ -4,12 +4,11 @@ import dev.casty.benchmarks.workload.Scenario;
 import dev.casty.benchmarks.workload.Tally;
 import java.util.concurrent.ForkJoinPool;
 
-/** Many hand-written actors, told by turns. */
+/** A scenario that sends to many hand-written actors round-robin. */
 public final class LimitPopulation implements Scenario {
     private final ForkJoinPool pool = HandWrittenActor.newPool();
     private final Member[] members;
 
-    /** Of this size. */
     public LimitPopulation(int size) {
         members = new Member[size];
         for (int i = 0; i < size; i++) {

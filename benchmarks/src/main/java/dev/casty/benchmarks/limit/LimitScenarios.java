@@ -3,11 +3,11 @@ package dev.casty.benchmarks.limit;
 import dev.casty.benchmarks.workload.Scenario;
 import dev.casty.benchmarks.workload.Workload;
 
-/** The workloads by hand. */
+/** Creates the hand-written implementation of each workload. */
 public final class LimitScenarios {
     private LimitScenarios() {}
 
-    /** This workload, ready to run. */
+    /** Creates the scenario for a workload. */
     public static Scenario open(Workload workload) {
         return switch (workload) {
             case TELL_1 -> new Tell(1);

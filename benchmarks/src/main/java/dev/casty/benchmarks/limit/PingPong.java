@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ForkJoinPool;
 
-/** Pairs of actors with one message between them. */
+/** The ping-pong workload: pairs of actors pass one message back and forth. */
 final class PingPong extends PoolScenario {
     private final List<Pinger> pingers = new ArrayList<>();
 

@@ -4,7 +4,7 @@ import dev.casty.benchmarks.workload.Workload;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
 
-/** Actors that pass on a token. */
+/** The thread ring workload: actors pass a token around a ring. */
 final class Ring extends PoolScenario {
     private final Node first;
 

@@ -3,7 +3,7 @@ package dev.casty.benchmarks.limit;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
 
-/** Answers a number with the next one. */
+/** An actor that replies to a number with its successor. */
 final class Server extends HandWrittenActor<Server.Next> {
     record Next(long number, CompletableFuture<Long> reply) {}
 

@@ -4,7 +4,7 @@ import dev.casty.benchmarks.workload.Numbers;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
 
-/** Outside threads tell numbers to an actor. */
+/** The counting workload: external threads send numbers to one actor. */
 final class Tell extends PoolScenario {
     private final int producers;
     private final Counter counter = new Counter(pool);

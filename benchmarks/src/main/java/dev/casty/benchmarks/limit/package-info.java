@@ -1,5 +1,5 @@
 /**
- * The floor: actors as an expert writes them by hand in an afternoon, without names, supervision, time-outs or anything else
- * that a workload doesn't need.
+ * The baseline: minimal hand-written actors without names, supervision, timeouts or any other feature that a workload
+ * doesn't need.
  */
 package dev.casty.benchmarks.limit;

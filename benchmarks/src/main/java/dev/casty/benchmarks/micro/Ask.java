@@ -15,7 +15,10 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** An ask from a plain thread; message and reply exist, so that all bytes are the ask's own. */
+/**
+ * Measures an ask from a platform thread. The message and the reply are preallocated, so all allocation is due to the
+ * ask.
+ */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -30,7 +33,7 @@ public class Ask {
     private final EchoRef echo = system.actor("echo", EchoRef.spec());
     private final CompletableFuture<?>[] asked = new CompletableFuture<?>[IN_FLIGHT];
 
-    /** Waits in {@code ask}. */
+    /** Blocks in {@code ask}. */
     @Benchmark
     public Object ask() {
         return echo.ask(QUESTION);
@@ -42,7 +45,7 @@ public class Ask {
         return echo.askAsync(QUESTION).join();
     }
 
-    /** A thousand {@code askAsync}, then waits for all of them. */
+    /** Calls {@code askAsync} a thousand times, then waits for all replies. */
     @Benchmark
     @OperationsPerInvocation(IN_FLIGHT)
     public Object askAsyncInFlight() {
@@ -55,7 +58,6 @@ public class Ask {
         return asked[IN_FLIGHT - 1].join();
     }
 
-    /** Ends the system's threads. */
     @TearDown
     public void close() {
         system.close();

@@ -5,8 +5,9 @@ import io.netty.buffer.ByteBufUtil;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The same bytes written by hand for this record and the forms that its numbers have here, with the buffer's own methods. It trusts
- * what it reads: it passes over names and formats without looking, and knows no other order.
+ * A hand-written codec that produces the same bytes directly on the buffer, specialized for this record and the number
+ * formats of the benchmark. It trusts its input: it skips names and format bytes unchecked, and supports only one field
+ * order.
  */
 final class CodecByHand {
     private static final byte[] AMOUNT = key("amount");

@@ -8,7 +8,10 @@ import org.msgpack.core.MessageUnpacker;
 import org.msgpack.core.buffer.ArrayBufferInput;
 import org.msgpack.core.buffer.MessageBuffer;
 
-/** The same bytes by msgpack-core, used as its own documentation does, packer and unpacker kept. */
+/**
+ * A codec that produces the same bytes with msgpack-core, used as its documentation recommends, reusing the packer and
+ * unpacker.
+ */
 final class CodecByReference {
     private final MessageBufferPacker packer = MessagePack.newDefaultBufferPacker();
 

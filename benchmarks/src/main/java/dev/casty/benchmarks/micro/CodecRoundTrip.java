@@ -20,7 +20,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.Blackhole;
 
-/** What it takes to write and to read a record of three fields, in the same bytes by three ways. */
+/** Measures writing and reading a record of three fields with three codecs that produce identical bytes. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -28,7 +28,7 @@ import org.openjdk.jmh.infra.Blackhole;
 @Warmup(iterations = 4, time = 1)
 @Measurement(iterations = 5, time = 1)
 public class CodecRoundTrip {
-    /** Records that are read out of one buffer, as messages come: many in a frame. */
+    /** The number of records read from one buffer, just as a network frame contains many messages. */
     private static final int FRAME = 100;
 
     private final CodecByCasty casty = new CodecByCasty();
@@ -37,7 +37,7 @@ public class CodecRoundTrip {
     private final ByteBuf out = Unpooled.buffer(256);
     private final Packer packer = new Packer(out);
 
-    // Read anew each time: nothing about them may be known to the compiler.
+    // The inputs are non-final fields, so that the JIT compiler can't treat them as constants.
     private int amount = Integer.MAX_VALUE;
     private long price = Long.MAX_VALUE;
     private String article = "ABCD-12345";
@@ -49,7 +49,7 @@ public class CodecRoundTrip {
         return new CodecLine(amount, price, article);
     }
 
-    /** The bytes to read; and that all three write the same. */
+    /** Checks that all three codecs write the same bytes, and prepares the input for reading. */
     @Setup
     public void prepare() {
         var one = ByteBufUtil.getBytes(writeByCasty());
@@ -64,7 +64,6 @@ public class CodecRoundTrip {
         in = Unpooled.wrappedBuffer(bytes);
     }
 
-    /** Through the codec that the processor would write. */
     @Benchmark
     public ByteBuf writeByCasty() {
         out.clear();
@@ -72,7 +71,6 @@ public class CodecRoundTrip {
         return out;
     }
 
-    /** Straight into the buffer. */
     @Benchmark
     public ByteBuf writeByHand() {
         out.clear();
@@ -80,13 +78,12 @@ public class CodecRoundTrip {
         return out;
     }
 
-    /** By msgpack-core. */
     @Benchmark
     public Object writeByReference() {
         return reference.write(line());
     }
 
-    /** Through the codec that the processor would write, with one unpacker for all records of a frame. */
+    /** Uses one unpacker for all records of a frame. */
     @Benchmark
     @OperationsPerInvocation(FRAME)
     public void readByCasty(Blackhole hole) {
@@ -96,7 +93,6 @@ public class CodecRoundTrip {
         }
     }
 
-    /** Straight out of the buffer. */
     @Benchmark
     @OperationsPerInvocation(FRAME)
     public void readByHand(Blackhole hole) {
@@ -106,7 +102,6 @@ public class CodecRoundTrip {
         }
     }
 
-    /** By msgpack-core. */
     @Benchmark
     @OperationsPerInvocation(FRAME)
     public void readByReference(Blackhole hole) {

@@ -12,7 +12,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** From a message to the end of its handler, through the generated table and without mailbox or worker. */
+/** Measures the dispatch of a message to its handler through the generated table, without a mailbox or worker. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -36,13 +36,13 @@ public class Dispatch {
     private final Keypad keypad = new Keypad();
     private int next;
 
-    /** Always the same message. */
+    /** Always dispatches the same message. */
     @Benchmark
     public @Nullable Object oneOfTen() throws Throwable {
         return dispatch(KEYS[KEYS.length / 2]);
     }
 
-    /** All messages by turns. */
+    /** Dispatches all ten messages round-robin. */
     @Benchmark
     public @Nullable Object tenByTurns() throws Throwable {
         next = next == KEYS.length - 1 ? 0 : next + 1;

@@ -3,14 +3,14 @@ package dev.casty.benchmarks.micro;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 
-/** Takes messages, and answers questions with themselves: allocates nothing of its own. */
+/** An actor that counts notes and replies to a question with the same object, without allocating. */
 @Actor
 final class Echo {
     record Note() {}
 
     record Question() {}
 
-    @SuppressWarnings("UnusedVariable") // a handler does something
+    @SuppressWarnings("UnusedVariable") // gives the handler some work
     private long notes;
 
     @On

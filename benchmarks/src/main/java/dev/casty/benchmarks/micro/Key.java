@@ -1,6 +1,6 @@
 package dev.casty.benchmarks.micro;
 
-/** Ten messages. */
+/** A protocol of ten message types. */
 sealed interface Key {
     record Key0() implements Key {}
 

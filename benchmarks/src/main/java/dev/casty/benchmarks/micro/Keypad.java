@@ -3,10 +3,10 @@ package dev.casty.benchmarks.micro;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 
-/** Has a handler for each of ten messages. */
+/** An actor with a handler for each of ten message types. */
 @Actor(Key.class)
 final class Keypad {
-    @SuppressWarnings("UnusedVariable") // a handler does something
+    @SuppressWarnings("UnusedVariable") // gives the handlers some work
     private long pressed;
 
     @On

@@ -14,7 +14,10 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** A tell of a message that exists. Every so often the sender waits, or the mailbox would grow and not be measured. */
+/**
+ * Measures sending a preallocated message. The sender waits after each batch, which keeps the mailbox from growing
+ * without bound.
+ */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -22,7 +25,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @Warmup(iterations = 4, time = 1)
 @Measurement(iterations = 5, time = 1)
 public class Tell {
-    /** Many: the ask at the end of each batch is counted with them. */
+    /** Large enough to amortize the ask that ends each batch. */
     private static final int TELLS = 10_000;
 
     private static final Echo.Note NOTE = new Echo.Note();
@@ -31,7 +34,7 @@ public class Tell {
     private final ActorSystem system = ActorSystem.create();
     private final EchoRef echo = system.actor("echo", EchoRef.spec());
 
-    /** From a plain thread to one actor. */
+    /** Sends from a platform thread to one actor. */
     @Benchmark
     @OperationsPerInvocation(TELLS)
     public Object tell() {
@@ -41,7 +44,6 @@ public class Tell {
         return echo.ask(QUESTION);
     }
 
-    /** Ends the system's threads. */
     @TearDown
     public void close() {
         system.close();

@@ -1,5 +1,5 @@
 /**
- * JMH: what a tell, an ask, the dispatch of a message, and writing and reading one cost, in time and, with {@code -prof gc}, in bytes.
+ * JMH benchmarks of send, ask, dispatch and serialization. With {@code -prof gc}, they also report allocation.
  *
  * <pre>
  * mvn -B -q -Pbenchmarks -pl benchmarks -am compile exec:exec \

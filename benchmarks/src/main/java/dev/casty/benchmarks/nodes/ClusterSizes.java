@@ -10,14 +10,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Prints what development clusters of some sizes cost, each in a JVM of its own. */
+/** Prints the resource usage of development clusters of several sizes, each measured in its own JVM. */
 public final class ClusterSizes {
     private static final List<String> SIZES = List.of("5", "20", "60", "100");
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private ClusterSizes() {}
 
-    /** With the numbers of nodes, or none for 5, 20, 60 and 100. */
+    /** Takes the cluster sizes as arguments. The defaults are 5, 20, 60 and 100. */
     public static void main(String[] args) throws IOException, InterruptedException {
         var title = new ArrayList<String>();
         title.add("nodes");

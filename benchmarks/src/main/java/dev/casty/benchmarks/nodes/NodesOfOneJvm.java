@@ -12,7 +12,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A development cluster of so many nodes: what it takes to start it, to leave it alone, and to find a new actor in it. */
+/**
+ * Measures a development cluster of a given size: its startup cost, its idle cost, and the latency of the first ask of
+ * a new actor.
+ */
 final class NodesOfOneJvm {
     static final String START = "start-seconds";
     static final String START_CPU = "start-cpu-seconds";
@@ -21,7 +24,7 @@ final class NodesOfOneJvm {
     static final String HEAP = "heap-megabytes";
     static final String CONNECTIONS = "connections";
 
-    /** In the order in which they are printed. */
+    /** The names of the readings, in the order in which they are printed. */
     static final List<String> READINGS = List.of(START, START_CPU, IDLE, HEAP, CONNECTIONS, FIRST_ASK);
 
     private static final double NANOS = 1e9;
@@ -33,7 +36,7 @@ final class NodesOfOneJvm {
 
     private NodesOfOneJvm() {}
 
-    /** Called by {@link ClusterSizes} in a JVM of its own, with the number of nodes. */
+    /** Takes the number of nodes. {@link ClusterSizes} runs this in a separate JVM. */
     public static void main(String[] args) {
         try {
             measure(Integer.parseInt(args[0]));
@@ -45,7 +48,7 @@ final class NodesOfOneJvm {
     }
 
     private static void measure(int size) throws InterruptedException, IOException {
-        // The classes are to be there before: they take as long for one node as for a hundred.
+        // Load the classes first, because that cost is the same for one node as for a hundred.
         DevelopmentCluster.start(2).close();
         long empty = Heap.used();
 
@@ -69,12 +72,12 @@ final class NodesOfOneJvm {
         return (cpuNanos() - before) / (double) (System.nanoTime() - began);
     }
 
-    /** What all threads of this JVM have computed: unlike the time it takes, this hardly depends on what else the machine does. */
+    /** Returns the CPU time of this JVM, which, unlike elapsed time, barely depends on background load. */
     private static long cpuNanos() {
         return ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getProcessCpuTime();
     }
 
-    /** Each has two ends here. */
+    /** Counts connections. Both sockets of each connection are in this process. */
     private static long connections() throws IOException {
         try (var open = Files.list(Path.of("/proc/self/fd"))) {
             return open.filter(NodesOfOneJvm::isSocket).count() / 2;
@@ -85,7 +88,7 @@ final class NodesOfOneJvm {
         try {
             return Files.readSymbolicLink(descriptor).toString().startsWith("socket:");
         } catch (IOException e) {
-            return false; // closed meanwhile
+            return false; // closed after the folder was listed
         }
     }
 

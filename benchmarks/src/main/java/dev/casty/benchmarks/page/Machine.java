@@ -4,14 +4,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Where the figures come from. */
+/** Describes the machine that runs the benchmarks. */
 public final class Machine {
     private static final Path CPU_INFO = Path.of("/proc/cpuinfo");
     private static final Path LOAD = Path.of("/proc/loadavg");
 
     private Machine() {}
 
-    /** The processor, the operating system and the JDK. */
+    /** Describes the processor, the operating system and the JDK. */
     public static String describe() {
         return "%s, %d cores, %s %s; JDK %s (%s)"
                 .formatted(
@@ -23,7 +23,7 @@ public final class Machine {
                         System.getProperty("java.vm.vendor"));
     }
 
-    /** How busy the machine is: the load average of the last minute, or {@code "unknown"}. */
+    /** Returns the one-minute load average, or {@code "unknown"}. */
     public static String load() {
         try {
             var line = Files.readString(LOAD);

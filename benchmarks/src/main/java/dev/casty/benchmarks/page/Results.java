@@ -7,21 +7,20 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.DoubleFunction;
 
-/** What the forks of all subjects came to. */
+/** Collects the outcomes of the forks for each subject of a benchmark. */
 public final class Results<S extends Enum<S>> {
     private final Map<S, Forks> forks;
 
-    /** Of none yet. */
     public Results(Class<S> subjects) {
         forks = new EnumMap<>(subjects);
     }
 
-    /** How one more fork ended. */
+    /** Records the outcome of a fork. */
     public void add(S subject, Outcome outcome) {
         forks.computeIfAbsent(subject, each -> new Forks()).add(outcome);
     }
 
-    /** How many gave no figure. */
+    /** Returns the number of forks that produced no result. */
     public int failures() {
         return forks.values().stream().mapToInt(Forks::failed).sum();
     }
@@ -34,19 +33,19 @@ public final class Results<S extends Enum<S>> {
         return of(subject).of(reading);
     }
 
-    /** For a table. */
+    /** Formats the median and range of a reading as a table cell. */
     public String cell(S subject, String reading, DoubleFunction<String> figure) {
         var spread = of(subject, reading);
         return spread.isEmpty() ? "hung or failed" : Figures.spread(spread, figure);
     }
 
-    /** Of the medians of a reading, for a table; empty if there are not both. */
+    /** Formats the ratio of two subjects' medians as a table cell, which is empty if either is missing. */
     public String ratio(S of, S to, String reading) {
         double ratio = median(of, reading) / median(to, reading);
         return Double.isNaN(ratio) ? "" : Figures.ratio(ratio);
     }
 
-    /** Not a number if there is none. */
+    /** Returns the median of a reading, or NaN if no fork reported it. */
     public double median(S subject, String reading) {
         var spread = of(subject, reading);
         return spread.isEmpty() ? Double.NaN : spread.median();

@@ -1,9 +1,9 @@
 package dev.casty.benchmarks.page;
 
 /**
- * What a part of the benchmarks adds to the page.
+ * The section of the results page that one part of the benchmarks produces.
  *
- * @param markdown begins with a heading of the second level, ends with a line's end
- * @param failures how many of its forks gave no figure
+ * @param markdown the text, which starts with a second-level heading and ends with a newline
+ * @param failures the number of forks that produced no result
  */
 public record Section(String markdown, int failures) {}

@@ -3,22 +3,22 @@ package dev.casty.benchmarks.page;
 import java.util.Collections;
 import java.util.List;
 
-/** A table in Markdown. */
+/** Builds a Markdown table. */
 public final class Table {
     private final StringBuilder text = new StringBuilder();
 
-    /** With these heads and no row. */
+    /** Creates a table with these column headings. */
     public Table(List<String> heads) {
         row(heads);
         row(Collections.nCopies(heads.size(), "---"));
     }
 
-    /** One more row at the end. */
+    /** Appends a row. */
     public void row(List<String> cells) {
         text.append("| ").append(String.join(" | ", cells)).append(" |\n");
     }
 
-    /** The lines, each with its end. */
+    /** Returns the Markdown, which ends with a newline. */
     @Override
     public String toString() {
         return text.toString();

@@ -1,2 +1,2 @@
-/** What a reader gets of the figures: sections and tables of {@code docs/performance.md}. */
+/** Formats results as the sections and tables of {@code docs/performance.md}. */
 package dev.casty.benchmarks.page;

@@ -13,9 +13,9 @@ import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.japi.function.Function;
 
-/** An actor system whose guardian spawns what the scenarios ask for. */
+/** A Pekko actor system whose guardian spawns actors on behalf of the scenarios. */
 public final class Actors implements AutoCloseable {
-    /** For asks, which Pekko has no default for. Well above what an iteration takes. */
+    /** Pekko has no default ask timeout. This one is far longer than an iteration. */
     static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private static final String TUNED = """
@@ -31,25 +31,25 @@ public final class Actors implements AutoCloseable {
 
     private final ActorSystem<SpawnProtocol.Command> system;
 
-    /** With Pekko's defaults, or with a thread a core and 64 messages a turn. */
+    /** Uses Pekko's defaults or, if tuned, one thread per core and 64 messages per turn. */
     Actors(boolean tuned) {
         this(tuned ? TUNED : "");
     }
 
-    /** With these settings, and defaults for all others. */
+    /** Uses these settings on top of Pekko's defaults. */
     public Actors(String settings) {
         var config = ConfigFactory.parseString(settings).withFallback(ConfigFactory.load());
         system = ActorSystem.create(Behaviors.setup(context -> SpawnProtocol.create()), "benchmark", config);
     }
 
-    /** A new actor. */
+    /** Spawns a child of the guardian. */
     public <M> ActorRef<M> spawn(String name, Behavior<M> behavior) {
         return this.<SpawnProtocol.Command, ActorRef<M>>ask(
                         system, replyTo -> new SpawnProtocol.Spawn<>(behavior, name, Props.empty(), replyTo))
                 .join();
     }
 
-    /** Asks from outside of the system. */
+    /** Asks from outside the system. */
     public <M, R> CompletableFuture<R> ask(RecipientRef<M> actor, Function<ActorRef<R>, M> message) {
         return AskPattern.ask(actor, message, PATIENCE, system.scheduler()).toCompletableFuture();
     }

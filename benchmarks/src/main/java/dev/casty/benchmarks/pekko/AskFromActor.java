@@ -9,7 +9,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.jspecify.annotations.Nullable;
 
-/** An actor asks another one, and gets the answer as a message. */
+/** Measures asks between two actors, where the reply arrives as a message. */
 final class AskFromActor extends PekkoScenario {
     private final ActorRef<Message> asker;
 

@@ -5,7 +5,7 @@ import dev.casty.benchmarks.workload.Workload;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.typed.ActorRef;
 
-/** Threads outside ask. */
+/** Measures asks from threads outside the actor system. */
 final class AskFromThread extends PekkoScenario {
     private final Workload workload;
     private final ActorRef<Server.Next> server;

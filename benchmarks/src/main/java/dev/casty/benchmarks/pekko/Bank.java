@@ -14,7 +14,7 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.StashBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Accounts that ask each other, and stash what comes meanwhile. */
+/** The banking workload: accounts ask each other, and stash other messages while they wait. */
 final class Bank extends PekkoScenario {
     private final ActorRef<ToTeller> teller;
 
@@ -97,7 +97,7 @@ final class Bank extends PekkoScenario {
         private final ActorContext<ToAccount> context;
         private final StashBuffer<ToAccount> stash;
 
-        @SuppressWarnings("unused") // an account has one
+        @SuppressWarnings("unused") // written only to model a real account
         private long balance;
 
         private Account(ActorContext<ToAccount> context, StashBuffer<ToAccount> stash) {

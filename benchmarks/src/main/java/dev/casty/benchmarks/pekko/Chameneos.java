@@ -13,7 +13,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.jspecify.annotations.Nullable;
 
-/** Creatures that meet in a mall. */
+/** The chameneos workload: a mall pairs up creatures, which change color when they meet. */
 final class Chameneos extends PekkoScenario {
     private final ActorRef<ToMall> mall;
 

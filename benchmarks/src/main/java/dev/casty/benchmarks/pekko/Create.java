@@ -7,7 +7,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** Actors that handle one message and stop, children of one that spawns them: with Pekko only an actor can do that. */
+/** Creates actors that handle one message and stop. A parent spawns them, because in Pekko only an actor can spawn. */
 final class Create extends PekkoScenario {
     private final ActorRef<Start> parent;
 

@@ -11,7 +11,9 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 
-/** Actors that have handled one message, children of one that spawns them: with Pekko only an actor can do that. */
+/**
+ * Creates actors that handle one message and stay idle. A parent spawns them, because in Pekko only an actor can spawn.
+ */
 final class Idle extends PekkoScenario {
     private final ActorRef<Start> parent;
     private final List<ActorRef<Wake>> kept = new ArrayList<>(Workload.IDLE_ACTORS);

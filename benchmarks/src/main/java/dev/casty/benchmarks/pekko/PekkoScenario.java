@@ -2,7 +2,7 @@ package dev.casty.benchmarks.pekko;
 
 import dev.casty.benchmarks.workload.Scenario;
 
-/** A scenario with an actor system. */
+/** A scenario that owns a Pekko actor system. */
 abstract class PekkoScenario implements Scenario {
     final Actors actors;
 

@@ -3,16 +3,16 @@ package dev.casty.benchmarks.pekko;
 import dev.casty.benchmarks.workload.Scenario;
 import dev.casty.benchmarks.workload.Workload;
 
-/** The workloads with Apache Pekko Typed. */
+/** Creates the Apache Pekko Typed implementation of each workload. */
 public final class PekkoScenarios {
     private PekkoScenarios() {}
 
-    /** Whether there is a way to do this: a handler that waits for an answer would hold its thread. */
+    /** Returns whether Pekko can run the workload. A blocking ask would hold a dispatcher thread. */
     public static boolean offers(Workload workload) {
         return workload != Workload.ASK_BLOCKING;
     }
 
-    /** This workload, ready to run. */
+    /** Creates the scenario for a workload. */
     public static Scenario open(Workload workload, boolean tuned) {
         var actors = new Actors(tuned);
         return switch (workload) {

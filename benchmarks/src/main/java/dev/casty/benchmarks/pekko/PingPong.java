@@ -10,7 +10,7 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 
-/** Pairs of actors with one message between them. */
+/** The ping-pong workload: pairs of actors pass one message back and forth. */
 final class PingPong extends PekkoScenario {
     private static final Pong PONG = new Pong();
 

@@ -10,7 +10,7 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 
-/** Actors that pass on a token. */
+/** The thread ring workload: actors pass a token around a ring. */
 final class Ring extends PekkoScenario {
     private final ActorRef<Message> first;
 

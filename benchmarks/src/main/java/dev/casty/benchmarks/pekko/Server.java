@@ -4,7 +4,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** Answers a number with the next one. */
+/** An actor that replies to a number with its successor. */
 final class Server {
     record Next(long number, ActorRef<Long> replyTo) {}
 

@@ -9,7 +9,7 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 
-/** Outside threads tell numbers to an actor. */
+/** The counting workload: external threads send numbers to one actor. */
 final class Tell extends PekkoScenario {
     private final int producers;
     private final ActorRef<Message> counter;

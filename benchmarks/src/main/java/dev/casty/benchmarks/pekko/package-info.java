@@ -1,2 +1,2 @@
-/** The workloads with Apache Pekko Typed, with its defaults and tuned. */
+/** The workloads implemented with Apache Pekko Typed, with default and with tuned settings. */
 package dev.casty.benchmarks.pekko;

@@ -20,12 +20,12 @@ abstract class Order {
         return articles.merge("article-" + message.article() % 5, 1, Integer::sum);
     }
 
-    /** It is in the journal alone. */
+    /** An order that is stored only in the journal. */
     @Actor
     @Durable
     static final class Plain extends Order {}
 
-    /** The database can be asked for it as well. */
+    /** An order that can also be queried with SQL. */
     @Actor
     @Durable
     @Queryable

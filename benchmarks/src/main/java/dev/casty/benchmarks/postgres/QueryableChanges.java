@@ -17,14 +17,15 @@ import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 
 /**
- * Measures what a change of a {@code @Queryable} actor costs more than one of an actor that is not, by turns on one server: CPU time of this process and of the server's process that
- * writes, which says more than a rate on a machine that has other things to do. For Linux.
+ * Measures the extra cost of a state change in a {@code @Queryable} actor, interleaved with a plain durable actor on
+ * the same server. It reports the CPU time of this process and of the server's writing backend, which is more reliable
+ * than throughput on a busy machine. Requires Linux.
  */
 final class QueryableChanges {
     private static final int ROUNDS = 7;
     private static final int IN_FLIGHT = 512;
     private static final int CHANGES = 10_000;
-    /** Of the kernel, for {@code /proc/PID/stat}. */
+    /** The length of the kernel's clock tick, which is the unit of {@code /proc/PID/stat}. */
     private static final double MICROS_PER_TICK = 10_000;
 
     private static final OperatingSystemMXBean PROCESS =
@@ -32,7 +33,7 @@ final class QueryableChanges {
 
     private QueryableChanges() {}
 
-    /** What a change costs, in microseconds. */
+    /** The cost of one change, in microseconds. */
     private record Cost(double client, double server, double elapsed) {}
 
     public static void main(String... args) throws SQLException, IOException {

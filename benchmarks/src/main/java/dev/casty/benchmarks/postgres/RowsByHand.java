@@ -6,9 +6,12 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.Arrays;
 
-/** What a program would do that has no actors: it writes the rows that the journal writes, many with one statement, which is a transaction. */
+/**
+ * The baseline without actors: writes the same rows as the journal over JDBC, many per statement and one statement per
+ * transaction.
+ */
 final class RowsByHand implements AutoCloseable {
-    /** About what the journal writes for a change of {@link Till}. */
+    /** The approximate size of the payload that the journal writes for a change of {@link Till}. */
     private static final int PAYLOAD_BYTES = 30;
 
     private static final String WRITE = """
@@ -26,7 +29,7 @@ final class RowsByHand implements AutoCloseable {
     private final byte[][] payloads;
     private final long[] sequences;
 
-    /** So many rows at once. */
+    /** Creates a writer that writes {@code rows} rows per statement. */
     RowsByHand(String url, int rows) throws SQLException {
         connection = DriverManager.getConnection(url);
         write = connection.prepareStatement(WRITE);

@@ -4,7 +4,7 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
 
-/** A number that is kept. */
+/** A durable running total. */
 @Actor
 @Durable
 final class Till {

@@ -1,4 +1,7 @@
-/** Changes of durable actors in PostgreSQL, beside the same rows written by hand and Pekko Persistence. A person runs {@code PostgresChanges}, which is with the tests, as Pekko Persistence is. */
+/**
+ * Measures durable actors on PostgreSQL against hand-written SQL and Pekko Persistence. The main class,
+ * {@code PostgresChanges}, is in the test sources because Pekko Persistence is a test dependency.
+ */
 @NullMarked
 package dev.casty.benchmarks.postgres;
 

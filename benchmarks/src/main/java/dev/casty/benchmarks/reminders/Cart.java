@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** A small state that may expire. */
+/** A durable actor with a small state that can expire through a reminder. */
 @Actor
 @Durable
 final class Cart {
@@ -18,13 +18,12 @@ final class Cart {
 
     record Expire(Instant due) {}
 
-    /** Not a part of its state: how late each expiry of this JVM has come. */
+    /** How late each reminder in this JVM fired. Not part of the durable state. */
     static final BlockingQueue<Duration> DELAYS = new LinkedBlockingQueue<>();
 
     String article = "";
     int pieces;
 
-    /** One more was added. */
     @On
     long add(Add order) {
         article = order.article();

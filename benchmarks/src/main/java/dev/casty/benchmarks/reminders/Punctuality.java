@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 
-/** A JVM that measures how late reminders come, of carts that nobody asks. */
+/** A program that measures how late the reminders of otherwise idle carts fire. */
 final class Punctuality {
     static final String MEDIAN_MILLIS = "median-millis";
     static final String LATEST_MILLIS = "latest-millis";
@@ -26,7 +26,7 @@ final class Punctuality {
     static final int REPLICATED_CARTS = 300;
     static final int IN_FLIGHT = 512;
 
-    /** All reminders are set before the first one is due. */
+    /** Long enough to set all reminders before the first is due. */
     private static final Duration LEAD = Duration.ofSeconds(8);
 
     private static final Duration IDLE = Duration.ofSeconds(1);
@@ -37,7 +37,7 @@ final class Punctuality {
 
     private Punctuality() {}
 
-    /** With the folder of a journal, for one busy system; without, for a cluster that loses a node. */
+    /** Given a journal folder, measures one busy system. Without arguments, measures a cluster that loses a node. */
     public static void main(String[] args) throws InterruptedException {
         if (args.length > 0) {
             underLoad(Path.of(args[0]));
@@ -88,7 +88,7 @@ final class Punctuality {
         return cart.askAsync(new Cart.Add("tea")).exceptionallyComposeAsync(failure -> askUntilAnswered(cart));
     }
 
-    /** Lets one cart expire in each millisecond, and returns the time of the first. */
+    /** Schedules one cart to expire per millisecond, and returns the first expiry time. */
     private static Instant plan(int count, LongFunction<CartRef> carts) {
         var first = Instant.now().plus(LEAD);
         Window.ask(

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** Prints how late reminders come, and what they cost while they wait. Each figure is of several JVMs, which take turns. */
+/** Prints how late reminders fire and what pending reminders cost. Each result comes from several interleaved forks. */
 public final class ReminderCosts {
     private static final List<String> CARTS = List.of("1000000", "10000000");
     private static final List<String> OPTIONS = List.of("-Xmx512m");
@@ -36,7 +36,7 @@ public final class ReminderCosts {
         this.folder = folder;
     }
 
-    /** With the numbers of carts that wait, or none for one and ten million. */
+    /** Takes the numbers of passivated carts as arguments. The defaults are one million and ten million. */
     public static void main(String[] args) throws IOException, InterruptedException {
         var folder = Files.createTempDirectory("casty-reminders-");
         try {

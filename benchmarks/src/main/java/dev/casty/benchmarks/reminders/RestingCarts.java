@@ -9,7 +9,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 
-/** A journal with far more carts than are in memory: a JVM that fills it, or one that opens it. */
+/**
+ * A program that fills or reopens a journal with far more carts than are in memory, and reports time and heap usage.
+ */
 final class RestingCarts {
     static final String PLAIN = "plain";
     static final String REMINDED = "reminded";
@@ -24,7 +26,10 @@ final class RestingCarts {
 
     private RestingCarts() {}
 
-    /** With the folder of the journal. To fill it, also with the number of carts, and {@link #PLAIN} or {@link #REMINDED}. */
+    /**
+     * Takes the journal folder. To fill the journal, also pass the number of carts and {@link #PLAIN} or
+     * {@link #REMINDED}.
+     */
     public static void main(String[] args) throws InterruptedException {
         long empty = Heap.used();
         long begin = System.nanoTime();

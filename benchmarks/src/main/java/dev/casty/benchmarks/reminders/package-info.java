@@ -1,2 +1,5 @@
-/** What reminders cost while they wait, and how late they come. Start at {@link dev.casty.benchmarks.reminders.ReminderCosts}. */
+/**
+ * Measures what pending reminders cost and how late they fire. Start at
+ * {@link dev.casty.benchmarks.reminders.ReminderCosts}.
+ */
 package dev.casty.benchmarks.reminders;

@@ -15,15 +15,15 @@ import org.apache.pekko.pattern.Patterns;
 import org.apache.pekko.remote.RemoteActorRefProvider;
 
 /**
- * Two of Pekko's systems with Artery over TCP; a plain thread of one talks to an actor in the other. The messages are of classes
- * for which Pekko brings fast serializers of its own.
+ * A scenario with two Pekko systems connected by Artery over TCP, where a platform thread in one sends to an actor in
+ * the other. It uses message classes for which Pekko has fast built-in serializers.
  */
 final class ArterySystems implements Scenario {
     private static final String NAME = "clerk";
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final Long QUESTION = 1L;
     private static final Boolean COUNT = true;
-    /** Unacknowledged, and so lost where the queue to the other side is full; who sends faster has to wait by asking. */
+    /** Artery drops messages when its outbound queue is full, so the sender throttles itself with periodic asks. */
     private static final int TELLS_BETWEEN_ASKS = 1024;
 
     private static final String CONFIG = """
@@ -58,7 +58,7 @@ final class ArterySystems implements Scenario {
         return ActorSystem.create("benchmark", ConfigFactory.parseString(CONFIG).withFallback(ConfigFactory.load()));
     }
 
-    /** In the other process. */
+    /** Starts the server side in the remote process and returns its address. */
     static String listen() {
         var system = start();
         system.actorOf(Props.create(Clerk.class, Clerk::new), NAME);

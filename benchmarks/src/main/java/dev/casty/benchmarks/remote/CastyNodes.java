@@ -6,7 +6,7 @@ import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
 
-/** Two nodes of a cluster; a plain thread of one talks to an actor on the other. */
+/** A scenario with two cluster nodes, where a platform thread on one sends to an actor on the other. */
 final class CastyNodes implements Scenario {
     private static final String NAME = "clerk";
 
@@ -22,7 +22,7 @@ final class CastyNodes implements Scenario {
         clerk = node.actor(NAME, ClerkRef.spec().scope(ClusterScope.cluster()));
     }
 
-    /** In the other process. */
+    /** Starts the server side in the remote process and returns its address. */
     static String listen() {
         var node = ClusterSystem.start(ClusterConfig.local().port(0).build());
         var clerk =

@@ -13,8 +13,8 @@ import java.net.ServerSocket;
 import java.time.Duration;
 
 /**
- * Three nodes of a cluster, each in a JVM of its own. A plain thread of one talks to an actor on another, whose changes are acknowledged when two
- * of the three have them in memory.
+ * A scenario with three cluster nodes in separate JVMs. A platform thread on one node asks an actor on another, whose
+ * changes are acknowledged once two of the three nodes have them in memory.
  */
 final class CastyReplicas implements Scenario {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -40,7 +40,7 @@ final class CastyReplicas implements Scenario {
                 .build());
     }
 
-    /** In the second process. */
+    /** Starts the founder in the second process and returns its address. */
     static String found() throws IOException {
         int port;
         try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -49,12 +49,12 @@ final class CastyReplicas implements Scenario {
         return start(port, "127.0.0.1:" + port).address().toString();
     }
 
-    /** In the third process. */
+    /** Starts the node in the third process and returns its address. */
     static String join(String second) {
         return start(0, second, second).address().toString();
     }
 
-    /** Where an actor lives, its name decides. */
+    /** Returns an actor on the given node. Placement depends on the name, so this tries names until one matches. */
     private LedgerRef ledgerOn(String address) {
         long begin = System.nanoTime();
         for (int number = 0; System.nanoTime() - begin < PATIENCE.toNanos(); number++) {
@@ -64,7 +64,7 @@ final class CastyReplicas implements Scenario {
                     return found;
                 }
             } catch (AskException e) {
-                // The nodes have not agreed on anything yet.
+                // The cluster is still forming.
             }
         }
         throw new IllegalStateException("after " + PATIENCE + " no actor runs on " + address);

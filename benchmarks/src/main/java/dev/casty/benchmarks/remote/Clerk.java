@@ -3,7 +3,7 @@ package dev.casty.benchmarks.remote;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 
-/** Answers, and counts what it isn't asked. */
+/** An actor that replies to questions and counts one-way notes. */
 @Actor
 final class Clerk {
     record Question(long number) {}
@@ -14,7 +14,6 @@ final class Clerk {
 
     private long notes;
 
-    /** The number. */
     @On
     long question(Question message) {
         return message.number;
@@ -25,7 +24,6 @@ final class Clerk {
         notes++;
     }
 
-    /** How many notes have come. */
     @On
     long count(Count message) {
         return notes;

@@ -14,9 +14,10 @@ import java.net.InetAddress;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Netty alone: frames of so many bytes go there and come back. One at a time, a plain thread hands each to the loop and waits,
- * as an asker does. Many at a time, nobody waits: the loop writes a new frame for each that has come back, all that it has read at once
- * with one system call, which is as fast as two processes with two cores can be.
+ * The network baseline: a plain Netty client that sends fixed-size frames to an echo server. With one frame in flight,
+ * a platform thread hands each frame to the event loop and waits, like the caller of an ask. With many in flight, no
+ * thread waits: the loop writes a new frame for each echo, with one system call per batch read. That is the upper limit
+ * for two processes on two cores.
  */
 final class EchoClient extends ChannelInboundHandlerAdapter implements Scenario {
     private final Traffic traffic;

@@ -11,7 +11,7 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 
-/** Netty alone: sends back the bytes it gets. */
+/** A plain Netty server that echoes the bytes it receives. */
 final class EchoServer {
     private EchoServer() {}
 

@@ -5,7 +5,7 @@ import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
 import dev.casty.cluster.ClusterSystem;
 
-/** Has a number that each message changes, and that has replicas. */
+/** A replicated running total. */
 @Actor
 @Durable
 final class Ledger {
@@ -15,14 +15,14 @@ final class Ledger {
 
     long sum;
 
-    /** The number that was added. */
+    /** Returns the number that was added. */
     @On
     long add(Add message) {
         sum += message.number;
         return message.number;
     }
 
-    /** On which node it runs. */
+    /** Returns the ID of the node that runs this actor. */
     @On
     String where(Where message, LedgerContext ctx) {
         return ClusterSystem.of(ctx.system()).nodeId();

@@ -9,14 +9,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** The JVM that a fork talks to. It ends when its standard input does. */
+/** The remote JVM that a fork sends messages to. It exits when its standard input is closed. */
 final class OtherProcess implements AutoCloseable {
     private static final String READY = "READY ";
 
     private final Process process;
     private final String address;
 
-    /** Starts a server of this kind. Returns when it listens. */
+    /** Starts a server of the given kind and waits until it is listening. */
     OtherProcess(Server server, String heap, String... arguments) throws IOException {
         var command = new ArrayList<>(List.of(
                 ForkedJvm.tool("java"),
@@ -42,7 +42,7 @@ final class OtherProcess implements AutoCloseable {
         throw new IOException("the other process has ended before it was ready");
     }
 
-    /** Where it listens. */
+    /** Returns the address that the server listens on. */
     String address() {
         return address;
     }
@@ -52,11 +52,11 @@ final class OtherProcess implements AutoCloseable {
         process.destroyForcibly();
     }
 
-    /** Called in that JVM. */
+    /** The entry point of the remote JVM. */
     public static void main(String[] args) throws Exception {
         System.out.println(READY + Server.valueOf(args[0]).listen(Arrays.copyOfRange(args, 1, args.length)));
         while (System.in.read() >= 0) {
-            // Whoever has started it is there.
+            // The parent process is still alive.
         }
         Runtime.getRuntime().halt(0);
     }

@@ -12,15 +12,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.DoubleFunction;
 
-/** The part of the benchmarks about messages to another process: all subjects by turns, in several forks, each with a second JVM. */
+/** Runs the remote messaging benchmarks, interleaving the subjects over several forks that each start a second JVM. */
 public final class RemoteForks {
-    /** What an ask may take, as a ratio to an echo. */
+    /** The target for ask latency, relative to an echo. */
     private static final double MOST_OF_ECHO = 1.5;
-    /** How many asks a second there are to be, as a ratio to echoes. */
+    /** The target for ask throughput, relative to echoes. */
     private static final double LEAST_OF_ECHO = 0.33;
-    /** How many tells a second. */
+    /** The target number of sends per second. */
     private static final double LEAST_TELLS = 2_000_000;
-    /** How many acknowledged changes a second. */
+    /** The target number of acknowledged changes per second. */
     private static final double LEAST_REPLICATED = 100_000;
 
     private static final List<Subject> ONE = List.of(Subject.CASTY_ONE, Subject.ECHO_ONE, Subject.ARTERY_ONE);
@@ -33,12 +33,11 @@ public final class RemoteForks {
     private final Plan plan;
     private final Results<Subject> results = new Results<>(Subject.class);
 
-    /** To be measured like this. */
     public RemoteForks(Plan plan) {
         this.plan = plan;
     }
 
-    /** Measures. */
+    /** Runs the benchmarks and returns their section of the results page. */
     public Section measure() throws IOException, InterruptedException {
         for (int fork = 1; fork <= plan.forks(); fork++) {
             for (var subject : Subject.values()) {

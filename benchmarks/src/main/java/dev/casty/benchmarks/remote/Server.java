@@ -2,7 +2,7 @@ package dev.casty.benchmarks.remote;
 
 import java.io.IOException;
 
-/** Who answers in the other process. */
+/** The kinds of server that the remote process can run. */
 enum Server {
     ECHO {
         @Override
@@ -22,14 +22,14 @@ enum Server {
             return ArterySystems.listen();
         }
     },
-    /** The second of three nodes. */
+    /** The second of three replica nodes. */
     REPLICAS {
         @Override
         String listen(String... arguments) throws IOException {
             return CastyReplicas.found();
         }
     },
-    /** The third, which is told the address of the second. */
+    /** The third replica node, which takes the address of the second as its argument. */
     REPLICA {
         @Override
         String listen(String... arguments) {
@@ -37,6 +37,6 @@ enum Server {
         }
     };
 
-    /** Begins to listen at a free port of the loopback address. */
+    /** Starts listening on a free loopback port, and returns the address. */
     abstract String listen(String... arguments) throws Exception;
 }

@@ -7,7 +7,10 @@ import dev.casty.benchmarks.workload.Scenario;
 import java.util.List;
 import java.util.Locale;
 
-/** What is measured in a fork of its own. Those that are compared stand next to each other, and so take turns. */
+/**
+ * The remote messaging benchmarks, each of which runs in its own fork. Subjects that are compared are adjacent, so they
+ * run back to back.
+ */
 enum Subject {
     ECHO_ONE(Server.ECHO, Traffic.ONE),
     CASTY_ONE(Server.CASTY, Traffic.ONE),
@@ -20,12 +23,12 @@ enum Subject {
     CASTY_TELLS(Server.CASTY, Traffic.TELLS),
     ARTERY_TELLS(Server.ARTERY, Traffic.TELLS);
 
-    /** The names of the readings: messages a second. */
+    /** The name of the reading for messages per second. */
     static final String RATE = "rate";
-    /** Microseconds a message. */
+    /** The name of the reading for microseconds per message. */
     static final String MICROS = "micros";
 
-    /** How much longer than one JVM alone two take until they are warm: each waits for the other to be, and both compile on the same cores. */
+    /** Two JVMs need a longer warm-up than one: each waits for the other, and both compile on the same cores. */
     private static final int WARMER = 8;
 
     private static final double MICROS_A_SECOND = 1e6;
@@ -38,7 +41,7 @@ enum Subject {
         this.traffic = traffic;
     }
 
-    /** Measures it with another process, and checks what was counted there. */
+    /** Measures this subject against a remote process and verifies the counts. */
     List<Reading> measure(String heap, Timing timing) throws Exception {
         try (var other = new OtherProcess(server, heap);
                 var scenario = scenario(other.address(), heap)) {
@@ -60,7 +63,7 @@ enum Subject {
         return server;
     }
 
-    /** For a table. */
+    /** Returns the label used in result tables. */
     String title() {
         return switch (server) {
             case ECHO -> "Netty alone";
@@ -70,7 +73,7 @@ enum Subject {
         };
     }
 
-    /** As names of files and the output call it, such as {@code "casty-one"}. */
+    /** Returns the name used in output and file names, such as {@code "casty-one"}. */
     String id() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -2,20 +2,23 @@ package dev.casty.benchmarks.remote;
 
 import dev.casty.benchmarks.workload.Work;
 
-/** What goes to the other process, and what comes back. */
+/** The traffic patterns of the remote messaging benchmarks. */
 enum Traffic implements Work {
-    /** Asks of a plain thread, one after the other. */
+    /** Sequential asks from a platform thread. */
     ONE(1, 1 << 16, 76),
     /** Asks, {@link #IN_FLIGHT} at a time. */
     WINDOW(Traffic.IN_FLIGHT, 1 << 22, 28),
-    /** Messages without an answer; the last is followed by an ask. */
+    /** One-way messages, followed by a final ask. */
     TELLS(1 << 12, 1 << 23, Traffic.TELL_BYTES);
 
-    /** How many asks are in flight where there are many. */
+    /** The number of asks in flight in the throughput benchmarks. */
     static final int IN_FLIGHT = 1024;
-    /** What a message without an answer takes, with everything around it that a stream of them needs. */
+    /** The size of a one-way message on the wire, including its framing overhead in a stream. */
     static final int TELL_BYTES = 64;
-    /** The characters of the text in such a message; the rest are its number, its type, its recipient, and their lengths. */
+    /**
+     * The length of the string in a one-way message. The remaining bytes are its number, type, recipient and their
+     * lengths.
+     */
     static final int TEXT_LENGTH = 42;
 
     private final long step;
@@ -28,7 +31,10 @@ enum Traffic implements Work {
         this.bytes = bytes;
     }
 
-    /** What Casty's nodes send for each message, with the head of a frame if it has one for itself; the answer takes some less. */
+    /**
+     * Returns the bytes that Casty sends per message, including the frame header if it has its own frame. Replies are
+     * slightly smaller.
+     */
     int bytes() {
         return bytes;
     }

@@ -1,5 +1,5 @@
 /**
- * What messages to another process of this machine cost, over loopback: Casty's nodes, Pekko's Artery over TCP, and Netty alone,
- * which sends as many bytes and does nothing else. Start at {@link dev.casty.benchmarks.remote.RemoteForks}.
+ * Measures messaging between two processes over loopback for Casty, Pekko Artery over TCP, and a plain Netty baseline
+ * that only sends the same number of bytes. Start at {@link dev.casty.benchmarks.remote.RemoteForks}.
  */
 package dev.casty.benchmarks.remote;

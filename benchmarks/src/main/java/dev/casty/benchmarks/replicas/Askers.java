@@ -10,7 +10,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Plain threads that ask one of many actors after the other, by chance, and remember how often each has acknowledged a change. */
+/**
+ * Platform threads that keep asking randomly chosen replicated actors, and count the changes that each actor has
+ * acknowledged.
+ */
 final class Askers {
     private static final int THREADS = 4;
     private static final long LOOK_MILLIS = 3_000;
@@ -22,7 +25,7 @@ final class Askers {
     private final List<Thread> threads = new ArrayList<>();
     private volatile boolean ended;
 
-    /** All actors have answered once. */
+    /** Creates the actors and asks each of them once. */
     Askers(ClusterSystem node, int actors) {
         acknowledged = new AtomicIntegerArray(actors);
         for (int each = 0; each < actors; each++) {
@@ -33,10 +36,10 @@ final class Askers {
     }
 
     /**
-     * What was worst.
+     * The worst results during a period.
      *
-     * @param longestMillis how long an ask took
-     * @param failed how many asks had no answer
+     * @param longestMillis the latency of the slowest ask
+     * @param failed the number of asks that got no reply
      */
     record Worst(double longestMillis, int failed) {}
 
@@ -65,12 +68,12 @@ final class Askers {
         }
     }
 
-    /** What was worst since the last call. */
+    /** Returns the worst results since the previous call, and resets them. */
     Worst since() {
         return new Worst(longestNanos.getAndSet(0) / 1e6, failed.getAndSet(0));
     }
 
-    /** Which share of the actors is on a node when it grows no more. */
+    /** Waits until the fraction of actors on a node stops changing, and returns it. */
     double settledShare(String nodeId) throws InterruptedException {
         long before = -1;
         for (long now = 0; now != before || now == 0; ) {
@@ -84,7 +87,7 @@ final class Askers {
         return before / (double) guards.size();
     }
 
-    /** Ends them. How many changes were acknowledged and are not there. */
+    /** Stops the threads and returns the number of acknowledged changes that were lost. */
     long end() throws InterruptedException {
         ended = true;
         for (var each : threads) {

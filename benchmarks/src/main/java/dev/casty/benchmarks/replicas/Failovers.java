@@ -11,7 +11,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** Each kind of {@link Loss} again and again, in clusters of its own. */
+/** Measures failover time by repeating each kind of {@link Loss} in dedicated clusters. */
 final class Failovers {
     private static final double NANOS_PER_SECOND = 1e9;
 
@@ -19,7 +19,7 @@ final class Failovers {
     private final Map<Loss, List<Duration>> times = new EnumMap<>(Loss.class);
     private int failures;
 
-    /** With so many losses of each kind. */
+    /** Creates a benchmark that measures {@code trials} failovers of each kind. */
     Failovers(int trials) {
         this.trials = trials;
         for (var loss : Loss.values()) {
@@ -27,7 +27,7 @@ final class Failovers {
         }
     }
 
-    /** Measures. All clusters at a time: they mostly wait. */
+    /** Runs all clusters concurrently, because they spend most of their time waiting. */
     void measure() throws InterruptedException {
         var threads = new ArrayList<Thread>();
         for (var loss : Loss.values()) {
@@ -40,7 +40,7 @@ final class Failovers {
         }
     }
 
-    /** How many clusters have failed. */
+    /** Returns the number of clusters whose measurement failed. */
     int failures() {
         return failures;
     }
@@ -105,7 +105,7 @@ final class Failovers {
             """.formatted(table);
     }
 
-    /** The smallest figure that this share of all does not exceed. */
+    /** Formats the nearest-rank percentile of the sorted times. */
     private static String at(List<Duration> sorted, double share) {
         return sorted.isEmpty() ? "" : seconds(sorted.get((int) Math.ceil(share * sorted.size()) - 1));
     }

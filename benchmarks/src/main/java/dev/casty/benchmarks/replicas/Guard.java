@@ -5,7 +5,7 @@ import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
 import dev.casty.cluster.ClusterSystem;
 
-/** Counts who passes, so that each answer stands for a change that a quorum has. */
+/** A replicated counter, so that each reply corresponds to a change committed by a quorum. */
 @Actor
 @Durable
 final class Guard {
@@ -15,14 +15,13 @@ final class Guard {
 
     long passed;
 
-    /** Says on which node it is. */
+    /** Increments the counter and returns the ID of the node that runs this actor. */
     @On
     String pass(Pass message, GuardContext ctx) {
         passed++;
         return ClusterSystem.of(ctx.system()).nodeId();
     }
 
-    /** How many have passed. */
     @On
     long count(Count message) {
         return passed;

@@ -3,7 +3,7 @@ package dev.casty.benchmarks.replicas;
 import dev.casty.cluster.ClusterConfig;
 import java.time.Duration;
 
-/** How the node of an actor is lost, and how its cluster is set. */
+/** The ways in which an actor's node fails, each with its cluster configuration. */
 enum Loss {
     KILLED_LOCAL("killed, `ClusterConfig.local()`", Duration.ofMillis(2_500), 1, false) {
         @Override
@@ -12,7 +12,7 @@ enum Loss {
         }
     },
     KILLED("killed, defaults", Duration.ofSeconds(6), 1, false),
-    /** As a host that has lost its power, or its network: nobody says that nobody is there. */
+    /** Simulates a host that lost power or its network, so connections are neither accepted nor refused. */
     SILENT("silent, defaults", Duration.ofSeconds(12), 2, true);
 
     private final String title;
@@ -35,17 +35,17 @@ enum Loss {
         return title;
     }
 
-    /** How long it may take at p99. */
+    /** Returns the target for the p99 failover time. */
     Duration most() {
         return most;
     }
 
-    /** In how many clusters at a time it happens: most of it is waiting. */
+    /** Returns the number of clusters to run concurrently, which is possible because they mostly wait. */
     int clusters() {
         return clusters;
     }
 
-    /** Whether its host does not even refuse connections. */
+    /** Returns whether the failed host does not even refuse connections. */
     boolean isSilent() {
         return silent;
     }

@@ -14,7 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Three nodes of one JVM, over sockets; a fourth joins, and another one leaves, while plain threads ask many replicated actors. */
+/**
+ * Measures rebalancing in a cluster of three nodes that share a JVM and communicate over sockets. A fourth node joins
+ * and another leaves while platform threads ask many replicated actors.
+ */
 final class Moves {
     static final String SHARE = "share";
     static final String JOIN_LONGEST = "join-longest";
@@ -59,7 +62,7 @@ final class Moves {
                 .build());
     }
 
-    /** Called by {@link Replicas} in a JVM of its own, with the number of actors. */
+    /** Takes the number of actors. {@link Replicas} runs this in a separate JVM. */
     public static void main(String[] args) {
         try {
             new Moves().run(Integer.parseInt(args[0]));
@@ -105,7 +108,7 @@ final class Moves {
         new Reading(reading, (loopbackBytes() - before) / (double) PUTS).print();
     }
 
-    /** All that has gone over the loopback interface, with the heads of TCP and IP. */
+    /** Returns the total bytes transferred over the loopback interface, including TCP and IP headers. */
     private static long loopbackBytes() throws IOException {
         var line = Files.readAllLines(Path.of("/proc/net/dev")).stream()
                 .map(String::trim)

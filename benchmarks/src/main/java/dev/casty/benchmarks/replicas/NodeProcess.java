@@ -9,13 +9,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A {@link TrioNode} in a process of its own. */
+/** Controls a {@link TrioNode} that runs in a child process. */
 final class NodeProcess {
     private final Process process;
     private final BufferedReader output;
     private final PrintWriter input;
 
-    /** Starts it. Its journal and its log are in the folder. */
+    /** Starts the process, with its journal and log in the folder. */
     NodeProcess(Loss loss, Path folder, String address, List<String> nodes) throws IOException {
         var name = address.replace(':', '-');
         var command = new ArrayList<>(List.of(
@@ -40,7 +40,7 @@ final class NodeProcess {
         input.println(order);
     }
 
-    /** What comes after this word, when it has said that. */
+    /** Waits for an output line that starts with {@code word}, and returns the rest of the line. */
     String await(String word) throws IOException {
         for (var line = output.readLine(); line != null; line = output.readLine()) {
             if (line.startsWith(word)) {
@@ -50,7 +50,7 @@ final class NodeProcess {
         throw new IOException("a node has ended without a word of " + word);
     }
 
-    /** It stands still; whoever connects waits for ever. */
+    /** Suspends the process, so that connections to it hang. */
     void stop() throws IOException, InterruptedException {
         new ProcessBuilder("kill", "-STOP", Long.toString(process.pid()))
                 .inheritIO()

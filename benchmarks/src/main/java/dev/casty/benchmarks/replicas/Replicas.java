@@ -13,16 +13,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.DoubleFunction;
 
-/** The part of the benchmarks about replicated actors: {@link Failovers}, and {@link Moves} in a JVM of their own. */
+/** Runs the replication benchmarks: {@link Failovers}, and {@link Moves} in a separate JVM. */
 public final class Replicas {
     private final Plan plan;
 
-    /** To be measured like this. */
     public Replicas(Plan plan) {
         this.plan = plan;
     }
 
-    /** Measures. */
+    /** Runs the benchmarks and returns their section of the results page. */
     public Section measure() throws IOException, InterruptedException {
         var moves = new ForkedJvm(
                         "moves",

@@ -6,7 +6,7 @@ import dev.casty.annotation.On;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Has a map that may be large. */
+/** A durable actor with a map that can be large. */
 @Actor
 @Durable
 final class Shelf {

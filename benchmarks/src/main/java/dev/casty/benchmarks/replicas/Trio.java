@@ -9,11 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Three processes that are a cluster, and run one replicated actor. */
+/** A cluster of three processes that runs one replicated actor. */
 final class Trio implements AutoCloseable {
     private static final int NODES = 3;
     private static final int LOOK_MILLIS = 200;
-    /** So often in a row the actor is found in one place before it counts as settled. */
+    /** The actor counts as settled once this many consecutive polls find it on the same node. */
     private static final int SETTLED = 5;
 
     private final Loss loss;
@@ -49,11 +49,11 @@ final class Trio implements AutoCloseable {
         return new Answer(Long.parseLong(words[0]), words[1]);
     }
 
-    /** Loses the actor's node, and brings it back. How long it took until another node had an answer. */
+    /** Fails the actor's node and restarts it. Returns the time from the failure until another node got a reply. */
     Duration lose() throws IOException, InterruptedException {
         int owner = addresses.indexOf(settledOwner());
         int other = (owner + 1) % NODES;
-        // At any moment between two of the cluster's own.
+        // Randomize the failure's timing relative to the cluster's periodic tasks.
         Thread.sleep(ThreadLocalRandom.current().nextInt(1_000));
         long lost = System.nanoTime();
         if (loss.isSilent()) {
@@ -68,7 +68,7 @@ final class Trio implements AutoCloseable {
         return took;
     }
 
-    /** Where the actor is when all nodes know each other and it has stopped moving. */
+    /** Waits until all nodes know each other and the actor has stopped moving, and returns its owner. */
     private String settledOwner() throws IOException, InterruptedException {
         var owner = "";
         for (int same = 0; same < SETTLED; ) {

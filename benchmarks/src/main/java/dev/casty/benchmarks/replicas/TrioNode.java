@@ -11,10 +11,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 
-/** One process of a {@link Trio}. It reads what to do, and writes what came of it; it ends with whoever has started it. */
+/**
+ * The main class of one {@link Trio} process. It reads commands from standard input, prints their results, and exits
+ * with its parent.
+ */
 final class TrioNode {
     static final String READY = "READY";
-    /** Asks the actor until there is an answer. */
+    /** The command to ask the actor until it replies. */
     static final String ASK = "ASK";
 
     static final String ANSWERED = "ANSWERED";
@@ -22,7 +25,7 @@ final class TrioNode {
 
     private TrioNode() {}
 
-    /** With the {@link Loss}, a folder for the journal, its port, and the addresses of all three. */
+    /** Takes the {@link Loss}, a journal folder, this node's port and the addresses of all three nodes. */
     public static void main(String[] args) throws IOException {
         var nodes = List.of(args).subList(3, args.length).toArray(String[]::new);
         var system = ClusterSystem.start(Loss.valueOf(args[0])
@@ -38,7 +41,7 @@ final class TrioNode {
         for (var order = orders.readLine(); order != null; order = orders.readLine()) {
             if (order.equals(ASK)) {
                 var owner = ask(guard);
-                // A monotonic clock, which all processes of the machine have in common.
+                // The monotonic clock is shared by all processes on the machine.
                 System.out.println(ANSWERED + " " + System.nanoTime() + " " + owner);
             } else {
                 System.out.println(COUNT + " " + system.members().size());

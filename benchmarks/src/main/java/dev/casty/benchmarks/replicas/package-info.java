@@ -1,5 +1,5 @@
 /**
- * What happens to those who ask replicated actors while nodes are lost, come and go, and what a change costs on the network. Start at
+ * Measures asks of replicated actors while nodes fail, join and leave, and the network cost of a change. Start at
  * {@link dev.casty.benchmarks.replicas.Replicas}.
  */
 package dev.casty.benchmarks.replicas;

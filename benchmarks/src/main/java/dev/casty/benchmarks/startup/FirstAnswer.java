@@ -4,11 +4,10 @@ import dev.casty.ActorSystem;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 
-/** A {@code main} that asks an actor once, prints the answer, and closes the system. */
+/** A program that asks an actor once, prints the reply and closes the system. */
 final class FirstAnswer {
     private FirstAnswer() {}
 
-    /** Asks it. */
     public static void main(String[] args) {
         try (var system = ActorSystem.create()) {
             var counter = system.actor("counter", FirstAnswer_CounterRef.spec());

@@ -1,9 +1,8 @@
 package dev.casty.benchmarks.startup;
 
-/** An empty {@code main}. */
+/** A program with an empty {@code main}. */
 final class Nothing {
     private Nothing() {}
 
-    /** Does nothing. */
     public static void main(String[] args) {}
 }

@@ -10,17 +10,20 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** What is started: with default flags and, of this class path, what a user of Casty has. */
+/**
+ * The programs whose startup is measured. Each runs with default JVM flags and only the jars that a Casty user would
+ * have.
+ */
 enum Program {
-    /** What everybody pays. */
+    /** The baseline for any program. */
     EMPTY("an empty `main`", Nothing.class, false),
-    /** What everybody pays who prints something. */
+    /** The baseline for a program that prints. */
     LINE("a `main` that prints a line", PrintedLine.class, false),
-    /** An actor by hand, on a pool. */
+    /** A hand-written actor on a thread pool. */
     LIMIT("`limit`", LimitFirstAnswer.class, false),
-    /** Casty, with SLF4J but nobody behind it. */
+    /** Casty with SLF4J but no logging backend. */
     CASTY("Casty without logback", FirstAnswer.class, false),
-    /** Casty with what many programs have anyway, and which then is loaded by whoever logs first. */
+    /** Casty with Logback, which many applications load anyway when they first log. */
     CASTY_LOGBACK("Casty with logback", FirstAnswer.class, true);
 
     private static final String LOGBACK = "logback";
@@ -36,22 +39,22 @@ enum Program {
         this.logback = logback;
     }
 
-    /** As a reader's table calls it. */
+    /** Returns the label used in result tables. */
     String title() {
         return title;
     }
 
-    /** Starts it. */
+    /** Returns the command line that starts the program. */
     List<String> command() {
         return List.of(ForkedJvm.tool("java"), "-cp", classPath(), main.getName());
     }
 
-    /** The first character that it prints, or -1. */
+    /** Returns the first character that the program must print, or -1 if it prints nothing. */
     int answer() {
         return this == EMPTY ? -1 : '1';
     }
 
-    /** Without what the peers bring along: it would be searched for loggers, too. */
+    /** Excludes the peers' jars, which would otherwise also be scanned for logging backends. */
     private String classPath() {
         var own = Path.of(URI.create(
                 main.getProtectionDomain().getCodeSource().getLocation().toString()));

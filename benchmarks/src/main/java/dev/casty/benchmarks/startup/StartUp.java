@@ -5,17 +5,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How long a JVM took, by the clock of the one that started it.
+ * The timings of one JVM start, measured by the parent process.
  *
- * @param answerMillis until it printed its first character
- * @param endMillis until it had ended
+ * @param answerMillis the time until the JVM printed its first character
+ * @param endMillis the time until the JVM exited
  */
 record StartUp(double answerMillis, double endMillis) {
     private static final double NANOS_A_MILLI = 1e6;
     private static final long TIMEOUT_SECONDS = 30;
 
     /**
-     * Starts the program once.
+     * Runs the program once.
      *
      * @throws IllegalStateException if it failed or hung
      */

@@ -10,23 +10,22 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** The part of the benchmarks about start-up: all programs by turns, again and again. */
+/** Runs the startup benchmark, starting every program once per round. */
 public final class StartUps {
-    /** What Casty may take on top of an empty {@code main}. */
+    /** The target for the time that Casty adds to an empty {@code main}. */
     private static final int AIM_MILLIS = 150;
 
     private final int rounds;
     private final Map<Program, Times> times = new EnumMap<>(Program.class);
     private int failures;
 
-    /** To be measured like this. */
     public StartUps(Plan plan) {
         rounds = plan.starts();
     }
 
-    /** Measures. */
+    /** Runs the benchmarks and returns their section of the results page. */
     public Section measure() throws IOException, InterruptedException {
-        // Once for the files to be in memory.
+        // Round 0 only warms the page cache.
         for (int round = 0; round <= rounds; round++) {
             try {
                 var starts = startAll();

@@ -3,14 +3,14 @@ package dev.casty.benchmarks.startup;
 import dev.casty.benchmarks.fork.Spread;
 import java.util.Map;
 
-/** What the starts of one program took, and how much more than the simplest programs that were started beside it. */
+/** Collects one program's startup times, and its overhead over the baseline programs of the same round. */
 final class Times {
     private final Spread answer = new Spread();
     private final Spread answerOnTop = new Spread();
     private final Spread end = new Spread();
     private final Spread endOnTop = new Spread();
 
-    /** Adds a start, one of a round in which every program was started. */
+    /** Records a start, given the starts of all programs in the same round. */
     void add(StartUp start, Map<Program, StartUp> round) {
         answer.add(start.answerMillis());
         end.add(start.endMillis());
@@ -22,22 +22,22 @@ final class Times {
         }
     }
 
-    /** Until the first character came. */
+    /** Returns the times until the first character was printed. */
     Spread answer() {
         return answer;
     }
 
-    /** The same, beyond {@link Program#LINE}. */
+    /** Returns how much later than {@link Program#LINE} the first character was printed. */
     Spread answerOnTop() {
         return answerOnTop;
     }
 
-    /** Until the JVM had ended. */
+    /** Returns the times until the JVM exited. */
     Spread end() {
         return end;
     }
 
-    /** The same, beyond {@link Program#EMPTY}. */
+    /** Returns how much later than {@link Program#EMPTY} the JVM exited. */
     Spread endOnTop() {
         return endOnTop;
     }

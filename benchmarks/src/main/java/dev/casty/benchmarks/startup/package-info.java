@@ -1,2 +1,4 @@
-/** How long a JVM takes until an actor has answered. Start at {@link dev.casty.benchmarks.startup.StartUps}. */
+/**
+ * Measures the time from JVM start to an actor's first reply. Start at {@link dev.casty.benchmarks.startup.StartUps}.
+ */
 package dev.casty.benchmarks.startup;

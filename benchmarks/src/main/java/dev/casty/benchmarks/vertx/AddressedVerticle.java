@@ -6,7 +6,7 @@ import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
 
-/** A verticle that takes what is sent to one address, as an actor would. */
+/** A verticle that consumes the messages sent to one address, like an actor. */
 abstract class AddressedVerticle extends VerticleBase {
     static final DeliveryOptions LOCAL =
             new DeliveryOptions().setLocalOnly(true).setCodecName(AsIs.NAME);
@@ -23,7 +23,7 @@ abstract class AddressedVerticle extends VerticleBase {
         return started(consumer);
     }
 
-    /** Called before the first message; done when the verticle is. */
+    /** Called before the first message. The returned future completes when the verticle is ready. */
     Future<?> started(MessageConsumer<Object> consumer) {
         return consumer.completion();
     }

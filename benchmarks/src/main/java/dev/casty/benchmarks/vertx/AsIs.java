@@ -3,7 +3,7 @@ package dev.casty.benchmarks.vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.MessageCodec;
 
-/** Hands a message over as it is: within one JVM, and to be immutable. */
+/** A codec that passes messages by reference. It works only within one JVM, and messages must be immutable. */
 final class AsIs implements MessageCodec<Object, Object> {
     static final String NAME = "as-is";
 

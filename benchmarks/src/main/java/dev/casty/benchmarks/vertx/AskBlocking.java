@@ -5,7 +5,7 @@ import io.vertx.core.ThreadingModel;
 import io.vertx.core.eventbus.Message;
 import java.util.concurrent.CompletableFuture;
 
-/** A verticle on virtual threads asks another one and waits. */
+/** Measures blocking asks from a verticle on virtual threads to another verticle. */
 final class AskBlocking extends VertxScenario {
     private static final String ASKER = "asker";
 

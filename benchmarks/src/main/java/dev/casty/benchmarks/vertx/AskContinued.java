@@ -3,7 +3,7 @@ package dev.casty.benchmarks.vertx;
 import io.vertx.core.eventbus.Message;
 import java.util.concurrent.CompletableFuture;
 
-/** A verticle asks another one, and goes on in the callback. */
+/** Measures asks between two verticles, continued in a callback. */
 final class AskContinued extends VertxScenario {
     private static final String ASKER = "asker";
 

@@ -5,7 +5,7 @@ import dev.casty.benchmarks.workload.Workload;
 import io.vertx.core.eventbus.Message;
 import java.util.concurrent.CompletableFuture;
 
-/** Threads outside ask. */
+/** Measures asks from threads outside the actor system. */
 final class AskFromThread extends VertxScenario {
     private final Workload workload;
 

@@ -7,7 +7,10 @@ import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.util.concurrent.CompletableFuture;
 
-/** Accounts that ask each other; a paused consumer keeps what comes meanwhile, which is Vert.x's stash. */
+/**
+ * The banking workload: accounts ask each other, and pause their consumer while they wait, which is Vert.x's equivalent
+ * of a stash.
+ */
 final class Bank extends VertxScenario {
     private static final String TELLER = "teller";
 
@@ -76,10 +79,10 @@ final class Bank extends VertxScenario {
     private static final class Account extends AddressedVerticle {
         private MessageConsumer<Object> consumer;
 
-        @SuppressWarnings("unused") // an account has one
+        @SuppressWarnings("unused") // written only to model a real account
         private long balance;
 
-        @SuppressWarnings("NullAway.Init") // started comes first
+        @SuppressWarnings("NullAway.Init") // initialized by started()
         Account(int number) {
             super(account(number));
         }

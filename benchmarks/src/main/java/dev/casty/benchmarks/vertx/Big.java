@@ -7,7 +7,7 @@ import io.vertx.core.eventbus.Message;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Many verticles that ping one another. */
+/** The big workload: many verticles ping one another at random. */
 final class Big extends VertxScenario {
     private static final List<String> NODES = IntStream.range(0, Workload.BIG_ACTORS)
             .mapToObj(number -> "node-" + number)

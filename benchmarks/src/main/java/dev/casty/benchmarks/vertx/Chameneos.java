@@ -6,7 +6,7 @@ import io.vertx.core.eventbus.Message;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Creatures that meet in a mall. */
+/** The chameneos workload: a mall pairs up creatures, which change color when they meet. */
 final class Chameneos extends VertxScenario {
     private static final String MALL = "mall";
 

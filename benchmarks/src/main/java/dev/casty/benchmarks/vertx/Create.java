@@ -5,7 +5,7 @@ import dev.casty.benchmarks.workload.Workload;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.Message;
 
-/** Verticles that are deployed, handle one message and undeploy themselves. */
+/** Deploys verticles that handle one message and undeploy themselves. */
 final class Create extends VertxScenario {
     @Override
     public long run(long size) {

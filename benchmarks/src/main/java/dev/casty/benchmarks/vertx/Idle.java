@@ -3,7 +3,7 @@ package dev.casty.benchmarks.vertx;
 import dev.casty.benchmarks.workload.Tally;
 import io.vertx.core.eventbus.Message;
 
-/** Verticles that have handled one message. The deployment keeps them. */
+/** Deploys verticles that handle one message and stay idle. The deployment keeps them reachable. */
 final class Idle extends VertxScenario {
     @Override
     public long run(long size) {

@@ -3,7 +3,7 @@ package dev.casty.benchmarks.vertx;
 import dev.casty.benchmarks.workload.Tally;
 import io.vertx.core.eventbus.Message;
 
-/** Pairs of verticles with one message between them. */
+/** The ping-pong workload: pairs of verticles pass one message back and forth. */
 final class PingPong extends VertxScenario {
     private final int pairs;
 

@@ -4,7 +4,7 @@ import dev.casty.benchmarks.workload.Workload;
 import io.vertx.core.eventbus.Message;
 import java.util.concurrent.CompletableFuture;
 
-/** Verticles that pass on a token. */
+/** The thread ring workload: verticles pass a token around a ring. */
 final class Ring extends VertxScenario {
     Ring() {
         for (int i = 0; i < Workload.RING_ACTORS; i++) {

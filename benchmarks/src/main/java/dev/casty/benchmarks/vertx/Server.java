@@ -2,7 +2,7 @@ package dev.casty.benchmarks.vertx;
 
 import io.vertx.core.eventbus.Message;
 
-/** Answers a number with the next one. */
+/** A verticle that replies to a number with its successor. */
 final class Server extends AddressedVerticle {
     static final String ADDRESS = "server";
 

@@ -4,7 +4,7 @@ import dev.casty.benchmarks.workload.Numbers;
 import io.vertx.core.eventbus.Message;
 import java.util.concurrent.CompletableFuture;
 
-/** Outside threads tell numbers to a verticle. */
+/** The counting workload: external threads send numbers to one verticle. */
 final class Tell extends VertxScenario {
     private static final String COUNTER = "counter";
 

@@ -3,7 +3,7 @@ package dev.casty.benchmarks.vertx;
 import dev.casty.benchmarks.workload.Scenario;
 import io.vertx.core.Vertx;
 
-/** A scenario with an event bus. */
+/** A scenario that owns a Vert.x instance and its event bus. */
 abstract class VertxScenario implements Scenario {
     final Vertx vertx = Vertx.vertx();
 

@@ -3,11 +3,11 @@ package dev.casty.benchmarks.vertx;
 import dev.casty.benchmarks.workload.Scenario;
 import dev.casty.benchmarks.workload.Workload;
 
-/** The workloads with Vert.x. */
+/** Creates the Vert.x implementation of each workload. */
 public final class VertxScenarios {
     private VertxScenarios() {}
 
-    /** This workload, ready to run. */
+    /** Creates the scenario for a workload. */
     public static Scenario open(Workload workload) {
         return switch (workload) {
             case TELL_1 -> new Tell(1);

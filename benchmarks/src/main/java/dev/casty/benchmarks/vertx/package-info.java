@@ -1,2 +1,2 @@
-/** The workloads with Eclipse Vert.x: verticles that send each other messages over the local event bus. */
+/** The workloads implemented with Eclipse Vert.x, as verticles that exchange messages over the local event bus. */
 package dev.casty.benchmarks.vertx;

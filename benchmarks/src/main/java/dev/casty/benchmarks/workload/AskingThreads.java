@@ -4,15 +4,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 import java.util.function.LongUnaryOperator;
 
-/** The workloads in which threads ask an actor: the same threads for every peer. */
+/** Drives the workloads in which external threads ask an actor, using the same threads for every peer. */
 public final class AskingThreads {
     private AskingThreads() {}
 
     /**
-     * Asks 0 to {@code size}, and adds up the answers.
+     * Asks with each number below {@code size}, and returns the sum of the replies.
      *
-     * @param ask waits for the answer
-     * @param askAsync does not
+     * @param ask the blocking ask
+     * @param askAsync the asynchronous ask
      */
     public static long run(
             Workload workload, long size, LongUnaryOperator ask, LongFunction<CompletableFuture<Long>> askAsync)

@@ -5,11 +5,14 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongFunction;
 
-/** Asks of a plain thread, many of them in flight, whose answers go to a callback. */
+/** Keeps many asks in flight from one platform thread, and handles the replies in callbacks. */
 final class Callbacks {
     private Callbacks() {}
 
-    /** Asks 0 to {@code size}, {@link Workload#ASKS_IN_FLIGHT} at a time, and adds up the answers. */
+    /**
+     * Asks with each number below {@code size}, {@link Workload#ASKS_IN_FLIGHT} at a time, and returns the sum of the
+     * replies.
+     */
     static long ask(long size, LongFunction<CompletableFuture<Long>> ask) throws InterruptedException {
         var free = new Semaphore(Workload.ASKS_IN_FLIGHT);
         var sum = new LongAdder();

@@ -1,22 +1,21 @@
 package dev.casty.benchmarks.workload;
 
-/** The colours of the creatures in chameneos. */
+/** The colors of the creatures in the chameneos workload. */
 public enum Color {
-    /** Goes with red and yellow. */
     BLUE,
-    /** Goes with blue and yellow. */
     RED,
-    /** Goes with blue and red. */
     YELLOW;
 
     private static final Color[] ALL = values();
 
-    /** The colour of the creature of this number before its first meeting. */
+    /** Returns the initial color of a creature. */
     public static Color of(int creature) {
         return ALL[creature % ALL.length];
     }
 
-    /** The colour that a creature takes when it meets another: its own if they are equal, else the third. */
+    /**
+     * Returns a creature's color after a meeting: unchanged if both colors are equal, and otherwise the third color.
+     */
     public Color meet(Color other) {
         if (this == other) {
             return this;

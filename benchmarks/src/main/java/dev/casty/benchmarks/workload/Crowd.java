@@ -5,15 +5,15 @@ import java.util.concurrent.Executors;
 import java.util.function.LongBinaryOperator;
 import java.util.stream.IntStream;
 
-/** Virtual threads that do something together. */
+/** Divides work among virtual threads. */
 public final class Crowd {
     private Crowd() {}
 
     /**
-     * Does all of it, and adds up what it comes to.
+     * Runs the work in equal parts and returns the sum of the results.
      *
-     * @param size a multiple of {@code threads}
-     * @param work does a part of it: the first of its numbers, and how many they are
+     * @param size the number of operations, a multiple of {@code threads}
+     * @param work performs one part, given its first index and its length
      */
     public static long share(int threads, long size, LongBinaryOperator work)
             throws InterruptedException, ExecutionException {

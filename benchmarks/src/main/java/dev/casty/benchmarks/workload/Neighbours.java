@@ -2,16 +2,16 @@ package dev.casty.benchmarks.workload;
 
 import java.util.SplittableRandom;
 
-/** Whom an actor of {@link Workload#BIG} pings next: the same for every peer. */
+/** Chooses the actors that an actor of {@link Workload#BIG} pings, in the same sequence for every peer. */
 public final class Neighbours {
     private final SplittableRandom random;
 
-    /** Those of the actor of this number. */
+    /** Creates the sequence for the actor with this index. */
     public Neighbours(int actor) {
         random = new SplittableRandom(actor);
     }
 
-    /** The number of the next one. */
+    /** Returns the index of the next actor to ping. */
     public int next() {
         return random.nextInt(Workload.BIG_ACTORS);
     }

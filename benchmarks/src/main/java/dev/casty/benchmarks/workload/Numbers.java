@@ -2,18 +2,18 @@ package dev.casty.benchmarks.workload;
 
 import java.util.function.IntConsumer;
 
-/** The numbers that outside threads send and ask, the same for every peer. */
+/** Generates the numbers that external threads send, and the sums expected for them, identically for every peer. */
 public final class Numbers {
-    /** How many different numbers are told: their messages exist beforehand, so that a tell is no more than a tell. */
+    /** The number of distinct values. Their messages are preallocated, so that only the send is measured. */
     public static final int KINDS = 1_024;
 
     private Numbers() {}
 
     /**
-     * Tells {@code size} numbers, from 0 to {@link #KINDS} and again, from so many threads at a time; returns when all are
-     * sent.
+     * Sends {@code size} numbers from concurrent producer threads, cycling through the values below {@link #KINDS}.
+     * Returns when all are sent.
      *
-     * @param tell takes an index below {@link #KINDS}
+     * @param tell sends the message with the given index
      */
     public static void tell(int producers, long size, IntConsumer tell) throws InterruptedException {
         if (producers == 1) {
@@ -39,7 +39,7 @@ public final class Numbers {
         return size / KINDS * (KINDS * (KINDS - 1L) / 2);
     }
 
-    /** The sum of all answers, if 0 to {@code size} are asked and each answer is one more than the question. */
+    /** Returns the sum of the successors of all numbers below {@code size}. */
     static long answers(long size) {
         return size * (size + 1) / 2;
     }

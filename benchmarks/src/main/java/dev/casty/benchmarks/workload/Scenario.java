@@ -1,16 +1,19 @@
 package dev.casty.benchmarks.workload;
 
-/** A workload as one peer does it, with its actors waiting. A fork opens one, runs it again and again, and ends. */
+/**
+ * One peer's implementation of a workload, with its actors ready to run. A fork opens one scenario and runs it
+ * repeatedly.
+ */
 public interface Scenario extends AutoCloseable {
     /**
-     * Does the work and returns when it is done.
+     * Runs the workload and waits until it completes.
      *
-     * @param size how much, a multiple of the workload's step
-     * @return what the actors counted, to be compared with {@link Workload#expected}
+     * @param size the number of operations, a multiple of the workload's step
+     * @return the actors' result, which must equal {@link Workload#expected}
      */
     long run(long size) throws Exception;
 
-    /** Ends the peer's threads. */
+    /** Stops the peer's threads. */
     @Override
     void close();
 }

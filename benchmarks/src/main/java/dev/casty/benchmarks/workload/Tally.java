@@ -3,18 +3,19 @@ package dev.casty.benchmarks.workload;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Adds up what actors report when they have done their part, until all of them have. For any thread. */
+/**
+ * Sums a fixed number of results that actors report on completion, and lets a thread wait for the total. Thread-safe.
+ */
 public final class Tally {
     private final AtomicLong sum = new AtomicLong();
     private final AtomicLong left;
     private final CompletableFuture<Long> done = new CompletableFuture<>();
 
-    /** For so many reports. */
     public Tally(long reports) {
         left = new AtomicLong(reports);
     }
 
-    /** Reports once. */
+    /** Reports one result. */
     public void add(long part) {
         sum.addAndGet(part);
         if (left.decrementAndGet() == 0) {

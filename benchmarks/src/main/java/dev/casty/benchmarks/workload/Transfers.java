@@ -3,8 +3,8 @@ package dev.casty.benchmarks.workload;
 import java.util.Random;
 
 /**
- * The transfers that the bank's teller orders. As in Savina's banking they go from an account to one with a higher number,
- * so that accounts that wait for each other never form a circle.
+ * The transfers of the banking workload. As in Savina, each goes to an account with a higher number, so accounts that
+ * wait for each other can't deadlock.
  */
 public final class Transfers {
     private static final int[] FROM = new int[Workload.BANK_TRANSFERS];
@@ -21,17 +21,16 @@ public final class Transfers {
 
     private Transfers() {}
 
-    /** The number of the account that pays the transfer of this number. */
+    /** Returns the account that pays a transfer. */
     public static int from(int transfer) {
         return FROM[transfer];
     }
 
-    /** The number of the account that is paid. */
+    /** Returns the account that receives a transfer. */
     public static int to(int transfer) {
         return TO[transfer];
     }
 
-    /** What is paid. */
     public static int amount(int transfer) {
         return transfer % HIGHEST_AMOUNT;
     }

@@ -4,16 +4,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Asks of a plain thread, many of them in flight. */
+/** Keeps a sliding window of asks in flight from one thread. */
 public final class Window {
     private Window() {}
 
-    /** Asks 0 to {@code size}, {@link Workload#ASKS_IN_FLIGHT} at a time, and adds up the answers. */
+    /**
+     * Asks with each number below {@code size}, {@link Workload#ASKS_IN_FLIGHT} at a time, and returns the sum of the
+     * replies.
+     */
     public static long ask(long size, LongFunction<CompletableFuture<Long>> ask) {
         return ask(Workload.ASKS_IN_FLIGHT, size, ask);
     }
 
-    /** Asks 0 to {@code size}, so many at a time, and adds up the answers. */
+    /** Asks with each number below {@code size}, {@code inFlight} at a time, and returns the sum of the replies. */
     public static long ask(int inFlight, long size, LongFunction<CompletableFuture<Long>> ask) {
         @SuppressWarnings({"unchecked", "rawtypes"})
         @Nullable

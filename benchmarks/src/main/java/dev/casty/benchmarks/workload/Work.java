@@ -1,17 +1,20 @@
 package dev.casty.benchmarks.workload;
 
-/** What a {@link Scenario} does again and again: how much of it, and what that must come to. */
+/** Describes the work of a {@link Scenario}: the valid iteration sizes and the expected result. */
 public interface Work {
-    /** As the command line and the results call it, such as {@code "ping-pong-16"}. */
+    /** Returns the name used on the command line and in results, such as {@code "ping-pong-16"}. */
     String id();
 
-    /** An iteration's size is a multiple of this. */
+    /** Returns the granularity of the iteration size. */
     long step();
 
-    /** The size that an iteration doesn't exceed, a multiple of {@link #step}: mailboxes are unbounded, heaps are not. */
+    /**
+     * Returns the maximum iteration size, a multiple of {@link #step}. It keeps unbounded mailboxes from filling the
+     * heap.
+     */
     long most();
 
-    /** What an iteration of this size must come to. */
+    /** Returns the result that an iteration of this size must produce. */
     default long expected(long size) {
         return size;
     }

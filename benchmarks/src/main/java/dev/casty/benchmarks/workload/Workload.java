@@ -6,32 +6,33 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The workloads, after the Savina suite (Imam and Sarkar, "Savina: An Actor Benchmark Suite", AGERE 2014) where it has them.
+ * The workloads that all peers run, based where possible on the Savina suite (Imam and Sarkar, "Savina: An Actor
+ * Benchmark Suite", AGERE 2014).
  *
- * <p>How many actors take part is fixed, as in the suite. How many operations they do is not: a fork finds out how many fit
- * into an iteration, between {@link #step} and {@link #most}, so that a slow peer doesn't take a hundred times as long as a
- * fast one. What is reported is a rate.
+ * <p>As in Savina, the number of actors is fixed. The number of operations is not: a fork calibrates it to the
+ * iteration time, between {@link #step} and {@link #most}, so that a slow peer doesn't take a hundred times as long as
+ * a fast one. Results are reported as throughput.
  */
 public enum Workload implements Work {
-    /** Savina's counting: one outside thread tells one actor numbers that it adds up. */
+    /** Savina's counting: one external thread sends numbers to an actor that sums them. */
     TELL_1("tell, 1 producer", "tells", Numbers.KINDS, 4_000L * Numbers.KINDS, 1.0) {
         @Override
         public long expected(long size) {
             return Numbers.sum(size);
         }
     },
-    /** As {@link #TELL_1}, from four outside threads at a time. */
+    /** Like {@link #TELL_1}, but with four concurrent threads. */
     TELL_4("tell, 4 producers", "tells", 4L * Numbers.KINDS, 4_000L * Numbers.KINDS, 1.0) {
         @Override
         public long expected(long size) {
             return Numbers.sum(size);
         }
     },
-    /** Savina's ping-pong: two actors, one message between them, to and fro. */
+    /** Savina's ping-pong: two actors pass one message back and forth. */
     PING_PONG_1("ping-pong, 1 pair", "round trips", 1, 100_000_000, 1.7),
-    /** As {@link #PING_PONG_1}, sixteen pairs at a time. */
+    /** Like {@link #PING_PONG_1}, but with sixteen concurrent pairs. */
     PING_PONG_16("ping-pong, 16 pairs", "round trips", 16, 100_000_000, 1.5),
-    /** Savina's thread ring: a hundred actors pass one token on; the last to get it says how far it stands from the first. */
+    /** Savina's thread ring: 100 actors pass a token around, and the last to receive it reports its position. */
     RING("ring of 100", "hops", 1, 100_000_000, 1.5) {
         @Override
         public long expected(long size) {
@@ -39,8 +40,8 @@ public enum Workload implements Work {
         }
     },
     /**
-     * Savina's fork-join (create): a hundred thousand actors without names are created, each gets one message, handles it
-     * and stops. When all have stopped, the next hundred thousand follow.
+     * Savina's fork-join (create): anonymous actors each handle one message and stop. They are created in batches of
+     * 100,000, and each batch must stop before the next starts.
      */
     CREATE("create and stop", "actors", Workload.CREATED_ACTORS, 50L * Workload.CREATED_ACTORS, 0.7) {
         @Override
@@ -48,16 +49,16 @@ public enum Workload implements Work {
             return size / CREATED_ACTORS * (CREATED_ACTORS * (CREATED_ACTORS - 1L) / 2);
         }
     },
-    /** Savina's big: each of 120 actors pings another one, chosen at random, waits for the answer, and pings the next. */
+    /** Savina's big: each of 120 actors pings a random actor, waits for the reply, and repeats. */
     BIG("big, 120 actors", "pings", Workload.BIG_ACTORS, 100_000_000, 1.1),
-    /** A plain thread asks an actor, and asks again when it has the answer. */
+    /** A platform thread asks an actor, waiting for each reply before the next ask. */
     ASK_THREAD("ask from a plain thread", "asks", 1, 10_000_000, 1.0) {
         @Override
         public long expected(long size) {
             return Numbers.answers(size);
         }
     },
-    /** As {@link #ASK_THREAD}, of 512 virtual threads at a time. */
+    /** Like {@link #ASK_THREAD}, but with 512 concurrent virtual threads. */
     ASK_VIRTUAL(
             "ask from 512 virtual threads", "asks", Workload.ASKING_THREADS, 10_000L * Workload.ASKING_THREADS, 1.0) {
         @Override
@@ -65,14 +66,14 @@ public enum Workload implements Work {
             return Numbers.answers(size);
         }
     },
-    /** An actor asks another one; the answer comes as a message, in which it asks again. */
+    /** An actor asks another actor, receives the reply as a message, and asks again. */
     ASK_ACTOR("ask actor to actor, continued", "asks", 1, 10_000_000, 1.2) {
         @Override
         public long expected(long size) {
             return Numbers.answers(size);
         }
     },
-    /** An actor asks another one again and again in one handler, which waits. */
+    /** An actor repeatedly asks another actor within one handler, blocking for each reply. */
     ASK_BLOCKING("ask actor to actor, blocking", "asks", 1, 10_000_000, 0.25) {
         @Override
         public long expected(long size) {
@@ -84,21 +85,21 @@ public enum Workload implements Work {
             return ASK_ACTOR;
         }
     },
-    /** A plain thread keeps a thousand asks to one actor in flight: it waits for the oldest before it asks again. */
+    /** A platform thread keeps 1,000 asks to one actor in flight, waiting for the oldest before each new ask. */
     ASK_1000("1,000 asks in flight", "asks", 1_000, 4_000_000, 1.0) {
         @Override
         public long expected(long size) {
             return Numbers.answers(size);
         }
     },
-    /** As {@link #ASK_1000}, but a callback takes each answer, and lets the thread ask again. */
+    /** Like {@link #ASK_1000}, but a callback receives each reply and permits the next ask. */
     ASK_CALLBACK("1,000 asks in flight, with callbacks", "asks", 1_000, 4_000_000, 0.8) {
         @Override
         public long expected(long size) {
             return Numbers.answers(size);
         }
     },
-    /** Savina's chameneos: a hundred creatures meet in pairs, brought together by one mall, and change their colours. */
+    /** Savina's chameneos: a mall pairs up 100 creatures, which change color at each meeting. */
     CHAMENEOS("chameneos", "meetings", 1, 10_000_000, 1.3) {
         @Override
         public long expected(long size) {
@@ -106,8 +107,8 @@ public enum Workload implements Work {
         }
     },
     /**
-     * Savina's banking: a teller sends 50,000 transfers at a time to a thousand accounts. An account asks the one that gets
-     * the money, and stashes all that comes before the answer.
+     * Savina's banking: a teller sends batches of 50,000 transfers to 1,000 accounts. The paying account asks the
+     * receiving account, and stashes other messages until the reply arrives.
      */
     BANK("bank, ask with stash", "transfers", Workload.BANK_TRANSFERS, 20L * Workload.BANK_TRANSFERS, 1.0) {
         @Override
@@ -115,7 +116,7 @@ public enum Workload implements Work {
             return size / BANK_TRANSFERS * Transfers.total();
         }
     },
-    /** What an actor without a name keeps on the heap when it has handled one message, beyond the user's object. */
+    /** The heap retained by an anonymous actor that has handled one message, excluding the user's object. */
     IDLE("idle actor", "bytes", Workload.IDLE_ACTORS, Workload.IDLE_ACTORS, Double.NaN) {
         @Override
         public long expected(long size) {
@@ -123,23 +124,23 @@ public enum Workload implements Work {
         }
     };
 
-    /** How many actors stand in the ring. */
+    /** The number of actors in {@link #RING}. */
     public static final int RING_ACTORS = 100;
-    /** How many actors are created before all of them must have stopped. */
+    /** The number of actors per batch in {@link #CREATE}. */
     public static final int CREATED_ACTORS = 100_000;
-    /** How many actors ping one another in {@link #BIG}. */
+    /** The number of actors in {@link #BIG}. */
     public static final int BIG_ACTORS = 120;
-    /** How many threads ask in {@link #ASK_VIRTUAL}. */
+    /** The number of threads in {@link #ASK_VIRTUAL}. */
     public static final int ASKING_THREADS = 512;
-    /** How many asks are in flight in {@link #ASK_1000}. */
+    /** The number of asks in flight in {@link #ASK_1000}. */
     public static final int ASKS_IN_FLIGHT = 1_000;
-    /** How many creatures come to the mall. */
+    /** The number of creatures in {@link #CHAMENEOS}. */
     public static final int CREATURES = 100;
-    /** How many accounts the bank has. */
+    /** The number of accounts in {@link #BANK}. */
     public static final int ACCOUNTS = 1_000;
-    /** How many transfers the teller sends at a time. */
+    /** The number of transfers per batch in {@link #BANK}. */
     public static final int BANK_TRANSFERS = 50_000;
-    /** How many actors share the heap that {@link #IDLE} measures. */
+    /** The number of actors over which {@link #IDLE} averages heap usage. */
     public static final int IDLE_ACTORS = 100_000;
 
     private final String title;
@@ -161,12 +162,12 @@ public enum Workload implements Work {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** As a reader's table calls it. */
+    /** Returns the label used in result tables. */
     public String title() {
         return title;
     }
 
-    /** What is counted a second; for {@link #IDLE} what is counted an actor. */
+    /** Returns the unit that is counted per second or, for {@link #IDLE}, per actor. */
     public String unit() {
         return unit;
     }
@@ -181,17 +182,17 @@ public enum Workload implements Work {
         return most;
     }
 
-    /** The ratio to {@code limit} that Casty is to reach; NaN where the aim is not a ratio. */
+    /** Returns Casty's target as a ratio to {@code limit}, or NaN if the target is not a ratio. */
     public double aim() {
         return aim;
     }
 
-    /** The workload whose result of {@code limit} is 1 for this one's ratios: itself, seldom another. */
+    /** Returns the workload whose {@code limit} result is the baseline for this one's ratios, usually itself. */
     public Workload ratioTo() {
         return this;
     }
 
-    /** The workload of this id, or null. */
+    /** Returns the workload with this ID, or null if there is none. */
     public static @Nullable Workload ofId(String id) {
         return Arrays.stream(values())
                 .filter(workload -> Objects.equals(workload.id(), id))

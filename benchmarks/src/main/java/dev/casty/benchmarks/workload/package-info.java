@@ -1,2 +1,2 @@
-/** What the peers have to do, how much of it, and how its result is checked; the peers are in the packages of their names. */
+/** Defines the workloads, their sizes and their expected results. Each peer implements them in its own package. */
 package dev.casty.benchmarks.workload;

@@ -27,7 +27,7 @@ class PageTest {
     Path folder;
 
     @Test
-    void aPartReplacesItsOwnFiguresOnly() throws IOException {
+    void aPartReplacesOnlyItsOwnResults() throws IOException {
         var page = page("By hand.\n" + FLAT + "Notes.\n" + REMOTE);
 
         page.write(Part.FLAT, "new\n");
@@ -37,7 +37,7 @@ class PageTest {
     }
 
     @Test
-    void aSecondEndMarkerIsFoundBeforeAnythingIsMeasured() throws IOException {
+    void aDuplicateEndMarkerIsDetectedBeforeMeasuring() throws IOException {
         var page = page(FLAT + "Pasted.\n<!-- end of flat -->\n");
 
         assertThatThrownBy(() -> page.check(List.of(Part.FLAT)))
@@ -46,7 +46,7 @@ class PageTest {
     }
 
     @Test
-    void aPlaceAroundThatOfAnotherPartIsNotFilled() throws IOException {
+    void aRegionThatEnclosesAnotherIsNotOverwritten() throws IOException {
         var text = FLAT.replace("old flat\n", REMOTE);
         var page = page(text);
 
@@ -57,7 +57,7 @@ class PageTest {
     }
 
     @Test
-    void aNewPageHasAPlaceForEachPartThatIsMeasured() throws IOException {
+    void aNewPageHasARegionForEachMeasuredPart() throws IOException {
         var page = new Page(folder.resolve("new.md"));
 
         page.check(List.of(Part.FLAT, Part.REMOTE));
@@ -67,13 +67,13 @@ class PageTest {
     }
 
     @Test
-    void thePageOfTheProjectHasAPlaceForEachPart() {
+    void theProjectsPageHasARegionForEachPart() {
         assertThatCode(() -> new Page(Page.inCheckout()).check(List.of(Part.values())))
                 .doesNotThrowAnyException();
     }
 
     @Test
-    void aQuickRunReplacesNoFigures() {
+    void aQuickRunDoesNotUpdateThePage() {
         assertThat(Options.read("--quick").output()).isNull();
         assertThat(Options.read().output()).isEqualTo(Page.inCheckout());
     }

@@ -4,7 +4,7 @@ import dev.casty.benchmarks.fork.Spread;
 import java.sql.SQLException;
 import java.time.Duration;
 
-/** A way to make changes that is measured by turns with others. */
+/** One implementation of durable writes, measured in turns that are interleaved with those of the others. */
 final class Peer {
     private static final double NANOS = 1e9;
     private static final double NANOS_A_MICRO = 1e3;
@@ -14,18 +14,18 @@ final class Peer {
     private final int step;
     private final Work work;
     private final Spread rates = new Spread();
-    /** How many changes the next turn has. */
+    /** The number of changes in the next turn. */
     private int size;
 
     private long changes;
     private long serverNanos;
 
-    /** Makes so many changes. */
+    /** Performs the given number of changes. */
     interface Work {
         void make(int changes) throws SQLException;
     }
 
-    /** Whose turns have a multiple of {@code step} changes. */
+    /** Creates a peer whose turns perform a multiple of {@code step} changes. */
     Peer(String name, int step, Work work) {
         this.name = name;
         this.step = step;
@@ -37,17 +37,17 @@ final class Peer {
         return name;
     }
 
-    /** Changes a second, of each turn that counts. */
+    /** Returns the changes per second of each measured turn. */
     Spread rates() {
         return rates;
     }
 
-    /** Microseconds of processor time that a change takes in the processes that this one has started: those of the server. */
+    /** Returns the CPU microseconds per change in this JVM's child processes, which are the database server. */
     double serverMicros() {
         return serverNanos / NANOS_A_MICRO / changes;
     }
 
-    /** One turn, which counts, or makes it warm. Its length is that of the last one, but for what that was too short or too long. */
+    /** Runs one measured or warm-up turn, and adjusts the size of the next toward the target duration. */
     void turn(boolean counts) throws SQLException {
         long before = serverNanosSoFar();
         long begun = System.nanoTime();

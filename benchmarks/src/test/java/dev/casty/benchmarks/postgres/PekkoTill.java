@@ -6,7 +6,7 @@ import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 
-/** {@link Till} with Pekko: an event is an amount. */
+/** The Pekko equivalent of {@link Till}, with one event per amount. */
 final class PekkoTill extends EventSourcedBehavior<PekkoTill.Take, Long, Long> {
     record Take(long amount, ActorRef<Long> replyTo) {}
 

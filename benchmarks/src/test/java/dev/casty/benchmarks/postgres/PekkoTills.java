@@ -12,24 +12,24 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
 
-/** Actors of Pekko Persistence whose journal is in PostgreSQL, by its plugin for JDBC. */
+/** A set of Pekko Persistence actors whose journal is in PostgreSQL, through the JDBC plugin. */
 final class PekkoTills implements AutoCloseable {
-    /** Those of the plugin, as they come. */
+    /** The plugin's own schema scripts, unmodified. */
     private static final List<String> SCRIPTS =
             List.of("/schema/postgres/postgres-drop-schema.sql", "/schema/postgres/postgres-create-schema.sql");
 
-    /** What the plugin has without any settings. */
+    /** The plugin's default pool size. */
     static final int DEFAULT_CONNECTIONS = 20;
-    /** For a parameter of the driver: rows that go together are one statement, as those of the other peers are. */
+    /** A driver parameter that writes a batch of rows with one statement, as the other peers do. */
     static final String TOGETHER = "&reWriteBatchedInserts=true";
 
     private final Actors actors;
     private final ActorRef<PekkoTill.Take>[] tills;
 
     /**
-     * In this database.
+     * Creates the actors.
      *
-     * @param name no others there have it
+     * @param name a prefix for persistence IDs, which must be unique in the database
      */
     @SuppressWarnings({"unchecked", "rawtypes"})
     PekkoTills(String name, String url, int connections, int count) {
@@ -39,7 +39,9 @@ final class PekkoTills implements AutoCloseable {
                 .toArray(ActorRef[]::new);
     }
 
-    /** Events are of a class for which Pekko brings a serializer of its own. A busy machine is no reason to give up. */
+    /**
+     * Uses long timeouts to tolerate a busy machine. Events need no serializer, because Pekko has one for their class.
+     */
     private static String settings(String url, int connections) {
         return """
             pekko.loglevel = WARNING
@@ -63,7 +65,7 @@ final class PekkoTills implements AutoCloseable {
             """.formatted(url, connections);
     }
 
-    /** Instead of those that may be there. */
+    /** Creates the plugin's tables, dropping any that exist. */
     static void makeTables(String url) throws SQLException {
         try (var connection = DriverManager.getConnection(url);
                 var statement = connection.createStatement()) {
@@ -83,7 +85,7 @@ final class PekkoTills implements AutoCloseable {
         }
     }
 
-    /** Asks one of them, by turns. */
+    /** Asks the actors round-robin. */
     CompletableFuture<Long> take(long number) {
         return actors.ask(tills[(int) (number % tills.length)], replyTo -> new PekkoTill.Take(1, replyTo));
     }

@@ -14,21 +14,25 @@ import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 
 /**
- * Measures changes a second of durable actors in PostgreSQL, of the same rows written by hand, and of Pekko Persistence: by turns on one server, so that what else the machine does meets
- * all of them. The server is one of its own, or that of the URL that is given.
+ * Measures write throughput on PostgreSQL for durable actors, hand-written SQL and Pekko Persistence. They are
+ * interleaved on one server, so that background load affects them equally. The benchmark starts its own server unless
+ * it is given a URL.
  */
 final class PostgresChanges {
     private static final int IN_FLIGHT = 512;
-    /** Of Pekko's pool, for a machine with few cores. */
+    /** The size of Pekko's connection pool, tuned for a machine with few cores. */
     private static final int FEW_CONNECTIONS = 4;
-    /** Until the JIT compiler has seen enough. */
+    /** Enough for the JIT compiler to finish. */
     private static final int WARM_UP_ROUNDS = 20;
 
     private static final int ROUNDS = 9;
 
     private PostgresChanges() {}
 
-    /** The URL, with the user in it, of a database whose tables {@code casty_*} and {@code hand_*} and those of Pekko may be used; nothing for a new server. */
+    /**
+     * Optionally takes the JDBC URL, including the user, of a database in which the benchmark may overwrite the tables
+     * {@code casty_*}, {@code hand_*} and Pekko's. Without it, starts a new server.
+     */
     public static void main(String... args) throws SQLException {
         if (args.length > 0) {
             measure(args[0]);
@@ -82,7 +86,7 @@ final class PostgresChanges {
         }
     }
 
-    /** Prints a table. Ratios are of medians, to the first one. */
+    /** Measures the peers and prints a table, with each median relative to the first peer's. */
     private static void compare(String title, Peer... peers) throws SQLException {
         for (int round = -WARM_UP_ROUNDS; round < ROUNDS; round++) {
             for (var peer : peers) {

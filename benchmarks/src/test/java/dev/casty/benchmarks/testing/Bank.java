@@ -4,7 +4,7 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 import java.util.function.Function;
 
-/** The way to a bank. What does the work is a parameter for tests that have no fakes. */
+/** A gateway to a bank. The implementation is a parameter, for tests that have no fakes. */
 @Actor
 final class Bank {
     record Charge(int cents) {}

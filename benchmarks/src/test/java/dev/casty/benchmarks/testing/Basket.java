@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Empties itself some time after the last article. The time is a parameter for tests that have to wait for it. */
+/** A basket that empties itself some time after the last article. The timeout is a parameter, for real-time tests. */
 @Actor
 @Durable
 final class Basket {

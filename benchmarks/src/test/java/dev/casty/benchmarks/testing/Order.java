@@ -4,7 +4,7 @@ import dev.casty.Recipient;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 
-/** Is paid, and then tells whoever packs it. */
+/** An order that charges the bank and then notifies the warehouse. */
 @Actor
 final class Order {
     record Pay(int cents) {}

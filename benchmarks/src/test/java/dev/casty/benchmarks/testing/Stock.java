@@ -4,7 +4,7 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
 
-/** How many teapots there are to sell. */
+/** The number of teapots left to sell. */
 @Actor
 @Durable
 final class Stock {

@@ -4,7 +4,7 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 import java.util.function.Consumer;
 
-/** Packs what is paid. What does the work is a parameter for tests that have no probes. */
+/** A warehouse that packs paid orders. The implementation is a parameter, for tests that have no probes. */
 @Actor
 final class Warehouse {
     final Consumer<Order.Paid> packer;

@@ -30,7 +30,7 @@ class WithJUnitAloneTest {
         return next;
     }
 
-    /** Nobody waits for half an hour: the basket has another time here than in the shop. */
+    /** A test can't wait half an hour, so it uses a shorter timeout than production does. */
     @Test
     void timer() throws InterruptedException {
         try (var system = ActorSystem.builder().journal(new MemoryJournal()).build()) {
@@ -85,7 +85,7 @@ class WithJUnitAloneTest {
         }
     }
 
-    /** A restart in order: what a crash would leave behind is not tested. */
+    /** Tests only a graceful restart, not recovery from a crash. */
     @Test
     void journal() {
         var journal = new MemoryJournal();

@@ -1,11 +1,11 @@
 package dev.casty.depth;
 
 /**
- * How much is tried by tests that could always try more: seeds of a simulation, hostile inputs, processes to kill.
+ * Scales tests that could always do more work, such as simulation seeds, malformed inputs or killed processes.
  *
- * <p>{@code -Dcasty.depth} decides for the tests of all modules: {@code quick} shows that each of them works, {@code wide} adds the {@link Slow}
- * tests, {@code deep} is for what is to be merged, {@code night} takes hours. A number there is the size itself: {@code -Dcasty.seed=4711 -Dcasty.depth=1} repeats the run of
- * one seed.
+ * <p>{@code -Dcasty.depth} selects the depth for all modules: {@code quick} runs a small sample, {@code wide} adds the
+ * {@link Slow} tests, {@code deep} is for changes about to be merged, and {@code night} takes hours. A number sets the
+ * size directly, so {@code -Dcasty.seed=4711 -Dcasty.depth=1} replays one seed.
  */
 public final class Depth {
     private static final String CHOSEN = System.getProperty("casty.depth", "quick");
@@ -14,7 +14,9 @@ public final class Depth {
 
     private Depth() {}
 
-    /** The size for this build of something that has the size {@code deep} in a deep one: a twentieth, or twenty times as much at night. */
+    /**
+     * Scales a size given for a deep build: to a twentieth in quick and wide builds, and twentyfold in a nightly build.
+     */
     public static int scaled(int deep) {
         return switch (CHOSEN) {
             case "quick", "wide" -> Math.max(1, deep / QUICK_PART);
@@ -24,7 +26,7 @@ public final class Depth {
         };
     }
 
-    /** The size for this build of something too expensive for {@link #scaled}, with a size for each depth. */
+    /** Returns the size for the current depth. Use it for tests that are too expensive for {@link #scaled}. */
     public static int of(int quick, int deep, int night) {
         return switch (CHOSEN) {
             case "quick", "wide" -> quick;
@@ -34,12 +36,15 @@ public final class Depth {
         };
     }
 
-    /** The step of a loop over all cases there are: a quick build takes some of them. It is a prime, so that no pattern in the cases hides any. */
+    /**
+     * Returns the step for a loop over all possible cases. Quick and wide builds sample every 19th case; a prime keeps
+     * the sample from lining up with patterns in the cases.
+     */
     public static int stride() {
         return CHOSEN.equals("quick") || CHOSEN.equals("wide") ? 19 : 1;
     }
 
-    /** Whether this build has the tests that are {@link Slow}. Surefire hands {@code -Dtest} on. */
+    /** Returns whether this build runs {@link Slow} tests. Surefire passes {@code -Dtest} on as a system property. */
     public static boolean hasSlowTests() {
         return !CHOSEN.equals("quick") || System.getProperty("test") != null;
     }
@@ -56,7 +61,7 @@ public final class Depth {
         try {
             return Integer.parseInt(CHOSEN);
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("casty.depth is quick, wide, deep, night or a number, not " + CHOSEN, e);
+            throw new IllegalArgumentException("casty.depth must be quick, wide, deep, night or a number, but was " + CHOSEN, e);
         }
     }
 }

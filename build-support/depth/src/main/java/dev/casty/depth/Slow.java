@@ -7,8 +7,9 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 /**
- * A test that has no size to make smaller, and takes seconds: it waits for a time-out in real time, starts processes, or compiles much. A quick build leaves it out, unless
- * {@code -Dtest} names it. Another test of its kind has to stay in the quick build.
+ * Marks a test that takes seconds and can't be scaled down, because it waits for a real timeout, starts processes or
+ * compiles a lot of code. A quick build skips it unless {@code -Dtest} is set. A similar, faster test must remain in
+ * the quick build.
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)

@@ -12,7 +12,7 @@ import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 
-/** Empties itself half an hour after the last article. */
+/** A basket that empties itself half an hour after the last article. */
 final class Basket extends EventSourcedBehavior<Basket.Command, Basket.Event, List<String>> {
     sealed interface Command {}
 

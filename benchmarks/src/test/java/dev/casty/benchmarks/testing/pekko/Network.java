@@ -7,7 +7,10 @@ import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.remote.RemoteActorRefProvider;
 
-/** Cuts the connections between nodes of one JVM, with what Pekko's own tests of several JVMs use. That has no public Java API, so it is called by name. */
+/**
+ * Partitions Pekko nodes within one JVM, using the mechanism of Pekko's own multi-JVM tests. It has no public Java API,
+ * so it is called by reflection.
+ */
 final class Network {
     private static final String ADAPTER = "org.apache.pekko.remote.transport.ThrottlerTransportAdapter$";
 

@@ -6,7 +6,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** Is paid, and then tells whoever packs it. */
+/** An order that charges the bank and then notifies the warehouse. */
 final class Order {
     sealed interface Command {}
 

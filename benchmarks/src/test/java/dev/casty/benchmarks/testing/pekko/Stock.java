@@ -5,7 +5,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** How many teapots there are to sell. */
+/** The number of teapots left to sell. */
 final class Stock {
     record Take(ActorRef<Integer> replyTo) implements Serializable {}
 

@@ -106,7 +106,7 @@ class WithPekkoTest {
         articles.expectMessage(List.of("teapot"));
     }
 
-    /** Nothing of the kit helps here: three nodes in one JVM, in real time. */
+    /** The test kit has no support for this, so the test runs three nodes in one JVM in real time. */
     @Test
     void partition() throws ReflectiveOperationException {
         var nodes = new ArrayList<ActorSystem<Void>>();

@@ -1,2 +1,2 @@
-/** The same actors for Pekko, and its five tests. */
+/** The Pekko versions of the actors and the five tests. */
 package dev.casty.benchmarks.testing.pekko;

@@ -3,7 +3,7 @@ package casty.samples.testing.bugs;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 
-/** Lets others read its balance, and write another one. */
+/** An account whose balance is read and written by separate messages. */
 @Actor
 final class Account {
     record Balance() {}

@@ -3,7 +3,7 @@ package casty.samples.testing.bugs;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 
-/** The way to a bank, which takes money. */
+/** A gateway to a bank that charges customers. */
 @Actor
 final class Bank {
     record Charge(int amount) {}

@@ -3,7 +3,7 @@ package casty.samples.testing.bugs;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 
-/** Adds to an account. Its bug: another clerk may write between its two asks. */
+/** Deposits into an account. The bug: another clerk may write between its two asks. */
 @Actor
 final class Clerk {
     record Deposit(int amount) {}

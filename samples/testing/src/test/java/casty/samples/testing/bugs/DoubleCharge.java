@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.testkit.CastyTest;
 import dev.casty.testkit.Simulation;
 
-/** A customer who pays again after a crash, because nobody has answered. */
+/** A customer gets no reply because of a crash, and pays again. */
 class DoubleCharge {
     // region test
     @CastyTest(seeds = 1000)

@@ -6,7 +6,7 @@ import dev.casty.testkit.CastyTest;
 import dev.casty.testkit.Simulation;
 import java.time.Duration;
 
-/** A session in a shop whose statistics are down now and then. */
+/** A session runs in a shop whose statistics service fails intermittently. */
 class ForgottenTimer {
     @CastyTest(seeds = 1000)
     void aSessionEndsAfterHalfAnHour(Simulation sim) {

@@ -12,11 +12,11 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
-/** Mistakes that are made in actors: a test with many seeds finds each, and tells a story that shows it. */
+/** Checks that a test with many seeds finds each of several typical actor bugs, and prints a trace that explains it. */
 class FoundBugsTest {
     private static final String SEED = "casty.seed";
 
-    /** Runs a test that is expected to fail, and returns what it says. */
+    /** Runs a test that is expected to fail, and returns its failure message. */
     private static String failureOf(Class<?> test, String seed) {
         var listener = new SummaryGeneratingListener();
         var request = LauncherDiscoveryRequestBuilder.request()
@@ -29,50 +29,50 @@ class FoundBugsTest {
         return failures.getFirst().getException().getMessage().strip() + "\n";
     }
 
-    /** Finds the bug, and checks that the printed seed tells the same story again. */
-    private static String storyOf(Class<?> test) {
-        var story = failureOf(test, "");
+    /** Returns the trace of the failure, after checking that the printed seed reproduces it. */
+    private static String traceOf(Class<?> test) {
+        var trace = failureOf(test, "");
         var option = "-D" + SEED + "=";
-        var seed = story.substring(story.indexOf(option) + option.length()).strip();
-        assertThat(failureOf(test, seed)).isEqualTo(story);
-        return story;
+        var seed = trace.substring(trace.indexOf(option) + option.length()).strip();
+        assertThat(failureOf(test, seed)).isEqualTo(trace);
+        return trace;
     }
 
-    /** Holds a story to the one in the guide; {@code -Dcasty.rewrite=true} makes it so. */
-    private static void isInTheGuide(String story, String name) throws IOException {
+    /** Compares a trace with the one that the guide quotes. {@code -Dcasty.rewrite=true} updates the file. */
+    private static void assertMatchesGuide(String trace, String name) throws IOException {
         var file = Path.of("testing/src/test/resources", name);
         if (Boolean.getBoolean("casty.rewrite")) {
-            Files.writeString(file, story);
+            Files.writeString(file, trace);
         }
-        assertThat(story).isEqualTo(Files.readString(file));
+        assertThat(trace).isEqualTo(Files.readString(file));
     }
 
     @Test
-    void anUpdateThatIsLostBetweenTwoAsks() throws IOException {
-        var story = storyOf(LostUpdate.class);
-        assertThat(story)
+    void findsAnUpdateLostBetweenTwoAsks() throws IOException {
+        var trace = traceOf(LostUpdate.class);
+        assertThat(trace)
                 .containsSubsequence(
                         "/anna -> /account  Balance[] = 0",
                         "/ben -> /account   Balance[] = 0",
                         "/anna -> /account  Write[balance=10]",
                         "/ben -> /account   Write[balance=20]");
-        isInTheGuide(story, "lost-update.txt");
+        assertMatchesGuide(trace, "lost-update.txt");
     }
 
     @Test
-    void aChargeThatIsMadeAgainAfterACrash() throws IOException {
-        var story = storyOf(DoubleCharge.class);
-        assertThat(story)
+    void findsAChargeRepeatedAfterACrash() throws IOException {
+        var trace = traceOf(DoubleCharge.class);
+        assertThat(trace)
                 .containsSubsequence(
                         "/order -> /bank  Charge[amount=20]",
                         "the process is killed",
                         "/order -> /bank  Charge[amount=20]");
-        isInTheGuide(story, "double-charge.txt");
+        assertMatchesGuide(trace, "double-charge.txt");
     }
 
     @Test
-    void aTimerThatIsForgottenAfterARestart() {
-        assertThat(storyOf(ForgottenTimer.class))
+    void findsATimerLostInARestart() {
+        assertThat(traceOf(ForgottenTimer.class))
                 .containsSubsequence(
                         "/session                 sets a timer for Expire[]",
                         "/session fails with IllegalStateException: the statistics are down",
@@ -82,8 +82,8 @@ class FoundBugsTest {
     }
 
     @Test
-    void anAnswerOfANodeThatHasLostItsPlace() {
-        assertThat(storyOf(TwoStocks.class))
+    void findsASplitBrainAfterAPartition() {
+        assertThat(traceOf(TwoStocks.class))
                 .containsSubsequence("-> /stock@node-2  Take[] = 2", "is cut off", "-> /stock@node-0  Take[] = 2");
     }
 }

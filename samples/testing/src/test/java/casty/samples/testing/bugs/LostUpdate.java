@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.testkit.CastyTest;
 import dev.casty.testkit.Simulation;
 
-/** Two clerks add to one account. */
+/** Two clerks deposit into one account concurrently. */
 class LostUpdate {
     // region test
     @CastyTest(seeds = 1000)

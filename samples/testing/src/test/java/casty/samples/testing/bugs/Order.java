@@ -4,7 +4,10 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
 
-/** Is paid once. Its bug: if the process dies after the charge, nobody knows of it, and the next attempt charges again. */
+/**
+ * An order that should be charged once. The bug: if the process dies right after the charge, the charge is not recorded
+ * and a retry repeats it.
+ */
 @Actor
 @Durable
 final class Order {

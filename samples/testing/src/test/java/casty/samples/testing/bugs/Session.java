@@ -5,7 +5,10 @@ import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
 import java.time.Duration;
 
-/** Ends half an hour after the login. Its bug: a restart ends its timers, and nobody sets this one again. */
+/**
+ * A session that expires half an hour after login. The bug: a restart cancels its timer, and the timer is not set
+ * again.
+ */
 @Actor
 @Durable
 final class Session {

@@ -5,7 +5,7 @@ import dev.casty.annotation.On;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Counts how often pages are seen. */
+/** Counts page views. */
 @Actor
 final class Statistics {
     record Count(String page) {}

@@ -8,7 +8,10 @@ import dev.casty.testkit.history.Linearizability;
 import dev.casty.testkit.history.Model;
 import java.time.Duration;
 
-/** Customers of two nodes, between which the network breaks. The bug is the scope: without replicas each side has a stock of its own. */
+/**
+ * Customers buy on several nodes during a network partition. The bug is the scope: without replicas, each side has its
+ * own stock.
+ */
 class TwoStocks {
     @CastyTest(seeds = 1000)
     void noTeapotIsSoldTwice(ClusterSimulation cluster) {
