@@ -11,17 +11,17 @@
   <artifactId>casty-benchmarks</artifactId>
 
   <name>Casty Benchmarks</name>
-  <description>Benchmarks: whole workloads of Casty and its peers, and JMH. Built only with -Pbenchmarks, as in CI.</description>
+  <description>Workload benchmarks of Casty and its peers, and JMH microbenchmarks. Built only with -Pbenchmarks, as in CI.</description>
 
   <properties>
     <!-- Not published. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- All parts: mvn -q -Pbenchmarks -pl benchmarks -am compile exec:exec; in three minutes with the option quick, see its class.
-         JMH: mvn -q -Pbenchmarks -pl benchmarks -am compile exec:exec "-Dexec.args=-cp %classpath org.openjdk.jmh.Main -prof gc" -->
+    <!-- Everything: mvn -q -Pbenchmarks -pl benchmarks -am compile exec:exec (see Harness for a quick run)
+         JMH: the same with "-Dexec.args=-cp %classpath org.openjdk.jmh.Main -prof gc" -->
     <exec.skip>false</exec.skip>
     <exec.mainClass>dev.casty.benchmarks.harness.Harness</exec.mainClass>
-    <!-- With what is provided: CompileTime runs the processor. -->
+    <!-- Includes provided dependencies, because CompileTime runs the processor. -->
     <exec.classpathScope>test</exec.classpathScope>
 
     <pekko.version>1.7.0</pekko.version>
@@ -51,12 +51,12 @@
       <groupId>dev.casty</groupId>
       <artifactId>casty-postgres</artifactId>
     </dependency>
-    <!-- Its PostgreSQL server. -->
+    <!-- For its PostgreSQL server. -->
     <dependency>
       <groupId>dev.casty</groupId>
       <artifactId>casty-testkit</artifactId>
     </dependency>
-    <!-- On the processor path below; named here too, or Maven does not build it first. -->
+    <!-- Also on the processor path below; declared here so that Maven builds it first. -->
     <dependency>
       <groupId>dev.casty</groupId>
       <artifactId>casty-processor</artifactId>
@@ -67,7 +67,7 @@
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
     </dependency>
-    <!-- Peers. Why these: docs/decisions/benchmark-peers.md -->
+    <!-- The peers. See docs/decisions/benchmark-peers.md for why these were chosen. -->
     <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-actor-typed_2.13</artifactId>
@@ -117,7 +117,8 @@
       <version>${pekko.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- For PostgresChanges. Pekko refuses parts of several versions, and its plugin brings an older one of the second. -->
+    <!-- For PostgresChanges. Pekko rejects mixed module versions, and the JDBC plugin pulls in an older
+         pekko-persistence-query, so that is declared too. -->
     <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-persistence-jdbc_2.13</artifactId>
@@ -149,7 +150,7 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <compilerArgs combine.children="append">
-            <!-- Vert.x's classes name annotations that it doesn't bring along. -->
+            <!-- Vert.x's classes refer to annotations that are not among its dependencies. -->
             <arg>-Xlint:-classfile</arg>
           </compilerArgs>
           <annotationProcessorPaths combine.children="append">
@@ -171,7 +172,7 @@
 
   <profiles>
     <profile>
-      <!-- The argument of the program, such as the options of the harness. Without the property there is none, not an empty one. -->
+      <!-- Passes -Dbenchmark as the program's argument. A profile avoids an empty argument when it is not set. -->
       <id>argument</id>
       <activation>
         <property>

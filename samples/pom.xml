@@ -148,9 +148,9 @@
         </property>
       </activation>
       <properties>
-        <!-- How often the shop is killed: -Dkills=300. -->
+        <!-- The number of times that the shop is killed: -Dkills=300. -->
         <kills>3</kills>
-        <!-- On how many nodes it runs: -Dnodes=3. -->
+        <!-- The number of nodes: -Dnodes=3. -->
         <nodes>1</nodes>
       </properties>
       <build>

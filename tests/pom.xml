@@ -11,13 +11,13 @@
   <artifactId>casty-tests</artifactId>
 
   <name>Casty Tests</name>
-  <description>How generated code behaves, tested as a user would use it.</description>
+  <description>Integration tests that exercise generated code as an application would.</description>
 
   <properties>
     <!-- Not published. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- Most of these tests wait: for nodes that are to notice a failure, or for processes. -->
+    <!-- Most of these tests wait for failure detection or for processes. -->
     <forks.quick>3</forks.quick>
     <forks.deep>4</forks.deep>
     <!-- msgpack-core warns about Unsafe unless told otherwise. -->
@@ -29,7 +29,7 @@
       <groupId>dev.casty</groupId>
       <artifactId>casty-runtime</artifactId>
     </dependency>
-    <!-- On the processor path below; named here too, or Maven does not build it first. -->
+    <!-- Also on the processor path below; declared here so that Maven builds it first. -->
     <dependency>
       <groupId>dev.casty</groupId>
       <artifactId>casty-processor</artifactId>

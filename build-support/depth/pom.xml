@@ -12,10 +12,11 @@
   <artifactId>casty-depth</artifactId>
 
   <name>Casty Depth</name>
-  <description>Decides how much the tests of all modules try.</description>
+  <description>Test support shared by all modules: test depth, seeds, free ports and PgBouncer.</description>
 
   <properties>
-    <!-- Not published, but installed: with -pl casty-runtime alone, Maven looks for it in the local repository. -->
+    <!-- Not published, but installed, because a build with only -pl casty-runtime resolves it from the local
+         repository. -->
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 

@@ -44,7 +44,7 @@
             </goals>
             <configuration>
               <skip>${check.skip}</skip>
-              <!-- A JVM of its own: inside Maven's Java 17 the formatter fails on record patterns. -->
+              <!-- Forks a JVM, because the formatter fails on record patterns when Maven runs on Java 17. -->
               <arguments combine.self="override">
                 <argument>-XX:+UseSerialGC</argument>
                 <argument>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</argument>

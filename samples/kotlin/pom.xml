@@ -16,13 +16,13 @@
   <properties>
     <kotlin.version>2.4.21</kotlin.version>
     <kotlin.compiler.jvmTarget>21</kotlin.compiler.jvmTarget>
-    <!-- A process that outlives the build would be Maven's Java of that time. -->
+    <!-- A daemon would outlive the build and keep using the Java version that started it. -->
     <kotlin.compiler.daemon>false</kotlin.compiler.daemon>
   </properties>
 
   <profiles>
     <profile>
-      <!-- Kotlin's compiler, and Casty's processor with it, run inside Maven: on Maven's own Java, whatever the toolchain is. -->
+      <!-- The Kotlin compiler and Casty's processor run inside Maven's own JVM, regardless of the toolchain. -->
       <id>kotlin</id>
       <activation>
         <jdk>[21,)</jdk>
@@ -58,7 +58,7 @@
               <mapDiagnosticLocations>true</mapDiagnosticLocations>
             </configuration>
             <executions>
-              <!-- Makes Java stubs of the Kotlin classes and runs the processor on them. -->
+              <!-- Generates Java stubs of the Kotlin classes and runs the processor on them. -->
               <execution>
                 <id>kapt</id>
                 <phase>generate-sources</phase>
@@ -71,7 +71,7 @@
                   </sourceDirs>
                 </configuration>
               </execution>
-              <!-- Before javac, which compiles what the processor has generated. -->
+              <!-- Runs before javac, which compiles the generated sources. -->
               <execution>
                 <id>compile</id>
                 <phase>process-sources</phase>

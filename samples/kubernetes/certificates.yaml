@@ -1,5 +1,5 @@
-# One certificate for all pods of the shop, made and renewed by cert-manager. Its authority signs nothing else, since whoever has a certificate of it may
-# join the cluster. `shop` behind `shop-nodes` is the namespace.
+# One certificate for all pods of the shop, issued and renewed by cert-manager. Its CA must sign nothing else, because
+# any certificate from that CA can join the cluster. The `shop` after `shop-nodes` is the namespace.
 apiVersion: cert-manager.io/v1
 kind: Issuer
 metadata: {name: self-signed}

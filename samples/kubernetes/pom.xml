@@ -26,7 +26,7 @@
 
   <profiles>
     <profile>
-      <!-- Makes the image, as target/jib-image.tar, without a Docker engine. -->
+      <!-- Builds the image as target/jib-image.tar, without a Docker engine. -->
       <id>image</id>
       <build>
         <plugins>

@@ -1,4 +1,4 @@
-# A PostgreSQL to try `without-disks.yaml` with. It has no standby and no backup: take a real one for customers.
+# A PostgreSQL server for trying `without-disks.yaml`. It has no standby or backup, so don't use it in production.
 apiVersion: v1
 kind: Service
 metadata: {name: database}

@@ -1,8 +1,8 @@
-# The shop: three pods, each with a disk of its own. To copy it, change the names, the image and the sizes.
-# It needs the secret `shop-tls`, which `certificates.yaml` makes.
+# The shop as three pods, each with its own disk. To reuse this manifest, change the names, the image and the sizes. It
+# needs the secret `shop-tls`, which `certificates.yaml` creates.
 apiVersion: v1
 kind: Service
-metadata: {name: shop-nodes} # By this name pods find each other, also before they are ready.
+metadata: {name: shop-nodes} # Lets pods discover each other, even before they are ready.
 spec:
   clusterIP: None
   publishNotReadyAddresses: true
@@ -11,7 +11,7 @@ spec:
 ---
 apiVersion: v1
 kind: Service
-metadata: {name: shop} # By this name customers find a pod that is ready.
+metadata: {name: shop} # Routes customers to a ready pod.
 spec:
   selector: {app: shop}
   ports: [{name: http, port: 80, targetPort: http}]
@@ -20,7 +20,7 @@ apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata: {name: shop}
 spec:
-  maxUnavailable: 1 # Two of three founders must stay. An upgrade of the machines takes one after the other.
+  maxUnavailable: 1 # Two of the three founders must stay up, so machines are drained one at a time.
   selector: {matchLabels: {app: shop}}
 ---
 apiVersion: apps/v1
@@ -29,12 +29,13 @@ metadata: {name: shop}
 spec:
   serviceName: shop-nodes
   replicas: 3
-  podManagementPolicy: Parallel # After a power cut no pod waits for another one. Rollouts take one pod at a time all the same.
+  # After a full outage, pods start without waiting for each other. Rollouts still replace one pod at a time.
+  podManagementPolicy: Parallel
   selector: {matchLabels: {app: shop}}
   template:
     metadata: {labels: {app: shop}}
     spec:
-      terminationGracePeriodSeconds: 45 # preStop 5 s, last requests 5 s, leaveTimeout 15 s, and 15 s more
+      terminationGracePeriodSeconds: 45 # preStop 5 s, request draining 5 s, leaveTimeout 15 s, takeover 15 s
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
@@ -50,7 +51,7 @@ spec:
               valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
             - name: HOST
               value: $(POD).shop-nodes.$(NAMESPACE).svc
-            - name: SEEDS # The first three, which are the founders, too. Leave them as they are when you scale.
+            - name: SEEDS # The first three pods, which are also the founders. Don't change them when you scale.
               value: >-
                 shop-0.shop-nodes.$(NAMESPACE).svc:7100
                 shop-1.shop-nodes.$(NAMESPACE).svc:7100
@@ -64,7 +65,7 @@ spec:
             - {name: cluster, containerPort: 7100}
           resources:
             requests: {cpu: 250m, memory: 512Mi}
-            limits: {memory: 512Mi} # No limit for the processor: a node that is held up is taken for gone.
+            limits: {memory: 512Mi} # No CPU limit, because a throttled node may be declared dead.
           startupProbe: # Joining takes up to 30 s, and reading a large journal takes longer.
             httpGet: {path: /live, port: http}
             periodSeconds: 2
@@ -74,12 +75,12 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 2
             failureThreshold: 2
-          livenessProbe: # Patient, since a new start helps only if the disk has failed, or the process hangs.
+          livenessProbe: # Lenient, because a restart helps only if the disk has failed or the process hangs.
             httpGet: {path: /live, port: http}
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
-          lifecycle: # Until then nobody sends requests here any more.
+          lifecycle: # Allows time for new requests to be routed to other pods.
             preStop: {sleep: {seconds: 5}}
           volumeMounts:
             - {name: data, mountPath: /data}

@@ -1,8 +1,9 @@
-# The shop without disks: any number of pods, whose carts are in one PostgreSQL. It needs the secret `shop-database`, whose `url` is the JDBC URL with user and
-# password, and the secret `shop-authority` with the two files that `casty-certificates ca` makes.
+# The shop without disks: any number of pods that store their carts in one PostgreSQL database. It needs the secret
+# `shop-database`, whose `url` is the JDBC URL with user and password, and the secret `shop-authority` with the two
+# files that `casty-certificates ca` creates.
 apiVersion: v1
 kind: Service
-metadata: {name: shop} # By this name customers find a pod that is ready.
+metadata: {name: shop} # Routes customers to a ready pod.
 spec:
   selector: {app: shop}
   ports: [{name: http, port: 80, targetPort: http}]
@@ -11,7 +12,7 @@ apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata: {name: shop}
 spec:
-  minAvailable: 1 # One pod is enough to go on with all carts.
+  minAvailable: 1 # A single pod can serve all carts.
   selector: {matchLabels: {app: shop}}
 ---
 apiVersion: apps/v1
@@ -24,14 +25,14 @@ spec:
   template:
     metadata: {labels: {app: shop}}
     spec:
-      terminationGracePeriodSeconds: 45 # preStop 5 s, last requests 5 s, leaveTimeout 15 s, and 15 s more
+      terminationGracePeriodSeconds: 45 # preStop 5 s, request draining 5 s, leaveTimeout 15 s, takeover 15 s
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: ScheduleAnyway
           labelSelector: {matchLabels: {app: shop}}
       initContainers:
-        - name: certificate # For the address that this pod has. The shop itself never sees the key of the authority.
+        - name: certificate # Issues a certificate for this pod's address. The shop container never sees the CA's key.
           image: casty-shop:1
           env:
             - name: HOST
@@ -66,8 +67,8 @@ spec:
             - {name: cluster, containerPort: 7100}
           resources:
             requests: {cpu: 250m, memory: 512Mi}
-            limits: {memory: 512Mi} # No limit for the processor: a node that is held up is taken for gone.
-          startupProbe: # Joining takes up to 30 s, and starting as long where the machine is busy.
+            limits: {memory: 512Mi} # No CPU limit, because a throttled node may be declared dead.
+          startupProbe: # Joining takes up to 30 s, and startup can take as long on a busy machine.
             httpGet: {path: /live, port: http}
             periodSeconds: 2
             failureThreshold: 90
@@ -76,12 +77,12 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 2
             failureThreshold: 2
-          livenessProbe: # Patient, since a new start helps only if the disk has failed, or the process hangs.
+          livenessProbe: # Lenient, because a restart helps only if the disk has failed or the process hangs.
             httpGet: {path: /live, port: http}
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
-          lifecycle: # Until then nobody sends requests here any more.
+          lifecycle: # Allows time for new requests to be routed to other pods.
             preStop: {sleep: {seconds: 5}}
           volumeMounts:
             - {name: certificates, mountPath: /certificates, readOnly: true}

@@ -1,12 +1,13 @@
 <configuration>
-  <!-- What the system has to say goes to stderr: stdout is the sample's own. -->
+  <!-- Logs go to stderr, which leaves stdout to the sample. -->
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
     <encoder>
       <pattern>%-5level %logger{20} - %msg%n%ex{short}</pattern>
     </encoder>
   </appender>
-  <!-- Failures, restarts, dead letters. The samples fail on purpose and tell of it themselves; a program of yours leaves this on. -->
+  <!-- Failures, restarts and dead letters. The samples fail on purpose and print that themselves; keep this logger
+       enabled in your own application. -->
   <logger name="dev.casty.events" level="${EVENTS_LEVEL:-off}"/>
   <root level="${LOG_LEVEL:-warn}">
     <appender-ref ref="stderr"/>

@@ -27,7 +27,7 @@
       <groupId>dev.casty</groupId>
       <artifactId>casty-runtime</artifactId>
     </dependency>
-    <!-- On the processor path below; named here too, or Maven does not build it first. -->
+    <!-- Also on the processor path below; declared here so that Maven builds it first. -->
     <dependency>
       <groupId>dev.casty</groupId>
       <artifactId>casty-processor</artifactId>

@@ -66,7 +66,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- One jar that `java -jar` runs. -->
+        <!-- Builds an executable jar for `java -jar`. -->
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-maven-plugin</artifactId>
         <version>${spring-boot.version}</version>

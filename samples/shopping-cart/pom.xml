@@ -16,9 +16,9 @@
   <properties>
     <exec.skip>false</exec.skip>
     <exec.mainClass>casty.samples.cart.Main</exec.mainClass>
-    <!-- The file that exec:exec reads: -Dorders=my-orders.csv, from the folder in which Maven was started. -->
+    <!-- The input file for exec:exec: -Dorders=my-orders.csv, relative to the folder in which Maven was started. -->
     <orders>${project.basedir}/src/main/resources/casty/samples/cart/orders.csv</orders>
-    <!-- The folder that keeps the carts for the next run: -Djournal=carts. Without one they are forgotten. -->
+    <!-- The folder that stores the carts between runs: -Djournal=carts. Without it, they are discarded. -->
     <journal/>
   </properties>
 

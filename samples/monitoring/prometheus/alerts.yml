@@ -1,5 +1,5 @@
-# Alerts for systems that are measured with casty-micrometer. Load the file with rule_files in prometheus.yml, and change the
-# limits to what your program promises.
+# Alerts for systems that export metrics with casty-micrometer. Load this file with rule_files in prometheus.yml, and
+# adjust the thresholds to your service's objectives.
 groups:
   - name: casty
     rules:

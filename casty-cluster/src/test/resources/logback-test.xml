@@ -1,4 +1,4 @@
-<!-- Tests make nodes quarrel on purpose: only what must never happen is worth reading. -->
+<!-- Tests cause cluster failures on purpose, so log only unexpected errors. -->
 <configuration>
   <appender name="console" class="ch.qos.logback.core.ConsoleAppender">
     <encoder>

@@ -5,7 +5,7 @@
       <pattern>%-5level %logger{20} - %msg%n%ex{short}</pattern>
     </encoder>
   </appender>
-  <!-- What the tests break on purpose. -->
+  <!-- Tests make actors fail on purpose. -->
   <logger name="dev.casty.events" level="off"/>
   <root level="info">
     <appender-ref ref="stderr"/>

@@ -1,4 +1,4 @@
-/** A program that looks into journals, and copies them. */
+/** A command-line tool for inspecting and copying journals. */
 module dev.casty.journal.tool {
     requires dev.casty;
     requires dev.casty.postgres;

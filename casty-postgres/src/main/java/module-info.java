@@ -1,9 +1,9 @@
-/** The state of actors in PostgreSQL. */
+/** A journal and coordination store for Casty on PostgreSQL. */
 @SuppressWarnings("module") // dev.casty.journal.tool is built after this module
 module dev.casty.postgres {
     requires transitive dev.casty;
     requires transitive java.sql;
-    requires java.naming; // the driver's DataSource can be bound to a name
+    requires java.naming; // the driver's DataSource supports JNDI
     requires static org.checkerframework.checker.qual;
     requires static org.jspecify;
     requires org.postgresql.jdbc;

@@ -1,4 +1,4 @@
-<!-- Tests fail actors on purpose, thousands of times: only what must never happen is worth reading. -->
+<!-- Tests make actors fail thousands of times on purpose, so log only unexpected errors. -->
 <configuration>
   <appender name="console" class="ch.qos.logback.core.ConsoleAppender">
     <encoder>

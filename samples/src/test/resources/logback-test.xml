@@ -1,4 +1,5 @@
-<!-- Found before the logback.xml of each sample: logback tells of several in the middle of what a sample prints. -->
+<!-- Takes precedence over the samples' logback.xml files. Otherwise Logback would warn about duplicates in the
+     middle of a sample's output. -->
 <configuration>
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
