@@ -7,10 +7,7 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Simulates two dashboard users: one on the overview page, and one on the message flow view, which is the most
- * expensive.
- */
+/** Simulates two dashboard users: one on the overview, and one on the most expensive view, the message flow. */
 final class OpenDashboard {
     private static final List<URI> VIEWS = List.of(URI.create("/api/overview"), URI.create("/api/flow"));
     /** Twice as often as the real page polls, so that even a short fork includes its share of requests. */

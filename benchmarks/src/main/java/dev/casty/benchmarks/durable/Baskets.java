@@ -6,9 +6,7 @@ import dev.casty.benchmarks.workload.Window;
 import dev.casty.journal.FileJournal;
 import java.nio.file.Path;
 
-/**
- * Writes and verifies a journal of many {@link Basket} actors. It is written once and then recovered by several forks.
- */
+/** Writes and verifies a journal of many {@link Basket} actors, which several forks then recover. */
 final class Baskets {
     private static final int IN_FLIGHT = 512;
     private static final int LINES = 150;

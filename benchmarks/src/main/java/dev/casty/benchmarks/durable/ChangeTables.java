@@ -9,10 +9,7 @@ import java.util.List;
 final class ChangeTables {
     /** The target for the latency of one ask, relative to appending and syncing a record. */
     private static final double MOST = 1.3;
-    /**
-     * The target throughput in changes per second, unless the following fraction of the raw group-commit throughput is
-     * higher.
-     */
+    /** The target in changes per second, unless the following fraction of the raw batched throughput is higher. */
     private static final double LEAST = 300_000;
 
     private static final double LEAST_OF_APPENDED = 0.3;

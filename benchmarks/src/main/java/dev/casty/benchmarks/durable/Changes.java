@@ -6,10 +6,7 @@ import dev.casty.benchmarks.fork.Timing;
 import dev.casty.benchmarks.workload.Scenario;
 import java.util.List;
 
-/**
- * A scenario that performs durable writes. After the measurement, the store is reopened and must contain every
- * acknowledged write.
- */
+/** A scenario of durable writes. Afterwards, the reopened store must contain every acknowledged write. */
 abstract class Changes implements Scenario {
     /** The name of the reading for changes per second. */
     static final String RATE = "rate";
@@ -33,10 +30,7 @@ abstract class Changes implements Scenario {
         return size;
     }
 
-    /**
-     * Measures throughput in multiples of {@code step} changes, then closes the scenario and verifies that none was
-     * lost.
-     */
+    /** Measures throughput in multiples of {@code step}, then closes the scenario and checks for lost writes. */
     static List<Reading> measure(Changes changes, int step, Timing timing) throws Exception {
         double rate = new Rate(new Groups(step), changes).measure(timing);
         changes.close();

@@ -72,10 +72,7 @@ public final class DurableForks {
         Folders.delete(own);
     }
 
-    /**
-     * Describes a fork whose temporary files, such as the peers' native libraries and locks, are deleted with its
-     * folder.
-     */
+    /** Describes a fork whose temporary files, such as native libraries and locks, are deleted with its folder. */
     private ForkedJvm jvm(String name, Class<?> program, Path temporary, String... arguments) {
         var all = new ArrayList<>(List.of(arguments));
         all.addAll(Extent.of(plan).toArguments());

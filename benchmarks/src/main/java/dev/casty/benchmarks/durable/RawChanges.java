@@ -43,9 +43,7 @@ final class RawChanges extends Changes {
         return changes;
     }
 
-    /**
-     * Appends to a new file and syncs after every {@code batchSize} records. Each sync must also write the new file length.
-     */
+    /** Appends to a new file and syncs every {@code batchSize} records. Each sync also writes the new length. */
     static RawChanges appending(Path folder, int group) throws IOException {
         return new RawChanges(folder.resolve("appended"), group, Long.MAX_VALUE);
     }

@@ -10,10 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/**
- * Measures the disk usage of {@value #ACTORS} actors after many changes of an {@code int}, and the size of their live
- * state.
- */
+/** Measures the disk usage and live state size of {@value #ACTORS} actors after many changes of an {@code int}. */
 final class Space {
     /** The name of the reading for the bytes on disk at the end. */
     static final String DISK = "disk";

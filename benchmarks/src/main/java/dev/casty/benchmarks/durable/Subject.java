@@ -8,10 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/**
- * The durability benchmarks, each of which runs in its own fork. Subjects that are compared are adjacent, so they run
- * back to back.
- */
+/** The durability benchmarks, one per fork. Subjects that are compared run back to back. */
 enum Subject {
     RAW_ONE,
     APPENDED_ONE,
@@ -59,10 +56,7 @@ enum Subject {
     static final int FEW = 10;
     /** The number of entries in the large map. */
     static final int MANY = 1_000_000;
-    /**
-     * Actors need a longer warm-up: while they wait for the disk, the JIT compiler sees few calls per second, spread
-     * over many classes.
-     */
+    /** Actors warm up slowly: while they wait for the disk, the JIT compiler sees few calls, across many classes. */
     private static final int WARMER = 10;
     /** Deliveries, and the asks they are compared with, keep the JIT compiler busy for 20 seconds on two slow cores. */
     private static final int WARMEST = 40;

@@ -7,10 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * A load of actors that send to themselves, and thus use up every turn, and of pairs that send to each other, and thus
- * hand off the worker.
- */
+/** A load of actors that use up their turns by sending to themselves, and of pairs that hand off the worker. */
 final class Chatter implements Saturation {
     private static final int EACH_KIND_A_CORE = 4;
 

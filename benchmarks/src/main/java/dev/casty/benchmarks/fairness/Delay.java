@@ -6,10 +6,7 @@ import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * The kinds of scheduling delay that are measured while all workers are busy. Samples are taken by a platform thread,
- * which needs no worker.
- */
+/** The scheduling delays measured under load. They are sampled by a platform thread, which needs no worker. */
 enum Delay {
     /** The operating system's scheduling delay when all cores are busy, which is part of every other delay. */
     PLATFORM_SLEEP("for comparison: a platform thread after `Thread.sleep`", false) {

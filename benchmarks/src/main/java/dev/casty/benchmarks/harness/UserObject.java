@@ -4,9 +4,7 @@ import dev.casty.benchmarks.fork.Heap;
 import dev.casty.benchmarks.workload.Workload;
 import java.util.Objects;
 
-/**
- * An object with one {@code long} field, like the actors of {@link Workload#IDLE}. Its size is subtracted from theirs.
- */
+/** An object with one {@code long}, like an actor of {@link Workload#IDLE}, whose size is excluded from the result. */
 final class UserObject {
     @SuppressWarnings("unused") // only occupies memory
     private long handled;

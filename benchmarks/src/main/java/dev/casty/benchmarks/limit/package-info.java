@@ -1,5 +1,2 @@
-/**
- * The baseline: minimal hand-written actors without names, supervision, timeouts or any other feature that a workload
- * doesn't need.
- */
+/** The baseline: hand-written actors without names, supervision, timeouts or other features the workloads don't use. */
 package dev.casty.benchmarks.limit;

@@ -15,10 +15,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
-/**
- * Measures an ask from a platform thread. The message and the reply are preallocated, so all allocation is due to the
- * ask.
- */
+/** Measures an ask from a platform thread. Message and reply are preallocated, so only the ask allocates. */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)

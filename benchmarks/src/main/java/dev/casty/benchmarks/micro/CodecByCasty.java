@@ -6,7 +6,7 @@ import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import org.jspecify.annotations.Nullable;
 
-/** A codec like those the processor generates, which writes fields in declaration order and reads them in any order. */
+/** A codec like the generated ones, which writes fields in declaration order and reads them in any order. */
 final class CodecByCasty implements Codec<CodecLine> {
     private static final Key AMOUNT = Key.of("amount");
     private static final Key PRICE = Key.of("price");

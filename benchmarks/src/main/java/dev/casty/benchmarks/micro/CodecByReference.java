@@ -8,10 +8,7 @@ import org.msgpack.core.MessageUnpacker;
 import org.msgpack.core.buffer.ArrayBufferInput;
 import org.msgpack.core.buffer.MessageBuffer;
 
-/**
- * A codec that produces the same bytes with msgpack-core, used as its documentation recommends, reusing the packer and
- * unpacker.
- */
+/** A msgpack-core codec for the same bytes, written as that library recommends, with a reused packer and unpacker. */
 final class CodecByReference {
     private final MessageBufferPacker packer = MessagePack.newDefaultBufferPacker();
 

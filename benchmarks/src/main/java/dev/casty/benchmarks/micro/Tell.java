@@ -14,10 +14,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
-/**
- * Measures sending a preallocated message. The sender waits after each batch, which keeps the mailbox from growing
- * without bound.
- */
+/** Measures sending a preallocated message. The sender waits after each batch to keep the mailbox small. */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)

@@ -12,10 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/**
- * Measures a development cluster of a given size: its startup cost, its idle cost, and the latency of the first ask of
- * a new actor.
- */
+/** Measures the startup cost, idle cost and first-ask latency of a development cluster of a given size. */
 final class NodesOfOneJvm {
     static final String START = "start-seconds";
     static final String START_CPU = "start-cpu-seconds";

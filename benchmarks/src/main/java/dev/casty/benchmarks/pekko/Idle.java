@@ -11,9 +11,7 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 
-/**
- * Creates actors that handle one message and stay idle. A parent spawns them, because in Pekko only an actor can spawn.
- */
+/** Creates actors that handle one message and stay idle. Pekko requires a parent actor to spawn them. */
 final class Idle extends PekkoScenario {
     private final ActorRef<Start> parent;
     private final List<ActorRef<Wake>> kept = new ArrayList<>(Workload.IDLE_ACTORS);

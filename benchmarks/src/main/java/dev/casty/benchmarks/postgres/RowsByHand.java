@@ -6,10 +6,7 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.Arrays;
 
-/**
- * The baseline without actors: writes the same rows as the journal over JDBC, many per statement and one statement per
- * transaction.
- */
+/** The baseline without actors: writes the journal's rows over JDBC, in batches of one statement and transaction. */
 final class RowsByHand implements AutoCloseable {
     /** The approximate size of the payload that the journal writes for a change of {@link Till}. */
     private static final int PAYLOAD_BYTES = 30;

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** Prints how late reminders fire and what pending reminders cost. Each result comes from several interleaved forks. */
+/** Prints how late reminders fire and what pending reminders cost, measured over several interleaved forks. */
 public final class ReminderCosts {
     private static final List<String> CARTS = List.of("1000000", "10000000");
     private static final List<String> OPTIONS = List.of("-Xmx512m");

@@ -9,9 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 
-/**
- * A program that fills or reopens a journal with far more carts than are in memory, and reports time and heap usage.
- */
+/** Measures the time and heap needed to fill or reopen a journal with far more carts than are in memory. */
 final class RestingCarts {
     static final String PLAIN = "plain";
     static final String REMINDED = "reminded";
@@ -26,10 +24,7 @@ final class RestingCarts {
 
     private RestingCarts() {}
 
-    /**
-     * Takes the journal folder. To fill the journal, also pass the number of carts and {@link #PLAIN} or
-     * {@link #REMINDED}.
-     */
+    /** Takes the journal folder and, to fill it, the number of carts and {@link #PLAIN} or {@link #REMINDED}. */
     public static void main(String[] args) throws InterruptedException {
         long empty = Heap.used();
         long begin = System.nanoTime();

@@ -7,10 +7,7 @@ import dev.casty.benchmarks.workload.Scenario;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * The remote messaging benchmarks, each of which runs in its own fork. Subjects that are compared are adjacent, so they
- * run back to back.
- */
+/** The remote messaging benchmarks, one per fork. Subjects that are compared run back to back. */
 enum Subject {
     ECHO_ONE(Server.ECHO, Traffic.ONE),
     CASTY_ONE(Server.CASTY, Traffic.ONE),

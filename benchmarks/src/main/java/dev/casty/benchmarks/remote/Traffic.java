@@ -15,10 +15,7 @@ enum Traffic implements Work {
     static final int IN_FLIGHT = 1024;
     /** The size of a one-way message on the wire, including its framing overhead in a stream. */
     static final int TELL_BYTES = 64;
-    /**
-     * The length of the string in a one-way message. The remaining bytes are its number, type, recipient and their
-     * lengths.
-     */
+    /** The string length in a one-way message. The other bytes are its number, type, recipient and their lengths. */
     static final int TEXT_LENGTH = 42;
 
     private final long step;
@@ -31,10 +28,7 @@ enum Traffic implements Work {
         this.bytes = bytes;
     }
 
-    /**
-     * Returns the bytes that Casty sends per message, including the frame header if it has its own frame. Replies are
-     * slightly smaller.
-     */
+    /** Returns the bytes that Casty sends per message, including any frame header. Replies are a little smaller. */
     int bytes() {
         return bytes;
     }

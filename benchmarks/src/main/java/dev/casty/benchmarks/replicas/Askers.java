@@ -10,10 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * Platform threads that keep asking randomly chosen replicated actors, and count the changes that each actor has
- * acknowledged.
- */
+/** Platform threads that keep asking random replicated actors, and count each actor's acknowledged changes. */
 final class Askers {
     private static final int THREADS = 4;
     private static final long LOOK_MILLIS = 3_000;

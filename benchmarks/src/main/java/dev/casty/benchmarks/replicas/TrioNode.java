@@ -11,10 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 
-/**
- * The main class of one {@link Trio} process. It reads commands from standard input, prints their results, and exits
- * with its parent.
- */
+/** The main class of a {@link Trio} process. Runs commands from standard input and exits with its parent. */
 final class TrioNode {
     static final String READY = "READY";
     /** The command to ask the actor until it replies. */

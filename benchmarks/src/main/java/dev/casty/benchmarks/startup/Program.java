@@ -10,10 +10,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/**
- * The programs whose startup is measured. Each runs with default JVM flags and only the jars that a Casty user would
- * have.
- */
+/** The programs whose startup is measured, with default JVM flags and only the jars that a Casty user has. */
 enum Program {
     /** The baseline for any program. */
     EMPTY("an empty `main`", Nothing.class, false),

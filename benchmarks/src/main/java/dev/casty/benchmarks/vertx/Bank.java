@@ -7,10 +7,7 @@ import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * The banking workload: accounts ask each other, and pause their consumer while they wait, which is Vert.x's equivalent
- * of a stash.
- */
+/** The banking workload: accounts ask each other, and pause their consumer instead of stashing while they wait. */
 final class Bank extends VertxScenario {
     private static final String TELLER = "teller";
 

@@ -9,10 +9,7 @@ import java.util.function.LongFunction;
 final class Callbacks {
     private Callbacks() {}
 
-    /**
-     * Asks with each number below {@code size}, {@link Workload#ASKS_IN_FLIGHT} at a time, and returns the sum of the
-     * replies.
-     */
+    /** Asks each number below {@code size}, {@link Workload#ASKS_IN_FLIGHT} at a time, and sums the replies. */
     static long ask(long size, LongFunction<CompletableFuture<Long>> ask) throws InterruptedException {
         var free = new Semaphore(Workload.ASKS_IN_FLIGHT);
         var sum = new LongAdder();

@@ -1,9 +1,6 @@
 package dev.casty.benchmarks.workload;
 
-/**
- * One peer's implementation of a workload, with its actors ready to run. A fork opens one scenario and runs it
- * repeatedly.
- */
+/** One peer's implementation of a workload. A fork opens one scenario and runs it repeatedly. */
 public interface Scenario extends AutoCloseable {
     /**
      * Runs the workload and waits until it completes.

@@ -3,9 +3,7 @@ package dev.casty.benchmarks.workload;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * Sums a fixed number of results that actors report on completion, and lets a thread wait for the total. Thread-safe.
- */
+/** Sums a fixed number of results from actors, and lets a thread wait for the total. Thread-safe. */
 public final class Tally {
     private final AtomicLong sum = new AtomicLong();
     private final AtomicLong left;

@@ -8,10 +8,7 @@ import org.jspecify.annotations.Nullable;
 public final class Window {
     private Window() {}
 
-    /**
-     * Asks with each number below {@code size}, {@link Workload#ASKS_IN_FLIGHT} at a time, and returns the sum of the
-     * replies.
-     */
+    /** Asks each number below {@code size}, {@link Workload#ASKS_IN_FLIGHT} at a time, and sums the replies. */
     public static long ask(long size, LongFunction<CompletableFuture<Long>> ask) {
         return ask(Workload.ASKS_IN_FLIGHT, size, ask);
     }

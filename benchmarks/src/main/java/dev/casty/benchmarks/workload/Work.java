@@ -8,10 +8,7 @@ public interface Work {
     /** Returns the granularity of the iteration size. */
     long step();
 
-    /**
-     * Returns the maximum iteration size, a multiple of {@link #step}. It keeps unbounded mailboxes from filling the
-     * heap.
-     */
+    /** Returns the maximum iteration size, a multiple of {@link #step}, which keeps mailboxes within the heap. */
     long most();
 
     /** Returns the result that an iteration of this size must produce. */

@@ -61,7 +61,8 @@ public final class Depth {
         try {
             return Integer.parseInt(CHOSEN);
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("casty.depth must be quick, wide, deep, night or a number, but was " + CHOSEN, e);
+            throw new IllegalArgumentException(
+                    "casty.depth must be quick, wide, deep, night or a number, but was " + CHOSEN, e);
         }
     }
 }
