@@ -71,7 +71,7 @@ final class Bank extends SystemScenario {
         record Deposit(int amount) {}
 
         /** With 50,000 transfers in flight, an ask can exceed the default timeout of five seconds. */
-        private static final Duration PATIENCE = Duration.ofMinutes(1);
+        private static final Duration ASK_TIMEOUT = Duration.ofMinutes(1);
 
         @SuppressWarnings("unused") // written only to model a real account
         private long balance;
@@ -81,7 +81,7 @@ final class Bank extends SystemScenario {
             balance -= message.amount;
             ctx.become(new Waiting());
             ctx.pipeToSelf(
-                    message.to.askAsync(new Deposit(message.amount), PATIENCE),
+                    message.to.askAsync(new Deposit(message.amount), ASK_TIMEOUT),
                     (self, amount) -> {
                         message.teller.send(new Teller.Transferred(amount));
                         ctx.unbecome();

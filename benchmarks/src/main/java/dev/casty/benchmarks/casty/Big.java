@@ -3,7 +3,7 @@ package dev.casty.benchmarks.casty;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 import dev.casty.annotation.OnStart;
-import dev.casty.benchmarks.workload.Neighbours;
+import dev.casty.benchmarks.workload.PingTargets;
 import dev.casty.benchmarks.workload.Tally;
 import dev.casty.benchmarks.workload.Workload;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ final class Big extends SystemScenario {
 
         private static final Pong PONG = new Pong();
 
-        private final Neighbours neighbours;
+        private final PingTargets neighbours;
         private Ping ping;
         private List<Big_NodeRef> nodes = List.of();
         private Tally tally = new Tally(0);
@@ -48,7 +48,7 @@ final class Big extends SystemScenario {
 
         @SuppressWarnings("NullAway.Init") // initialized by the @OnStart hook
         Node(int number) {
-            neighbours = new Neighbours(number);
+            neighbours = new PingTargets(number);
         }
 
         @OnStart

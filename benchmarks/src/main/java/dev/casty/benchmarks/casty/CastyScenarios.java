@@ -12,8 +12,8 @@ public final class CastyScenarios {
     /** Creates the scenario for a workload, with all {@code casty-micrometer} meters enabled. */
     public static Scenario openMeasured(Workload workload) {
         var scenario = open(workload);
-        if (scenario instanceof SystemScenario known) {
-            new CastyMetrics(known.system).bindTo(new SimpleMeterRegistry());
+        if (scenario instanceof SystemScenario withSystem) {
+            new CastyMetrics(withSystem.system).bindTo(new SimpleMeterRegistry());
         }
         return scenario;
     }
@@ -21,8 +21,8 @@ public final class CastyScenarios {
     /** Like {@link #openMeasured}, but also polls the dashboard. */
     public static Scenario openWatched(Workload workload) {
         var scenario = openMeasured(workload);
-        if (scenario instanceof SystemScenario known) {
-            OpenDashboard.watch(known.system);
+        if (scenario instanceof SystemScenario withSystem) {
+            OpenDashboard.watch(withSystem.system);
         }
         return scenario;
     }

@@ -7,14 +7,14 @@ import dev.casty.benchmarks.workload.Workload;
 
 /** Creates actors that handle one message and stay idle, so that their memory can be measured. */
 final class Idle extends SystemScenario {
-    private final Idle_SleeperRef[] kept = new Idle_SleeperRef[Workload.IDLE_ACTORS];
+    private final Idle_SleeperRef[] retained = new Idle_SleeperRef[Workload.IDLE_ACTORS];
 
     @Override
     public long run(long size) {
         var tally = new Tally(size);
         for (int i = 0; i < size; i++) {
-            kept[i] = system.actor(Idle_SleeperRef.spec());
-            kept[i].send(new Sleeper.Wake(tally));
+            retained[i] = system.actor(Idle_SleeperRef.spec());
+            retained[i].send(new Sleeper.Wake(tally));
         }
         return tally.await();
     }

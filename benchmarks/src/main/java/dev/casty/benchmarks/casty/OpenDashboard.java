@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 final class OpenDashboard {
     private static final List<URI> VIEWS = List.of(URI.create("/api/overview"), URI.create("/api/flow"));
     /** Twice as often as the real page polls, so that even a short fork includes its share of requests. */
-    private static final long EVERY_MILLIS = 1_000;
+    private static final long POLL_MILLIS = 1_000;
 
     private OpenDashboard() {}
 
@@ -21,6 +21,6 @@ final class OpenDashboard {
         var browser = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().daemon().name("browser").factory());
         var unused =
-                browser.scheduleWithFixedDelay(() -> VIEWS.forEach(pages::get), 0, EVERY_MILLIS, TimeUnit.MILLISECONDS);
+                browser.scheduleWithFixedDelay(() -> VIEWS.forEach(pages::get), 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
     }
 }

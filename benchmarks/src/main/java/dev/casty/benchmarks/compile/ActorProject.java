@@ -9,7 +9,7 @@ import java.util.List;
  * second behavior.
  */
 final class ActorProject {
-    private static final int ACTORS_IN_A_PACKAGE = 10;
+    private static final int ACTORS_PER_PACKAGE = 10;
 
     /** A generated source file. */
     record Source(String className, String text) {}
@@ -25,7 +25,7 @@ final class ActorProject {
     }
 
     private static String packageOf(int actor) {
-        return "project.part" + actor / ACTORS_IN_A_PACKAGE;
+        return "project.part" + actor / ACTORS_PER_PACKAGE;
     }
 
     private static String actor(int i, int next) {

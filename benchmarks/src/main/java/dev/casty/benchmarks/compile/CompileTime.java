@@ -91,7 +91,7 @@ public final class CompileTime {
     }
 
     /** Compiles the sources and returns the elapsed milliseconds. */
-    private double compile(List<Path> sources, List<String> more) throws IOException {
+    private double compile(List<Path> sources, List<String> extraOptions) throws IOException {
         var options = new ArrayList<>(List.of(
                 "-cp",
                 System.getProperty("java.class.path"),
@@ -99,16 +99,16 @@ public final class CompileTime {
                 fresh("classes").toString(),
                 "--release",
                 "21"));
-        options.addAll(more);
+        options.addAll(extraOptions);
         var output = new StringWriter();
-        long begin = System.nanoTime();
+        long startNanos = System.nanoTime();
         try (var files = javac.getStandardFileManager(null, Locale.ROOT, null)) {
             var task = javac.getTask(output, files, null, options, null, files.getJavaFileObjectsFromPaths(sources));
             if (!task.call()) {
                 throw new IllegalStateException(output.toString());
             }
         }
-        return (System.nanoTime() - begin) / 1e6;
+        return (System.nanoTime() - startNanos) / 1e6;
     }
 
     private List<Path> write(List<ActorProject.Source> sources) throws IOException {

@@ -55,14 +55,14 @@ public final class DispatchCost {
             ActorRef ref = system.actor(protocol.spec());
             var wide = GeneratedRef.of(ref);
             var messages = protocol.messages();
-            long begin = System.nanoTime();
+            long startNanos = System.nanoTime();
             for (int i = 0; i < MESSAGES; i++) {
                 wide.tellUntyped(messages[i % messages.length]);
             }
             while (protocol.handled() != MESSAGES) {
                 Thread.onSpinWait();
             }
-            return (System.nanoTime() - begin) / (double) MESSAGES;
+            return (System.nanoTime() - startNanos) / (double) MESSAGES;
         }
     }
 }

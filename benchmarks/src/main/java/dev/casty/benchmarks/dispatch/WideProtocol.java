@@ -19,7 +19,7 @@ import javax.tools.ToolProvider;
  */
 @SuppressWarnings("ArrayRecordComponent") // an array keeps the measured loop cheap
 public record WideProtocol(ActorSpec<?> spec, Object[] messages) {
-    private static final int COUNTED_AT_ONCE = 1_000;
+    private static final int COUNT_BATCH = 1_000;
 
     /**
      * Creates an actor that accepts {@code size} message types and counts handled messages in a static {@code long}.
@@ -55,7 +55,7 @@ public record WideProtocol(ActorSpec<?> spec, Object[] messages) {
         return folder.resolve(Integer.toString(size));
     }
 
-    /** Returns the number of handled messages, rounded down to a multiple of {@value #COUNTED_AT_ONCE}. */
+    /** Returns the number of handled messages, rounded down to a multiple of {@value #COUNT_BATCH}. */
     public long handled() throws ReflectiveOperationException {
         return spec.type().actorClass().getField("handled").getLong(null);
     }
@@ -69,7 +69,7 @@ public record WideProtocol(ActorSpec<?> spec, Object[] messages) {
               int left = %1$d;
               public Wide() {}
               void done() { if (--left == 0) { left = %1$d; handled += left; } }
-            """.formatted(COUNTED_AT_ONCE));
+            """.formatted(COUNT_BATCH));
         for (int i = 0; i < size; i++) {
             source.append("  public record M%1$d() {}%n  @On void on(M%1$d msg) { done(); }%n".formatted(i));
         }

@@ -2,7 +2,7 @@ package dev.casty.benchmarks.durable;
 
 import dev.casty.ActorSystem;
 import dev.casty.benchmarks.fork.Reading;
-import dev.casty.benchmarks.workload.Window;
+import dev.casty.benchmarks.workload.AskWindow;
 import dev.casty.journal.FileJournal;
 import java.nio.file.Path;
 
@@ -14,25 +14,25 @@ final class Baskets {
     /** The approximate encoded size of one actor's state. */
     static final int BYTES = 6_570;
     /** Each state is written twice: as a change and as a snapshot. */
-    private static final int WRITTEN = 2;
+    private static final int WRITES_PER_STATE = 2;
 
     private Baskets() {}
 
     /** Writes the journal. {@link DurableForks} runs this in a separate JVM. */
     public static void main(String[] args) {
-        int number = number(Extent.atEndOf(args));
+        int number = actorCount(DurableSizes.parseTrailing(args));
         try (var system = open(Path.of(args[0]))) {
-            Window.ask(IN_FLIGHT, number, i -> basket(system, i).askAsync(new Basket.Fill(LINES)));
+            AskWindow.ask(IN_FLIGHT, number, i -> basket(system, i).askAsync(new Basket.Fill(LINES)));
             for (int visit = 0; visit < VISITS; visit++) {
-                Window.ask(IN_FLIGHT, number, i -> basket(system, i).askAsync(new Basket.Visit()));
+                AskWindow.ask(IN_FLIGHT, number, i -> basket(system, i).askAsync(new Basket.Visit()));
             }
         }
         new Reading("actors", number).print();
     }
 
     /** Returns the number of actors that fill a journal of the requested size. */
-    static int number(Extent extent) {
-        return (extent.megabytes() << 20) / (WRITTEN * BYTES);
+    static int actorCount(DurableSizes sizes) {
+        return (sizes.megabytes() << 20) / (WRITES_PER_STATE * BYTES);
     }
 
     private static BasketRef basket(ActorSystem system, long number) {
@@ -45,9 +45,9 @@ final class Baskets {
     }
 
     /** Makes every actor recover its state, and verifies the result. */
-    static void read(ActorSystem system, Extent extent) {
-        long number = number(extent);
-        long sum = Window.ask(IN_FLIGHT, number, i -> basket(system, i).askAsync(new Basket.Sum()));
+    static void read(ActorSystem system, DurableSizes sizes) {
+        long number = actorCount(sizes);
+        long sum = AskWindow.ask(IN_FLIGHT, number, i -> basket(system, i).askAsync(new Basket.Sum()));
         long expected = number * (VISITS + LINES * (LINES + 1L) / 2);
         if (sum != expected) {
             throw new IllegalStateException("the baskets hold %,d instead of %,d".formatted(sum, expected));

@@ -1,6 +1,6 @@
 package dev.casty.benchmarks.durable;
 
-import dev.casty.benchmarks.page.Figures;
+import dev.casty.benchmarks.page.NumberFormats;
 import dev.casty.benchmarks.page.Results;
 import dev.casty.benchmarks.page.Table;
 import java.util.List;
@@ -8,15 +8,15 @@ import java.util.List;
 /** Formats the tables of durable write cost, with one write in flight and with many. */
 final class ChangeTables {
     /** The target for the latency of one ask, relative to appending and syncing a record. */
-    private static final double MOST = 1.3;
+    private static final double MAX_LATENCY_RATIO = 1.3;
     /** The target in changes per second, unless the following fraction of the raw batched throughput is higher. */
-    private static final double LEAST = 300_000;
+    private static final double MIN_RATE = 300_000;
 
-    private static final double LEAST_OF_APPENDED = 0.3;
+    private static final double MIN_RATIO_TO_APPENDING = 0.3;
 
-    private final Results<Subject> results;
+    private final Results<DurableSubject> results;
 
-    ChangeTables(Results<Subject> results) {
+    ChangeTables(Results<DurableSubject> results) {
         this.results = results;
     }
 
@@ -32,64 +32,64 @@ final class ChangeTables {
             %s
             %s
             In the second table Casty's changes are spread over %d actors.
-            """.formatted(RawChanges.RECORD_BYTES, one(), many(), Subject.ACTORS);
+            """.formatted(RawFileWrites.RECORD_BYTES, one(), many(), DurableSubject.ACTORS);
     }
 
     private Table one() {
         var table = new Table(
                 List.of("one in flight", "at most", "ratio to appending", "ratio to overwriting", "microseconds"));
-        addOne(table, "Casty: a plain thread asks", Figures.ratio(MOST), Subject.CASTY_ONE);
-        addOne(table, "raw: overwriting", "", Subject.RAW_ONE);
-        addOne(table, "raw: appending", "", Subject.APPENDED_ONE);
-        addOne(table, "RocksDB: put with sync", "", Subject.ROCKSDB_ONE);
+        addOne(table, "Casty: a plain thread asks", NumberFormats.ratio(MAX_LATENCY_RATIO), DurableSubject.CASTY_ONE);
+        addOne(table, "raw: overwriting", "", DurableSubject.RAW_ONE);
+        addOne(table, "raw: appending", "", DurableSubject.APPENDED_ONE);
+        addOne(table, "RocksDB: put with sync", "", DurableSubject.ROCKSDB_ONE);
         return table;
     }
 
-    private void addOne(Table table, String title, String aim, Subject subject) {
+    private void addOne(Table table, String title, String target, DurableSubject subject) {
         table.row(List.of(
                 title,
-                aim,
-                results.ratio(subject, Subject.APPENDED_ONE, Changes.MICROS),
-                results.ratio(subject, Subject.RAW_ONE, Changes.MICROS),
-                results.cell(subject, Changes.MICROS, Figures::digits)));
+                target,
+                results.ratio(subject, DurableSubject.APPENDED_ONE, WriteScenario.MICROS),
+                results.ratio(subject, DurableSubject.RAW_ONE, WriteScenario.MICROS),
+                results.cell(subject, WriteScenario.MICROS, NumberFormats::digits)));
     }
 
     private Table many() {
         var table = new Table(List.of(
-                Subject.IN_FLIGHT + " in flight",
+                DurableSubject.IN_FLIGHT + " in flight",
                 "at least",
                 "changes a second",
                 "ratio to appending",
                 "ratio to overwriting"));
-        int each = Subject.IN_FLIGHT / Subject.ASKERS;
+        int each = DurableSubject.IN_FLIGHT / DurableSubject.ASKERS;
         addMany(
                 table,
-                "Casty: asks of " + Subject.ASKERS + " virtual threads, " + each + " of each",
-                aim(),
-                Subject.CASTY_MANY);
-        addMany(table, "Casty: asks of one plain thread", "", Subject.CASTY_MANY_OF_ONE);
+                "Casty: asks of " + DurableSubject.ASKERS + " virtual threads, " + each + " of each",
+                target(),
+                DurableSubject.CASTY_MANY);
+        addMany(table, "Casty: asks of one plain thread", "", DurableSubject.CASTY_MANY_OF_ONE);
         addMany(
                 table,
-                "Casty: asks of " + Subject.IN_FLIGHT + " virtual threads, one of each",
+                "Casty: asks of " + DurableSubject.IN_FLIGHT + " virtual threads, one of each",
                 "",
-                Subject.CASTY_MANY_WAITING);
-        addMany(table, "raw: overwriting, one write and one sync for all", "", Subject.RAW_MANY);
-        addMany(table, "raw: appending, one write and one sync for all", "", Subject.APPENDED_MANY);
-        addMany(table, "RocksDB: one batch with sync for all", "", Subject.ROCKSDB_MANY);
+                DurableSubject.CASTY_MANY_WAITING);
+        addMany(table, "raw: overwriting, one write and one sync for all", "", DurableSubject.RAW_MANY);
+        addMany(table, "raw: appending, one write and one sync for all", "", DurableSubject.APPENDED_MANY);
+        addMany(table, "RocksDB: one batch with sync for all", "", DurableSubject.ROCKSDB_MANY);
         return table;
     }
 
-    private String aim() {
-        double appended = results.median(Subject.APPENDED_MANY, Changes.RATE);
-        return Figures.rate(Double.isNaN(appended) ? LEAST : Math.max(LEAST, LEAST_OF_APPENDED * appended));
+    private String target() {
+        double appended = results.median(DurableSubject.APPENDED_MANY, WriteScenario.RATE);
+        return NumberFormats.rate(Double.isNaN(appended) ? MIN_RATE : Math.max(MIN_RATE, MIN_RATIO_TO_APPENDING * appended));
     }
 
-    private void addMany(Table table, String title, String aim, Subject subject) {
+    private void addMany(Table table, String title, String target, DurableSubject subject) {
         table.row(List.of(
                 title,
-                aim,
-                results.cell(subject, Changes.RATE, Figures::rate),
-                results.ratio(subject, Subject.APPENDED_MANY, Changes.RATE),
-                results.ratio(subject, Subject.RAW_MANY, Changes.RATE)));
+                target,
+                results.cell(subject, WriteScenario.RATE, NumberFormats::rate),
+                results.ratio(subject, DurableSubject.APPENDED_MANY, WriteScenario.RATE),
+                results.ratio(subject, DurableSubject.RAW_MANY, WriteScenario.RATE)));
     }
 }

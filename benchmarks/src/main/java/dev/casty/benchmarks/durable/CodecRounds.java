@@ -27,13 +27,13 @@ final class CodecRounds {
     private CodecRounds() {}
 
     /** Measures one of the three codecs, selected by the suffix of its benchmark methods. */
-    static List<Reading> measure(String way, Timing timing) throws RunnerException {
-        return List.of(measure(WRITE, way, timing), measure(READ, way, timing));
+    static List<Reading> measure(String codec, Timing timing) throws RunnerException {
+        return List.of(measure(WRITE, codec, timing), measure(READ, codec, timing));
     }
 
-    private static Reading measure(String direction, String way, Timing timing) throws RunnerException {
+    private static Reading measure(String direction, String codec, Timing timing) throws RunnerException {
         var options = new OptionsBuilder()
-                .include(CodecRoundTrip.class.getName().replace(".", "\\.") + "\\." + direction + way + "$")
+                .include(CodecRoundTrip.class.getName().replace(".", "\\.") + "\\." + direction + codec + "$")
                 .forks(1)
                 .warmupIterations(WARM_UPS)
                 .warmupTime(time(timing.warmUp().toMillis() / WARM_UPS))

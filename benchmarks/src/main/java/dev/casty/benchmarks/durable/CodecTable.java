@@ -1,6 +1,6 @@
 package dev.casty.benchmarks.durable;
 
-import dev.casty.benchmarks.page.Figures;
+import dev.casty.benchmarks.page.NumberFormats;
 import dev.casty.benchmarks.page.Results;
 import dev.casty.benchmarks.page.Table;
 import java.util.List;
@@ -8,11 +8,11 @@ import java.util.List;
 /** Formats the table of the time to encode and decode a record. */
 final class CodecTable {
     /** The target for the time of Casty's codec, relative to the hand-written codec. */
-    private static final double MOST = 1.5;
+    private static final double MAX_RATIO = 1.5;
 
-    private final Results<Subject> results;
+    private final Results<DurableSubject> results;
 
-    CodecTable(Results<Subject> results) {
+    CodecTable(Results<DurableSubject> results) {
         this.results = results;
     }
 
@@ -20,9 +20,9 @@ final class CodecTable {
     public String toString() {
         var table = new Table(List.of(
                 "three fields", "at most", "write, ratio", "read, ratio", "write, nanoseconds", "read, nanoseconds"));
-        add(table, "Casty's codec", Figures.ratio(MOST), Subject.CODEC_BY_CASTY);
-        add(table, "by hand, for this record alone", "", Subject.CODEC_BY_HAND);
-        add(table, "msgpack-core", "", Subject.CODEC_BY_REFERENCE);
+        add(table, "Casty's codec", NumberFormats.ratio(MAX_RATIO), DurableSubject.CODEC_BY_CASTY);
+        add(table, "by hand, for this record alone", "", DurableSubject.CODEC_BY_HAND);
+        add(table, "msgpack-core", "", DurableSubject.CODEC_BY_REFERENCE);
         return """
             ### A record
 
@@ -32,13 +32,13 @@ final class CodecTable {
             """.formatted(table);
     }
 
-    private void add(Table table, String title, String aim, Subject subject) {
+    private void add(Table table, String title, String target, DurableSubject subject) {
         table.row(List.of(
                 title,
-                aim,
-                results.ratio(subject, Subject.CODEC_BY_HAND, CodecRounds.WRITE),
-                results.ratio(subject, Subject.CODEC_BY_HAND, CodecRounds.READ),
-                results.cell(subject, CodecRounds.WRITE, Figures::digits),
-                results.cell(subject, CodecRounds.READ, Figures::digits)));
+                target,
+                results.ratio(subject, DurableSubject.CODEC_BY_HAND, CodecRounds.WRITE),
+                results.ratio(subject, DurableSubject.CODEC_BY_HAND, CodecRounds.READ),
+                results.cell(subject, CodecRounds.WRITE, NumberFormats::digits),
+                results.cell(subject, CodecRounds.READ, NumberFormats::digits)));
     }
 }

@@ -1,6 +1,6 @@
 package dev.casty.benchmarks.durable;
 
-import dev.casty.benchmarks.page.Figures;
+import dev.casty.benchmarks.page.NumberFormats;
 import dev.casty.benchmarks.page.Results;
 import dev.casty.benchmarks.page.Table;
 import java.util.List;
@@ -8,15 +8,15 @@ import java.util.List;
 /** Formats the tables that compare a delivery between two durable actors with an ask of a durable actor. */
 final class DeliveryTable {
     /** The target for the latency of a delivery, relative to an ask. */
-    private static final double MOST = 1.5;
+    private static final double MAX_LATENCY_RATIO = 1.5;
     /** The target throughput in deliveries per second, unless the following fraction of the ask throughput is lower. */
-    private static final double LEAST = 300_000;
+    private static final double MIN_RATE = 300_000;
 
-    private static final double LEAST_OF_ASKS = 0.5;
+    private static final double MIN_RATIO_TO_ASKS = 0.5;
 
-    private final Results<Subject> results;
+    private final Results<DurableSubject> results;
 
-    DeliveryTable(Results<Subject> results) {
+    DeliveryTable(Results<DurableSubject> results) {
         this.results = results;
     }
 
@@ -35,40 +35,40 @@ final class DeliveryTable {
 
     private Table one() {
         var table = new Table(List.of("one in flight", "at most", "ratio to the ask", "microseconds"));
-        table.row(one("a delivery of one pair", Figures.ratio(MOST), Subject.DELIVERED_ONE));
-        table.row(one("an ask of a plain thread", "", Subject.ASKED_ONE));
+        table.row(one("a delivery of one pair", NumberFormats.ratio(MAX_LATENCY_RATIO), DurableSubject.DELIVERED_ONE));
+        table.row(one("an ask of a plain thread", "", DurableSubject.ASKED_ONE));
         return table;
     }
 
-    private List<String> one(String title, String aim, Subject subject) {
+    private List<String> one(String title, String target, DurableSubject subject) {
         return List.of(
                 title,
-                aim,
-                results.ratio(subject, Subject.ASKED_ONE, Changes.MICROS),
-                results.cell(subject, Changes.MICROS, Figures::digits));
+                target,
+                results.ratio(subject, DurableSubject.ASKED_ONE, WriteScenario.MICROS),
+                results.cell(subject, WriteScenario.MICROS, NumberFormats::digits));
     }
 
     private Table many() {
-        double asks = results.median(Subject.ASKED_MANY, Changes.RATE);
-        var aim = Figures.rate(Double.isNaN(asks) ? LEAST : Math.min(LEAST, LEAST_OF_ASKS * asks));
+        double asks = results.median(DurableSubject.ASKED_MANY, WriteScenario.RATE);
+        var target = NumberFormats.rate(Double.isNaN(asks) ? MIN_RATE : Math.min(MIN_RATE, MIN_RATIO_TO_ASKS * asks));
         var table = new Table(List.of(
-                Subject.IN_FLIGHT + " in flight",
+                DurableSubject.IN_FLIGHT + " in flight",
                 "at least",
                 "a second",
-                "ratio to asks of " + Subject.ACTORS + " actors",
+                "ratio to asks of " + DurableSubject.ACTORS + " actors",
                 "ratio to asks of as many actors"));
-        table.row(many("deliveries of %d pairs".formatted(Subject.IN_FLIGHT), aim, Subject.DELIVERED_MANY));
-        table.row(many("asks of %d actors".formatted(Subject.ACTORS), "", Subject.ASKED_MANY));
-        table.row(many("asks of %,d actors".formatted(2 * Subject.IN_FLIGHT), "", Subject.ASKED_SPREAD));
+        table.row(many("deliveries of %d pairs".formatted(DurableSubject.IN_FLIGHT), target, DurableSubject.DELIVERED_MANY));
+        table.row(many("asks of %d actors".formatted(DurableSubject.ACTORS), "", DurableSubject.ASKED_MANY));
+        table.row(many("asks of %,d actors".formatted(2 * DurableSubject.IN_FLIGHT), "", DurableSubject.ASKED_SPREAD));
         return table;
     }
 
-    private List<String> many(String title, String aim, Subject subject) {
+    private List<String> many(String title, String target, DurableSubject subject) {
         return List.of(
                 title,
-                aim,
-                results.cell(subject, Changes.RATE, Figures::rate),
-                results.ratio(subject, Subject.ASKED_MANY, Changes.RATE),
-                results.ratio(subject, Subject.ASKED_SPREAD, Changes.RATE));
+                target,
+                results.cell(subject, WriteScenario.RATE, NumberFormats::rate),
+                results.ratio(subject, DurableSubject.ASKED_MANY, WriteScenario.RATE),
+                results.ratio(subject, DurableSubject.ASKED_SPREAD, WriteScenario.RATE));
     }
 }

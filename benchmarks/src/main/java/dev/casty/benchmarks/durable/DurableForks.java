@@ -5,7 +5,7 @@ import dev.casty.benchmarks.fork.ForkedJvm;
 import dev.casty.benchmarks.fork.Outcome;
 import dev.casty.benchmarks.fork.Plan;
 import dev.casty.benchmarks.fork.Reading;
-import dev.casty.benchmarks.page.Figures;
+import dev.casty.benchmarks.page.NumberFormats;
 import dev.casty.benchmarks.page.Results;
 import dev.casty.benchmarks.page.Section;
 import java.io.IOException;
@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 public final class DurableForks {
     private final Plan plan;
     private final Path disk;
-    private final Results<Subject> results = new Results<>(Subject.class);
+    private final Results<DurableSubject> results = new Results<>(DurableSubject.class);
 
     /** Creates a runner that writes to a temporary folder inside {@code disk}. */
     public DurableForks(Plan plan, Path disk) {
@@ -35,25 +35,25 @@ public final class DurableForks {
 
     /** Measures state changes, recovery and disk usage. */
     public Section measure() throws IOException, InterruptedException {
-        return measure(Subject.DURABLE, this::markdown);
+        return measure(DurableSubject.DURABLE, this::markdown);
     }
 
     /** Measures deliveries, and asks for comparison. */
     public Section measureDeliveries() throws IOException, InterruptedException {
-        return measure(Subject.DELIVERIES, store -> new DeliveryTable(results).toString());
+        return measure(DurableSubject.DELIVERIES, store -> new DeliveryTable(results).toString());
     }
 
-    private Section measure(Set<Subject> subjects, Function<FileStore, String> markdown)
+    private Section measure(Set<DurableSubject> subjects, Function<FileStore, String> markdown)
             throws IOException, InterruptedException {
         var folder = Files.createTempDirectory(Files.createDirectories(disk), "casty-durable-");
         try {
             var baskets = Files.createDirectory(folder.resolve("baskets"));
-            if (subjects.stream().anyMatch(Subject::readsBaskets)) {
+            if (subjects.stream().anyMatch(DurableSubject::readsBaskets)) {
                 report(jvm("baskets", Baskets.class, folder, baskets.toString()));
             }
             for (int fork = 1; fork <= plan.forks(); fork++) {
-                for (var subject : Subject.values()) {
-                    if (subjects.contains(subject) && fork <= subject.mostForks()) {
+                for (var subject : DurableSubject.values()) {
+                    if (subjects.contains(subject) && fork <= subject.maxForks()) {
                         run(subject, fork, folder, baskets);
                     }
                 }
@@ -64,7 +64,7 @@ public final class DurableForks {
         }
     }
 
-    private void run(Subject subject, int number, Path folder, Path baskets) throws IOException, InterruptedException {
+    private void run(DurableSubject subject, int number, Path folder, Path baskets) throws IOException, InterruptedException {
         var own = Files.createDirectory(folder.resolve(subject.id()));
         var measured = subject.readsBaskets() ? baskets : Files.createDirectory(own.resolve("journal"));
         var jvm = jvm(subject.id() + "-" + number, DurableMeasurement.class, own, subject.name(), measured.toString());
@@ -75,7 +75,7 @@ public final class DurableForks {
     /** Describes a fork whose temporary files, such as native libraries and locks, are deleted with its folder. */
     private ForkedJvm jvm(String name, Class<?> program, Path temporary, String... arguments) {
         var all = new ArrayList<>(List.of(arguments));
-        all.addAll(Extent.of(plan).toArguments());
+        all.addAll(DurableSizes.of(plan).toArguments());
         var options = List.of("-Xmx" + plan.heap(), "-Djava.io.tmpdir=" + temporary);
         return new ForkedJvm("durable-" + name, options, program, all, plan.timeout());
     }
@@ -92,7 +92,7 @@ public final class DurableForks {
 
     private static String describe(List<Reading> readings) {
         return readings.stream()
-                .map(reading -> reading.name() + " " + Figures.digits(reading.value()))
+                .map(reading -> reading.name() + " " + NumberFormats.digits(reading.value()))
                 .collect(Collectors.joining(", "));
     }
 
@@ -113,7 +113,7 @@ public final class DurableForks {
                         store.name(),
                         new ChangeTables(results),
                         new RecoveryTable(results),
-                        new SpaceTable(results, plan.changes()),
+                        new DiskUsageTable(results, plan.changes()),
                         new PutTable(results),
                         new CodecTable(results));
     }

@@ -9,8 +9,8 @@ final class DurableMeasurement {
 
     public static void main(String[] args) {
         try {
-            Subject.valueOf(args[0])
-                    .measure(Path.of(args[1]), Extent.atEndOf(args))
+            DurableSubject.valueOf(args[0])
+                    .measure(Path.of(args[1]), DurableSizes.parseTrailing(args))
                     .forEach(Reading::print);
         } catch (Throwable e) {
             e.printStackTrace();

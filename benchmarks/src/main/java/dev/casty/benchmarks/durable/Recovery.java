@@ -34,37 +34,37 @@ final class Recovery {
     private Recovery() {}
 
     /** Measures Casty's recovery. */
-    static List<Reading> measure(Path folder, Extent extent) throws IOException {
+    static List<Reading> measure(Path folder, DurableSizes sizes) throws IOException {
         double megabytes = JournalFiles.bytesOfSegments(folder) / MEGA;
         var readings = new ArrayList<Reading>();
-        readings.add(new Reading(ACTORS, Baskets.number(extent)));
+        readings.add(new Reading(ACTORS, Baskets.actorCount(sizes)));
         readings.add(new Reading(STATE, Baskets.BYTES / KILO));
         readings.add(new Reading(SIZE, megabytes));
-        recover(folder, extent, megabytes, OPEN, ALL, readings);
-        recover(folder, extent, megabytes, OPEN_AGAIN, AGAIN, readings);
+        recover(folder, sizes, megabytes, OPEN, ALL, readings);
+        recover(folder, sizes, megabytes, OPEN_AGAIN, AGAIN, readings);
         return readings;
     }
 
     private static void recover(
-            Path folder, Extent extent, double megabytes, String open, String all, List<Reading> readings) {
-        long begin = System.nanoTime();
+            Path folder, DurableSizes sizes, double megabytes, String open, String all, List<Reading> readings) {
+        long startNanos = System.nanoTime();
         try (var system = Baskets.open(folder)) {
             long opened = System.nanoTime();
-            Baskets.read(system, extent);
+            Baskets.read(system, sizes);
             long read = System.nanoTime();
-            readings.add(new Reading(open, megabytes * NANOS / (opened - begin)));
-            readings.add(new Reading(all, megabytes * NANOS / (read - begin)));
+            readings.add(new Reading(open, megabytes * NANOS / (opened - startNanos)));
+            readings.add(new Reading(all, megabytes * NANOS / (read - startNanos)));
         }
     }
 
     /** Measures the baseline, which reads the same files sequentially and computes their checksum. */
     static List<Reading> readAndCheck(Path folder) throws IOException {
-        double first = megabytesASecond(folder);
-        return List.of(new Reading(ALL, first), new Reading(AGAIN, megabytesASecond(folder)));
+        double first = megabytesPerSecond(folder);
+        return List.of(new Reading(ALL, first), new Reading(AGAIN, megabytesPerSecond(folder)));
     }
 
-    private static double megabytesASecond(Path folder) throws IOException {
-        long begin = System.nanoTime();
+    private static double megabytesPerSecond(Path folder) throws IOException {
+        long startNanos = System.nanoTime();
         var buffer = ByteBuffer.allocateDirect(READ_BYTES);
         var crc = new CRC32C();
         long bytes = 0;
@@ -79,6 +79,6 @@ final class Recovery {
         if (crc.getValue() == 0) {
             throw new IllegalStateException("nothing was read");
         }
-        return bytes / MEGA * NANOS / (System.nanoTime() - begin);
+        return bytes / MEGA * NANOS / (System.nanoTime() - startNanos);
     }
 }

@@ -1,6 +1,6 @@
 package dev.casty.benchmarks.durable;
 
-import dev.casty.benchmarks.page.Figures;
+import dev.casty.benchmarks.page.NumberFormats;
 import dev.casty.benchmarks.page.Results;
 import dev.casty.benchmarks.page.Table;
 import java.util.List;
@@ -8,11 +8,11 @@ import java.util.List;
 /** Formats the table of recovery throughput. */
 final class RecoveryTable {
     /** The target in MB per second for reading the journal. Activating the actors has no target. */
-    private static final double LEAST = 200;
+    private static final double MIN_MEGABYTES_PER_SECOND = 200;
 
-    private final Results<Subject> results;
+    private final Results<DurableSubject> results;
 
-    RecoveryTable(Results<Subject> results) {
+    RecoveryTable(Results<DurableSubject> results) {
         this.results = results;
     }
 
@@ -21,19 +21,19 @@ final class RecoveryTable {
         var table = new Table(List.of("recovered", "at least", "MB/s", "MB/s, the second time in the same JVM"));
         table.row(List.of(
                 "Casty: the journal is open",
-                Figures.digits(LEAST),
-                cell(Subject.RECOVERY, Recovery.OPEN),
-                cell(Subject.RECOVERY, Recovery.OPEN_AGAIN)));
+                NumberFormats.digits(MIN_MEGABYTES_PER_SECOND),
+                cell(DurableSubject.RECOVERY, Recovery.OPEN),
+                cell(DurableSubject.RECOVERY, Recovery.OPEN_AGAIN)));
         table.row(List.of(
                 "Casty: every actor has answered an ask",
                 "",
-                cell(Subject.RECOVERY, Recovery.ALL),
-                cell(Subject.RECOVERY, Recovery.AGAIN)));
+                cell(DurableSubject.RECOVERY, Recovery.ALL),
+                cell(DurableSubject.RECOVERY, Recovery.AGAIN)));
         table.row(List.of(
                 "raw: the same files are read, with a CRC32C",
                 "",
-                cell(Subject.CHECKED_READ, Recovery.ALL),
-                cell(Subject.CHECKED_READ, Recovery.AGAIN)));
+                cell(DurableSubject.CHECKED_READ, Recovery.ALL),
+                cell(DurableSubject.CHECKED_READ, Recovery.AGAIN)));
         return """
             ### Recovery
 
@@ -42,13 +42,13 @@ final class RecoveryTable {
 
             %s\
             """.formatted(
-                        cell(Subject.RECOVERY, Recovery.ACTORS),
-                        cell(Subject.RECOVERY, Recovery.STATE),
-                        cell(Subject.RECOVERY, Recovery.SIZE),
+                        cell(DurableSubject.RECOVERY, Recovery.ACTORS),
+                        cell(DurableSubject.RECOVERY, Recovery.STATE),
+                        cell(DurableSubject.RECOVERY, Recovery.SIZE),
                         table);
     }
 
-    private String cell(Subject subject, String reading) {
-        return results.cell(subject, reading, Figures::digits);
+    private String cell(DurableSubject subject, String reading) {
+        return results.cell(subject, reading, NumberFormats::digits);
     }
 }

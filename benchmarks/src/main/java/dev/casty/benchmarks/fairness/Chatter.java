@@ -9,15 +9,15 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** A load of actors that use up their turns by sending to themselves, and of pairs that hand off the worker. */
 final class Chatter implements Saturation {
-    private static final int EACH_KIND_A_CORE = 4;
+    private static final int GROUPS_PER_CORE = 4;
 
     private final List<AtomicLong> handled = new ArrayList<>();
 
     private Chatter() {}
 
-    static Chatter begin(ActorSystem system) {
+    static Chatter start(ActorSystem system) {
         var chatter = new Chatter();
-        for (int i = 0; i < EACH_KIND_A_CORE * Runtime.getRuntime().availableProcessors(); i++) {
+        for (int i = 0; i < GROUPS_PER_CORE * Runtime.getRuntime().availableProcessors(); i++) {
             var alone = chatter.talker(system);
             alone.send(new Talker.Word(alone));
             var one = chatter.talker(system);
@@ -39,7 +39,7 @@ final class Chatter implements Saturation {
     }
 
     @Override
-    public boolean holds() {
+    public boolean hasWork() {
         return true;
     }
 

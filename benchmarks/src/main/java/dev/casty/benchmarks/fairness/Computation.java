@@ -10,16 +10,16 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** A load of more actors than cores, whose handlers compute for a long time and then start over. */
 final class Computation implements Saturation {
-    private static final int FOR_EACH_CORE = 4;
+    private static final int ACTORS_PER_CORE = 4;
     private static final Duration LENGTH = Duration.ofSeconds(10);
 
     private final List<AtomicLong> handled = new ArrayList<>();
 
     private Computation() {}
 
-    static Computation begin(ActorSystem system) {
+    static Computation start(ActorSystem system) {
         var computation = new Computation();
-        for (int i = 0; i < FOR_EACH_CORE * Runtime.getRuntime().availableProcessors(); i++) {
+        for (int i = 0; i < ACTORS_PER_CORE * Runtime.getRuntime().availableProcessors(); i++) {
             var count = new AtomicLong();
             computation.handled.add(count);
             system.actor(Computation_ComputerRef.spec(count)).send(new Computer.Compute());
@@ -33,7 +33,7 @@ final class Computation implements Saturation {
     }
 
     @Override
-    public boolean holds() {
+    public boolean hasWork() {
         return true;
     }
 

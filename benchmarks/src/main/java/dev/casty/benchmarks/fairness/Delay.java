@@ -11,8 +11,8 @@ enum Delay {
     /** The operating system's scheduling delay when all cores are busy, which is part of every other delay. */
     PLATFORM_SLEEP("for comparison: a platform thread after `Thread.sleep`", false) {
         @Override
-        CompletableFuture<Long> begin(ProberRef prober, SplittableRandom random) throws InterruptedException {
-            var time = someTime(random);
+        CompletableFuture<Long> startSample(ProberRef prober, SplittableRandom random) throws InterruptedException {
+            var time = randomPause(random);
             long due = System.nanoTime() + time.toNanos();
             Thread.sleep(time);
             return CompletableFuture.completedFuture(System.nanoTime() - due);
@@ -21,21 +21,21 @@ enum Delay {
     /** From the end of a handler's sleep until the handler resumes. */
     SLEEP("a handler after `Thread.sleep`", true) {
         @Override
-        CompletableFuture<Long> begin(ProberRef prober, SplittableRandom random) {
+        CompletableFuture<Long> startSample(ProberRef prober, SplittableRandom random) {
             var delay = new CompletableFuture<Long>();
-            prober.send(new Prober.Sleep(someTime(random), delay));
+            prober.send(new Prober.Sleep(randomPause(random), delay));
             return delay;
         }
     },
     /** From a platform thread's release of a latch until the waiting handler resumes. */
     WAKE("a handler after a platform thread's `countDown`", true) {
         @Override
-        CompletableFuture<Long> begin(ProberRef prober, SplittableRandom random) throws InterruptedException {
+        CompletableFuture<Long> startSample(ProberRef prober, SplittableRandom random) throws InterruptedException {
             var gate = new Gate();
             var delay = new CompletableFuture<Long>();
             prober.send(new Prober.Wait(gate, delay));
-            if (gate.awaitThatSomebodyWaits(PATIENCE)) {
-                Thread.sleep(someTime(random));
+            if (gate.awaitWaiter(STARVATION_THRESHOLD)) {
+                Thread.sleep(randomPause(random));
                 gate.open();
             }
             return delay;
@@ -44,19 +44,19 @@ enum Delay {
     /** From a timer's due time until its message is handled. */
     TIMER("a timer, beyond the time that was asked for", true) {
         @Override
-        CompletableFuture<Long> begin(ProberRef prober, SplittableRandom random) {
+        CompletableFuture<Long> startSample(ProberRef prober, SplittableRandom random) {
             var delay = new CompletableFuture<Long>();
-            prober.send(new Prober.Arm(someTime(random), delay));
+            prober.send(new Prober.Arm(randomPause(random), delay));
             return delay;
         }
     },
     /** From the start of an application's virtual thread until it runs. */
     VIRTUAL_START("a virtual thread of the user, from `start` until it runs", false) {
         @Override
-        CompletableFuture<Long> begin(ProberRef prober, SplittableRandom random) {
+        CompletableFuture<Long> startSample(ProberRef prober, SplittableRandom random) {
             var delay = new CompletableFuture<Long>();
-            long begin = System.nanoTime();
-            Thread.ofVirtual().start(() -> delay.complete(System.nanoTime() - begin));
+            long startNanos = System.nanoTime();
+            Thread.ofVirtual().start(() -> delay.complete(System.nanoTime() - startNanos));
             return delay;
         }
     },
@@ -64,12 +64,12 @@ enum Delay {
     VIRTUAL_YIELD("a virtual thread of the user in `Thread.yield`", false) {
         @Override
         @SuppressWarnings("ThreadPriorityCheck") // the yield is being measured
-        CompletableFuture<Long> begin(ProberRef prober, SplittableRandom random) {
+        CompletableFuture<Long> startSample(ProberRef prober, SplittableRandom random) {
             var delay = new CompletableFuture<Long>();
             Thread.ofVirtual().start(() -> {
-                long begin = System.nanoTime();
+                long startNanos = System.nanoTime();
                 Thread.yield();
-                delay.complete(System.nanoTime() - begin);
+                delay.complete(System.nanoTime() - startNanos);
             });
             return delay;
         }
@@ -77,45 +77,45 @@ enum Delay {
     /** From a platform thread's ask of an idle actor until the message is handled. */
     TELL("a message to an idle actor, until it is handled", false) {
         @Override
-        CompletableFuture<Long> begin(ProberRef prober, SplittableRandom random) {
-            long begin = System.nanoTime();
-            return prober.askAsync(new Prober.Ping()).thenApply(handled -> handled - begin);
+        CompletableFuture<Long> startSample(ProberRef prober, SplittableRandom random) {
+            long startNanos = System.nanoTime();
+            return prober.askAsync(new Prober.Ping()).thenApply(handled -> handled - startNanos);
         }
     },
     /** From a platform thread's ask of an idle actor until the thread has the reply. */
     ASK("an ask of an idle actor, until the asking platform thread has the answer", false) {
         @Override
-        CompletableFuture<Long> begin(ProberRef prober, SplittableRandom random) {
-            long begin = System.nanoTime();
+        CompletableFuture<Long> startSample(ProberRef prober, SplittableRandom random) {
+            long startNanos = System.nanoTime();
             try {
-                prober.ask(new Prober.Ping(), PATIENCE);
+                prober.ask(new Prober.Ping(), STARVATION_THRESHOLD);
             } catch (AskTimeoutException starved) {
                 // The elapsed time already shows the starvation.
             }
-            return CompletableFuture.completedFuture(System.nanoTime() - begin);
+            return CompletableFuture.completedFuture(System.nanoTime() - startNanos);
         }
     };
 
     /** A delay of this length counts as starvation, and the sample is cut short. */
-    static final Duration PATIENCE = Duration.ofMillis(500);
+    static final Duration STARVATION_THRESHOLD = Duration.ofMillis(500);
 
-    private static final long LEAST_NANOS = 300_000;
-    private static final long MOST_NANOS = 2_000_000;
+    private static final long MIN_PAUSE_NANOS = 300_000;
+    private static final long MAX_PAUSE_NANOS = 2_000_000;
 
     private final String title;
-    private final boolean limited;
+    private final boolean hasTarget;
 
-    Delay(String title, boolean limited) {
+    Delay(String title, boolean hasTarget) {
         this.title = title;
-        this.limited = limited;
+        this.hasTarget = hasTarget;
     }
 
     /** Starts one sample. The future completes with the delay in nanoseconds. */
-    abstract CompletableFuture<Long> begin(ProberRef prober, SplittableRandom random) throws InterruptedException;
+    abstract CompletableFuture<Long> startSample(ProberRef prober, SplittableRandom random) throws InterruptedException;
 
     /** Returns a random duration, so that samples are not in phase with the workers' turns or the monitor's checks. */
-    static Duration someTime(SplittableRandom random) {
-        return Duration.ofNanos(random.nextLong(LEAST_NANOS, MOST_NANOS));
+    static Duration randomPause(SplittableRandom random) {
+        return Duration.ofNanos(random.nextLong(MIN_PAUSE_NANOS, MAX_PAUSE_NANOS));
     }
 
     /** Returns the name used in readings. */
@@ -128,8 +128,8 @@ enum Delay {
         return title;
     }
 
-    /** Returns whether the p99 has a target of {@link FairnessTable#AIM_MILLIS}. */
-    boolean limited() {
-        return limited;
+    /** Returns whether the p99 has a target of {@link FairnessTable#TARGET_MILLIS}. */
+    boolean hasTarget() {
+        return hasTarget;
     }
 }

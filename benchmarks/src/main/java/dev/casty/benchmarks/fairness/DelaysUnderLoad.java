@@ -28,8 +28,8 @@ final class DelaysUnderLoad {
     public static void main(String[] args) {
         try {
             var system = ActorSystem.create();
-            var load = Load.valueOf(args[0]).begin(system);
-            new DelaysUnderLoad(system, load).measure(Sampling.atEndOf(args));
+            var load = Load.valueOf(args[0]).start(system);
+            new DelaysUnderLoad(system, load).measure(Sampling.parseTrailing(args));
         } catch (Throwable e) {
             e.printStackTrace();
             Runtime.getRuntime().halt(1);
@@ -41,21 +41,21 @@ final class DelaysUnderLoad {
         for (var delay : Delay.values()) {
             sampling.warmUp(() -> sample(delay));
         }
-        long begin = System.nanoTime();
+        long startNanos = System.nanoTime();
         long before = load.handled();
         for (var delay : Delay.values()) {
             sampling.take(load, random, () -> sample(delay)).print(delay.id());
         }
-        new Reading(RATE, (load.handled() - before) * NANOS / (System.nanoTime() - begin)).print();
+        new Reading(RATE, (load.handled() - before) * NANOS / (System.nanoTime() - startNanos)).print();
     }
 
     private long sample(Delay delay) throws InterruptedException {
         try {
-            return delay.begin(prober, random).get(Delay.PATIENCE.toNanos(), TimeUnit.NANOSECONDS);
+            return delay.startSample(prober, random).get(Delay.STARVATION_THRESHOLD.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException starved) {
             // The old prober may stay busy for a long time.
             prober = system.actor(ProberRef.spec());
-            return Delay.PATIENCE.toNanos();
+            return Delay.STARVATION_THRESHOLD.toNanos();
         } catch (ExecutionException e) {
             throw new IllegalStateException(delay.id(), e);
         }

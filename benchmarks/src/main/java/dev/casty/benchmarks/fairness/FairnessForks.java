@@ -1,7 +1,7 @@
 package dev.casty.benchmarks.fairness;
 
 import dev.casty.benchmarks.fork.ForkedJvm;
-import dev.casty.benchmarks.fork.Forks;
+import dev.casty.benchmarks.fork.ForkResults;
 import dev.casty.benchmarks.fork.Outcome;
 import dev.casty.benchmarks.fork.Plan;
 import dev.casty.benchmarks.page.Section;
@@ -14,8 +14,8 @@ import java.util.Map;
 /** Runs the fairness benchmarks, interleaving the delays under each load and the turn length over several forks. */
 public final class FairnessForks {
     private final Plan plan;
-    private final Map<Load, Forks> delays = new EnumMap<>(Load.class);
-    private final Forks turns = new Forks();
+    private final Map<Load, ForkResults> delays = new EnumMap<>(Load.class);
+    private final ForkResults turns = new ForkResults();
 
     public FairnessForks(Plan plan) {
         this.plan = plan;
@@ -26,12 +26,12 @@ public final class FairnessForks {
         for (int fork = 1; fork <= plan.forks(); fork++) {
             for (var load : Load.values()) {
                 var jvm = fork(load.id(), fork, DelaysUnderLoad.class, List.of(), List.of(load.name()));
-                run(jvm, delays.computeIfAbsent(load, l -> new Forks()));
+                run(jvm, delays.computeIfAbsent(load, l -> new ForkResults()));
             }
             run(fork("turns", fork, TurnsUnderFlood.class, List.of("-XX:ActiveProcessorCount=1"), List.of()), turns);
         }
         int failures = turns.failed()
-                + delays.values().stream().mapToInt(Forks::failed).sum();
+                + delays.values().stream().mapToInt(ForkResults::failed).sum();
         return new Section(new FairnessTable(delays, turns).toString(), failures);
     }
 
@@ -43,7 +43,7 @@ public final class FairnessForks {
         return new ForkedJvm("fairness-" + kind + "-" + number, allOptions, program, allArguments, plan.timeout());
     }
 
-    private static void run(ForkedJvm jvm, Forks forks) throws IOException, InterruptedException {
+    private static void run(ForkedJvm jvm, ForkResults forks) throws IOException, InterruptedException {
         var outcome = jvm.run();
         forks.add(outcome);
         System.out.println(jvm.name() + ": "

@@ -12,9 +12,9 @@ final class Flood implements Saturation {
     /** Tens of milliseconds of work, so that the backlog survives a producer being descheduled. */
     private static final long BACKLOG = 100_000;
     /** A backlog of less than one turn does not count as a flood. */
-    private static final long LEAST_BACKLOG = 64;
+    private static final long MIN_BACKLOG = 64;
 
-    private static final int AT_A_TIME = 1_000;
+    private static final int BATCH = 1_000;
     private static final long PAUSE_NANOS = 100_000;
 
     private final AtomicLong sent = new AtomicLong();
@@ -22,7 +22,7 @@ final class Flood implements Saturation {
 
     private Flood() {}
 
-    static Flood begin(ActorSystem system) {
+    static Flood start(ActorSystem system) {
         var flood = new Flood();
         var flooded = system.actor(Flood_FloodedRef.spec(flood.handled));
         for (int i = 0; i < PRODUCERS; i++) {
@@ -38,10 +38,10 @@ final class Flood implements Saturation {
                 LockSupport.parkNanos(PAUSE_NANOS);
                 continue;
             }
-            for (int i = 0; i < AT_A_TIME; i++) {
+            for (int i = 0; i < BATCH; i++) {
                 flooded.send(drop);
             }
-            sent.addAndGet(AT_A_TIME);
+            sent.addAndGet(BATCH);
         }
     }
 
@@ -55,8 +55,8 @@ final class Flood implements Saturation {
     }
 
     @Override
-    public boolean holds() {
-        return backlog() >= LEAST_BACKLOG;
+    public boolean hasWork() {
+        return backlog() >= MIN_BACKLOG;
     }
 
     @Actor

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A latch that records when it was opened. Supports one waiting thread and one opening thread. */
 final class Gate {
-    private static final Duration LOOK = Duration.ofNanos(200_000);
+    private static final Duration POLL_INTERVAL = Duration.ofNanos(200_000);
 
     private final CountDownLatch latch = new CountDownLatch(1);
     private volatile @Nullable Thread waiting;
@@ -20,18 +20,18 @@ final class Gate {
     }
 
     /** Waits until a thread is blocked at the gate. Returns false on timeout. */
-    boolean awaitThatSomebodyWaits(Duration atMost) throws InterruptedException {
-        long begin = System.nanoTime();
-        while (!isWaitedFor()) {
-            if (System.nanoTime() - begin > atMost.toNanos()) {
+    boolean awaitWaiter(Duration timeout) throws InterruptedException {
+        long startNanos = System.nanoTime();
+        while (!hasWaiter()) {
+            if (System.nanoTime() - startNanos > timeout.toNanos()) {
                 return false;
             }
-            Thread.sleep(LOOK);
+            Thread.sleep(POLL_INTERVAL);
         }
         return true;
     }
 
-    private boolean isWaitedFor() {
+    private boolean hasWaiter() {
         var thread = waiting;
         return thread != null && thread.getState() == Thread.State.WAITING;
     }

@@ -8,22 +8,22 @@ enum Load {
     /** More actors than cores, each of which always has a message. */
     CHATTER("actors that tell themselves and each other for ever") {
         @Override
-        Saturation begin(ActorSystem system) {
-            return Chatter.begin(system);
+        Saturation start(ActorSystem system) {
+            return Chatter.start(system);
         }
     },
     /** One actor that always has more messages than it may handle in a turn. */
     FLOOD("one actor flooded by two platform threads") {
         @Override
-        Saturation begin(ActorSystem system) {
-            return Flood.begin(system);
+        Saturation start(ActorSystem system) {
+            return Flood.start(system);
         }
     },
     /** More handlers than cores, each of which computes for seconds. */
     COMPUTATION("four handlers for each core, which compute for 10 s") {
         @Override
-        Saturation begin(ActorSystem system) {
-            return Computation.begin(system);
+        Saturation start(ActorSystem system) {
+            return Computation.start(system);
         }
     };
 
@@ -33,7 +33,7 @@ enum Load {
         this.title = title;
     }
 
-    abstract Saturation begin(ActorSystem system);
+    abstract Saturation start(ActorSystem system);
 
     /** Returns the name used in readings and file names. */
     String id() {

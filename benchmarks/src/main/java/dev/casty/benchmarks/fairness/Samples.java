@@ -12,10 +12,10 @@ final class Samples {
         P99(0.99),
         MAX(1);
 
-        private final double part;
+        private final double quantile;
 
-        Statistic(double part) {
-            this.part = part;
+        Statistic(double quantile) {
+            this.quantile = quantile;
         }
 
         /** Returns the name of this percentile's reading for the given kind of sample. */
@@ -43,7 +43,7 @@ final class Samples {
         values.sort(null);
         for (var statistic : Statistic.values()) {
             // The nearest-rank percentile.
-            int index = (int) Math.ceil(statistic.part * values.size()) - 1;
+            int index = (int) Math.ceil(statistic.quantile * values.size()) - 1;
             new Reading(statistic.of(kind), values.get(index)).print();
         }
     }

@@ -6,5 +6,5 @@ interface Saturation {
     long handled();
 
     /** Returns whether the load currently has work. Samples taken while it has none are dropped. */
-    boolean holds();
+    boolean hasWork();
 }

@@ -22,9 +22,9 @@ final class TurnsUnderFlood {
     public static void main(String[] args) {
         try {
             var system = ActorSystem.create();
-            var flood = Flood.begin(system);
+            var flood = Flood.start(system);
             var other = system.actor("other", TurnsUnderFlood_OtherRef.spec(flood));
-            var sampling = Sampling.atEndOf(args);
+            var sampling = Sampling.parseTrailing(args);
             Sampling.Source source = () -> sample(other, flood);
             sampling.warmUp(source);
             sampling.take(flood, new SplittableRandom(1), source).print(KIND);

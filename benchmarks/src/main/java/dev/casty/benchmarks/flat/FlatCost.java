@@ -53,9 +53,9 @@ enum FlatCost implements Work {
             case BUSY_OF_100000 -> new Population(100_000, 10);
             case LIMIT_10 -> new LimitPopulation(10);
             case LIMIT_100000 -> new LimitPopulation(100_000);
-            case KINDS_1 -> new Kinds(WideProtocol.load(folder, 1));
-            case KINDS_10 -> new Kinds(WideProtocol.load(folder, 10));
-            case KINDS_100 -> new Kinds(WideProtocol.load(folder, 100));
+            case KINDS_1 -> new MessageTypes(WideProtocol.load(folder, 1));
+            case KINDS_10 -> new MessageTypes(WideProtocol.load(folder, 10));
+            case KINDS_100 -> new MessageTypes(WideProtocol.load(folder, 100));
             case BEHAVIORS_0 -> new Stack(0);
             case BEHAVIORS_1 -> new Stack(1);
             case BEHAVIORS_10 -> new Stack(10);
@@ -83,7 +83,7 @@ enum FlatCost implements Work {
     }
 
     @Override
-    public long most() {
+    public long maxSize() {
         return ROUND;
     }
 }

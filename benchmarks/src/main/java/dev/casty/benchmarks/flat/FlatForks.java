@@ -2,10 +2,10 @@ package dev.casty.benchmarks.flat;
 
 import dev.casty.benchmarks.dispatch.WideProtocol;
 import dev.casty.benchmarks.fork.ForkedJvm;
-import dev.casty.benchmarks.fork.Forks;
+import dev.casty.benchmarks.fork.ForkResults;
 import dev.casty.benchmarks.fork.Outcome;
 import dev.casty.benchmarks.fork.Plan;
-import dev.casty.benchmarks.page.Figures;
+import dev.casty.benchmarks.page.NumberFormats;
 import dev.casty.benchmarks.page.Section;
 import dev.casty.benchmarks.page.Table;
 import java.io.IOException;
@@ -19,12 +19,12 @@ import java.util.Map;
 /** Runs the benchmarks of costs that must not grow with scale, interleaved over several forks. */
 public final class FlatForks {
     private final Plan plan;
-    private final Map<FlatCost, Forks> results = new EnumMap<>(FlatCost.class);
+    private final Map<FlatCost, ForkResults> results = new EnumMap<>(FlatCost.class);
 
     public FlatForks(Plan plan) {
         this.plan = plan;
         for (var cost : FlatCost.values()) {
-            results.put(cost, new Forks());
+            results.put(cost, new ForkResults());
         }
     }
 
@@ -40,10 +40,10 @@ public final class FlatForks {
             }
         }
         return new Section(
-                markdown(), results.values().stream().mapToInt(Forks::failed).sum());
+                markdown(), results.values().stream().mapToInt(ForkResults::failed).sum());
     }
 
-    private void run(FlatCost cost, Forks forks, int number, Path folder) throws IOException, InterruptedException {
+    private void run(FlatCost cost, ForkResults forks, int number, Path folder) throws IOException, InterruptedException {
         var arguments = new ArrayList<>(List.of(cost.name(), folder.toString()));
         arguments.addAll(plan.flat().toArguments());
         var outcome = new ForkedJvm(
@@ -56,7 +56,7 @@ public final class FlatForks {
         forks.add(outcome);
         System.out.println("flat " + cost.id() + " fork " + number + ": "
                 + switch (outcome) {
-                    case Outcome.Measured measured -> Figures.rate(measured.value()) + " tells";
+                    case Outcome.Measured measured -> NumberFormats.rate(measured.value()) + " tells";
                     case Outcome.Failed failed -> failed.reason();
                 });
     }
@@ -68,7 +68,7 @@ public final class FlatForks {
             table.row(List.of(
                     cost.title(),
                     ratio(cost),
-                    rates.isEmpty() ? "hung or failed" : Figures.spread(rates, Figures::rate)));
+                    rates.isEmpty() ? "hung or failed" : NumberFormats.spread(rates, NumberFormats::rate)));
         });
         return """
             ## Flat cost
@@ -80,8 +80,8 @@ public final class FlatForks {
     }
 
     private String ratio(FlatCost cost) {
-        var own = results.getOrDefault(cost, new Forks()).of(FlatMeasurement.RATE);
-        var base = results.getOrDefault(cost.base(), new Forks()).of(FlatMeasurement.RATE);
-        return own.isEmpty() || base.isEmpty() ? "" : Figures.ratio(own.median() / base.median());
+        var own = results.getOrDefault(cost, new ForkResults()).of(FlatMeasurement.RATE);
+        var base = results.getOrDefault(cost.base(), new ForkResults()).of(FlatMeasurement.RATE);
+        return own.isEmpty() || base.isEmpty() ? "" : NumberFormats.ratio(own.median() / base.median());
     }
 }

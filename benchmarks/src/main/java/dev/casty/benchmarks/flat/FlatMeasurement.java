@@ -1,6 +1,6 @@
 package dev.casty.benchmarks.flat;
 
-import dev.casty.benchmarks.fork.Rate;
+import dev.casty.benchmarks.fork.ThroughputMeter;
 import dev.casty.benchmarks.fork.Reading;
 import dev.casty.benchmarks.fork.Timing;
 import java.nio.file.Path;
@@ -15,7 +15,7 @@ final class FlatMeasurement {
     public static void main(String[] args) {
         try {
             var cost = FlatCost.valueOf(args[0]);
-            double rate = new Rate(cost, cost.open(Path.of(args[1]))).measure(Timing.atEndOf(args));
+            double rate = new ThroughputMeter(cost, cost.open(Path.of(args[1]))).measure(Timing.parseTrailing(args));
             new Reading(RATE, rate).print();
         } catch (Throwable e) {
             e.printStackTrace();

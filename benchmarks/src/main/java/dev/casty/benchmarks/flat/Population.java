@@ -8,27 +8,27 @@ import dev.casty.benchmarks.workload.Scenario;
 /** A scenario that creates many actors and sends to all or some of them round-robin. */
 final class Population implements Scenario {
     private final ActorSystem system = ActorSystem.create();
-    private final Population_MemberRef[] told;
+    private final Population_MemberRef[] receivers;
 
-    Population(int live, int told) {
-        this.told = new Population_MemberRef[told];
+    Population(int live, int receivers) {
+        this.receivers = new Population_MemberRef[receivers];
         var round = Round.of(live, live);
         var first = new Member.Count(round);
         for (int i = 0; i < live; i++) {
             var member = system.actor("member-" + i, Population_MemberRef.spec());
             member.send(first);
             // Spread the receivers evenly among the idle actors.
-            this.told[(int) ((long) i * told / live)] = member;
+            this.receivers[(int) ((long) i * receivers / live)] = member;
         }
         round.tally().await();
     }
 
     @Override
     public long run(long size) {
-        var round = Round.of(told.length, size);
+        var round = Round.of(receivers.length, size);
         var count = new Member.Count(round);
         for (long turn = 0; turn < round.share(); turn++) {
-            for (var member : told) {
+            for (var member : receivers) {
                 member.send(count);
             }
         }

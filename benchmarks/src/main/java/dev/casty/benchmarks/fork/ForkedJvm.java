@@ -43,7 +43,7 @@ public record ForkedJvm(String name, List<String> options, Class<?> program, Lis
     }
 
     private static Outcome outcome(int status, String output) {
-        var readings = Reading.allOf(output);
+        var readings = Reading.parseAll(output);
         if (status != 0 || readings.isEmpty()) {
             return new Outcome.Failed("failed with status " + status + ":\n" + output);
         }

@@ -7,7 +7,7 @@ public final class Heap {
     /** Weakly reachable objects and those freed by a cleaner take two or three collections to disappear. */
     private static final int COLLECTIONS = 4;
 
-    private static final long BETWEEN_MILLIS = 100;
+    private static final long PAUSE_MILLIS = 100;
 
     private Heap() {}
 
@@ -15,7 +15,7 @@ public final class Heap {
     public static long used() throws InterruptedException {
         for (int i = 0; i < COLLECTIONS; i++) {
             System.gc();
-            Thread.sleep(BETWEEN_MILLIS);
+            Thread.sleep(PAUSE_MILLIS);
         }
         return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
     }

@@ -12,10 +12,10 @@ import java.time.Duration;
  * @param sampling the time limit for sampling one kind of delay
  * @param durable the timing of a durability benchmark; actors get a multiple of its warm-up
  * @param changes the number of changes in the disk usage benchmark
- * @param recovered the approximate size of the journal in the recovery benchmark, in MB
+ * @param recoveredMegabytes the approximate size of the journal in the recovery benchmark, in MB
  * @param starts the number of JVM starts per program in the startup benchmark
- * @param losses the number of failovers per kind of node failure
- * @param moved the number of replicated actors while nodes join and leave
+ * @param failovers the number of failovers per kind of node failure
+ * @param replicatedActors the number of replicated actors while nodes join and leave
  * @param heap the {@code -Xmx} of every fork
  * @param timeout the time after which a fork is killed and counted as hung; must be well above all other times combined
  */
@@ -27,10 +27,10 @@ public record Plan(
         Duration sampling,
         Timing durable,
         int changes,
-        int recovered,
+        int recoveredMegabytes,
         int starts,
-        int losses,
-        int moved,
+        int failovers,
+        int replicatedActors,
         String heap,
         Duration timeout) {
     /** The plan for reliable results. */
@@ -65,9 +65,9 @@ public record Plan(
             Duration.ofSeconds(30));
 
     /** Returns a copy with a different number of forks. */
-    public Plan withForks(int changed) {
+    public Plan withForks(int newForks) {
         return new Plan(
-                changed, timing, flat, samples, sampling, durable, changes, recovered, starts, losses, moved, heap,
+                newForks, timing, flat, samples, sampling, durable, changes, recoveredMegabytes, starts, failovers, replicatedActors, heap,
                 timeout);
     }
 }

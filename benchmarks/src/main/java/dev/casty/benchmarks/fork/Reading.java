@@ -9,18 +9,18 @@ import java.util.List;
  */
 public record Reading(String name, double value) {
     /** The prefix of an output line that contains a reading. */
-    private static final String MARK = "RESULT ";
+    private static final String PREFIX = "RESULT ";
 
     /** Reports this reading to the parent JVM. */
     public void print() {
-        System.out.println(MARK + name + " " + value);
+        System.out.println(PREFIX + name + " " + value);
     }
 
     /** Parses all readings in a fork's output. */
-    static List<Reading> allOf(String output) {
+    static List<Reading> parseAll(String output) {
         return output.lines()
-                .filter(line -> line.startsWith(MARK))
-                .map(line -> line.substring(MARK.length()))
+                .filter(line -> line.startsWith(PREFIX))
+                .map(line -> line.substring(PREFIX.length()))
                 .map(Reading::of)
                 .toList();
     }

@@ -5,28 +5,28 @@ import java.util.List;
 
 /** The values of one measurement from several forks or runs, with their median and range. */
 public final class Spread {
-    private final List<Double> figures = new ArrayList<>();
+    private final List<Double> values = new ArrayList<>();
 
-    public void add(double figure) {
-        figures.add(figure);
-        figures.sort(null);
+    public void add(double value) {
+        values.add(value);
+        values.sort(null);
     }
 
     /** Returns whether there are no values, in which case median, minimum and maximum are undefined. */
     public boolean isEmpty() {
-        return figures.isEmpty();
+        return values.isEmpty();
     }
 
     public double median() {
-        int middle = figures.size() / 2;
-        return figures.size() % 2 == 1 ? figures.get(middle) : (figures.get(middle - 1) + figures.get(middle)) / 2;
+        int middle = values.size() / 2;
+        return values.size() % 2 == 1 ? values.get(middle) : (values.get(middle - 1) + values.get(middle)) / 2;
     }
 
-    public double least() {
-        return figures.getFirst();
+    public double min() {
+        return values.getFirst();
     }
 
-    public double most() {
-        return figures.getLast();
+    public double max() {
+        return values.getLast();
     }
 }

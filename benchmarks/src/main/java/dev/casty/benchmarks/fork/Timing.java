@@ -20,16 +20,16 @@ public record Timing(Duration warmUp, int iterations, Duration iteration) {
     }
 
     /** Parses the last arguments of a fork's command line. */
-    public static Timing atEndOf(String... arguments) {
-        int begin = arguments.length - ARGUMENTS;
+    public static Timing parseTrailing(String... arguments) {
+        int first = arguments.length - ARGUMENTS;
         return new Timing(
-                Duration.parse(arguments[begin]),
-                Integer.parseInt(arguments[begin + 1]),
-                Duration.parse(arguments[begin + 2]));
+                Duration.parse(arguments[first]),
+                Integer.parseInt(arguments[first + 1]),
+                Duration.parse(arguments[first + 2]));
     }
 
     /** Returns a copy whose warm-up is {@code times} as long. */
-    public Timing warmer(int times) {
+    public Timing withWarmUpFactor(int times) {
         return new Timing(warmUp.multipliedBy(times), iterations, iteration);
     }
 }

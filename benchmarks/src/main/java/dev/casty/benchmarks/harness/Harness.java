@@ -44,7 +44,7 @@ public final class Harness {
         }
         int failures = 0;
         for (var part : options.parts()) {
-            var measured = Measured.of(part, options);
+            var measured = PartResult.of(part, options);
             System.out.println(measured.markdown());
             if (page != null) {
                 page.write(part, measured.markdown());

@@ -1,7 +1,7 @@
 package dev.casty.benchmarks.harness;
 
 import dev.casty.benchmarks.fork.Heap;
-import dev.casty.benchmarks.fork.Rate;
+import dev.casty.benchmarks.fork.ThroughputMeter;
 import dev.casty.benchmarks.fork.Reading;
 import dev.casty.benchmarks.fork.Timing;
 import dev.casty.benchmarks.workload.Workload;
@@ -16,8 +16,8 @@ final class Measurement {
     public static void main(String[] args) {
         try {
             var workload = Workload.valueOf(args[0]);
-            var rate = new Rate(workload, Peer.valueOf(args[1]).open(workload));
-            double figure = workload == Workload.IDLE ? bytes(rate) : rate.measure(Timing.atEndOf(args));
+            var rate = new ThroughputMeter(workload, Peer.valueOf(args[1]).open(workload));
+            double figure = workload == Workload.IDLE ? bytes(rate) : rate.measure(Timing.parseTrailing(args));
             new Reading(FIGURE, figure).print();
         } catch (Throwable e) {
             e.printStackTrace();
@@ -27,7 +27,7 @@ final class Measurement {
         Runtime.getRuntime().halt(0);
     }
 
-    private static double bytes(Rate idle) throws Exception {
+    private static double bytes(ThroughputMeter idle) throws Exception {
         double userObject = UserObject.bytes();
         long before = Heap.used();
         idle.run(Workload.IDLE_ACTORS);

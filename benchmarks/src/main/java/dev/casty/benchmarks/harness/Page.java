@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Updates the results in {@code docs/performance.md}. Each part of the benchmarks has a {@link Place} on the page. A
+ * Updates the results in {@code docs/performance.md}. Each part of the benchmarks has a {@link PageRegion} on the page. A
  * run replaces the contents of the places for the parts it measured, and leaves all other text unchanged.
  */
 record Page(Path file) {
@@ -34,7 +34,7 @@ record Page(Path file) {
             Files.writeString(
                     file,
                     parts.stream()
-                            .map(part -> new Place(part).empty())
+                            .map(part -> new PageRegion(part).empty())
                             .collect(Collectors.joining("\n", "# Performance\n\n", "")));
         }
         for (var part : parts) {
@@ -49,7 +49,7 @@ record Page(Path file) {
 
     private String filled(Part part, String markdown) throws IOException {
         try {
-            return new Place(part).fill(Files.readString(file), markdown);
+            return new PageRegion(part).fill(Files.readString(file), markdown);
         } catch (IllegalStateException e) {
             throw new IllegalStateException(file + ": " + e.getMessage(), e);
         }

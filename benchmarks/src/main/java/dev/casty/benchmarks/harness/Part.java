@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A group of benchmarks that can run independently and has its own {@link Place} on the results page. */
+/** A group of benchmarks that can run independently and has its own {@link PageRegion} on the results page. */
 enum Part {
     /** Complete workloads on Casty and its peers. */
     WORKLOADS {

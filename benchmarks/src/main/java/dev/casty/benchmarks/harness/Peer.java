@@ -24,7 +24,7 @@ enum Peer {
     /** Casty with metrics enabled. */
     CASTY_MEASURED("Casty, measured") {
         @Override
-        boolean offers(Workload workload) {
+        boolean supports(Workload workload) {
             return MEASURED.contains(workload);
         }
 
@@ -36,7 +36,7 @@ enum Peer {
     /** Casty with metrics enabled and an open dashboard. */
     CASTY_WATCHED("Casty, watched") {
         @Override
-        boolean offers(Workload workload) {
+        boolean supports(Workload workload) {
             return MEASURED.contains(workload);
         }
 
@@ -55,8 +55,8 @@ enum Peer {
     /** Apache Pekko Typed with its default settings. */
     PEKKO("Pekko") {
         @Override
-        boolean offers(Workload workload) {
-            return PekkoScenarios.offers(workload);
+        boolean supports(Workload workload) {
+            return PekkoScenarios.supports(workload);
         }
 
         @Override
@@ -67,8 +67,8 @@ enum Peer {
     /** Apache Pekko Typed with one thread per core and 64 messages per turn. */
     PEKKO_TUNED("Pekko, tuned") {
         @Override
-        boolean offers(Workload workload) {
-            return PekkoScenarios.offers(workload);
+        boolean supports(Workload workload) {
+            return PekkoScenarios.supports(workload);
         }
 
         @Override
@@ -94,7 +94,7 @@ enum Peer {
     }
 
     /** Returns whether this peer can run the workload. */
-    boolean offers(Workload workload) {
+    boolean supports(Workload workload) {
         return true;
     }
 

@@ -1,6 +1,6 @@
 package dev.casty.benchmarks.harness;
 
-import dev.casty.benchmarks.page.Figures;
+import dev.casty.benchmarks.page.NumberFormats;
 import dev.casty.benchmarks.page.Table;
 import dev.casty.benchmarks.workload.Workload;
 import java.util.List;
@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 /** Formats the results of all workloads and peers as Markdown. */
 final class WorkloadTables {
     private final Options options;
-    private final Results results;
+    private final WorkloadResults results;
 
-    WorkloadTables(Options options, Results results) {
+    WorkloadTables(Options options, WorkloadResults results) {
         this.options = options;
         this.results = results;
     }
@@ -31,7 +31,7 @@ final class WorkloadTables {
 
             %s\
             """.formatted(
-                        table("at least", WorkloadTables::aim, this::ratio),
+                        table("at least", WorkloadTables::target, this::ratio),
                         options.plan().timing().iterations(),
                         options.plan().timing().iteration().toMillis(),
                         table("unit", Workload::unit, this::figure));
@@ -50,13 +50,13 @@ final class WorkloadTables {
                 .toList();
     }
 
-    private static String aim(Workload workload) {
-        return Double.isNaN(workload.aim()) ? "" : Double.toString(workload.aim());
+    private static String target(Workload workload) {
+        return Double.isNaN(workload.target()) ? "" : Double.toString(workload.target());
     }
 
     private String ratio(Workload workload, Peer peer) {
         var ratio = results.ratio(workload, peer);
-        return ratio.isPresent() ? Figures.ratio(ratio.getAsDouble()) : "";
+        return ratio.isPresent() ? NumberFormats.ratio(ratio.getAsDouble()) : "";
     }
 
     private String figure(Workload workload, Peer peer) {
@@ -65,12 +65,12 @@ final class WorkloadTables {
         if (spread.isEmpty()) {
             return absent(workload, peer);
         }
-        var text = Figures.spread(spread, Figures::rate);
+        var text = NumberFormats.spread(spread, NumberFormats::rate);
         return forks.failed() == 0 ? text : text + ", " + forks.failed() + " hung or failed";
     }
 
     private String absent(Workload workload, Peer peer) {
-        if (!peer.offers(workload)) {
+        if (!peer.supports(workload)) {
             return "n/a";
         }
         return results.of(workload, peer).failed() > 0 ? "hung or failed" : "not run";

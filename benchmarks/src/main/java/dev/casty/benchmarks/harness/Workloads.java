@@ -3,7 +3,7 @@ package dev.casty.benchmarks.harness;
 import dev.casty.benchmarks.fork.ForkedJvm;
 import dev.casty.benchmarks.fork.Outcome;
 import dev.casty.benchmarks.fork.Plan;
-import dev.casty.benchmarks.page.Figures;
+import dev.casty.benchmarks.page.NumberFormats;
 import dev.casty.benchmarks.page.Section;
 import dev.casty.benchmarks.workload.Workload;
 import java.io.IOException;
@@ -13,7 +13,7 @@ import java.util.List;
 /** Runs each workload in several forks per peer, interleaving the peers. */
 final class Workloads {
     private final Options options;
-    private final Results results = new Results();
+    private final WorkloadResults results = new WorkloadResults();
 
     Workloads(Options options) {
         this.options = options;
@@ -23,7 +23,7 @@ final class Workloads {
         for (var workload : options.workloads()) {
             for (int fork = 1; fork <= options.plan().forks(); fork++) {
                 for (var peer : options.peers()) {
-                    if (peer.offers(workload)) {
+                    if (peer.supports(workload)) {
                         run(workload, peer, fork);
                     }
                 }
@@ -51,7 +51,7 @@ final class Workloads {
 
     private static String describe(Workload workload, Outcome outcome) {
         return switch (outcome) {
-            case Outcome.Measured measured -> Figures.rate(measured.value()) + " " + workload.unit();
+            case Outcome.Measured measured -> NumberFormats.rate(measured.value()) + " " + workload.unit();
             case Outcome.Failed failed -> failed.reason();
         };
     }

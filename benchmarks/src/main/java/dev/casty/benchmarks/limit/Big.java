@@ -1,6 +1,6 @@
 package dev.casty.benchmarks.limit;
 
-import dev.casty.benchmarks.workload.Neighbours;
+import dev.casty.benchmarks.workload.PingTargets;
 import dev.casty.benchmarks.workload.Tally;
 import dev.casty.benchmarks.workload.Workload;
 import java.util.ArrayList;
@@ -38,7 +38,7 @@ final class Big extends PoolScenario {
     private static final class Node extends HandWrittenActor<Message> {
         private static final Pong PONG = new Pong();
 
-        private final Neighbours neighbours;
+        private final PingTargets neighbours;
         private final Ping ping = new Ping(this);
         private List<Node> nodes = List.of();
         private Tally tally = new Tally(0);
@@ -47,7 +47,7 @@ final class Big extends PoolScenario {
 
         Node(ForkJoinPool pool, int number) {
             super(pool);
-            neighbours = new Neighbours(number);
+            neighbours = new PingTargets(number);
         }
 
         @Override

@@ -6,14 +6,14 @@ import java.util.concurrent.ForkJoinPool;
 
 /** Creates actors that handle one message and stay idle, so that their memory can be measured. */
 final class Idle extends PoolScenario {
-    private final Sleeper[] kept = new Sleeper[Workload.IDLE_ACTORS];
+    private final Sleeper[] retained = new Sleeper[Workload.IDLE_ACTORS];
 
     @Override
     public long run(long size) {
         var tally = new Tally(size);
         for (int i = 0; i < size; i++) {
-            kept[i] = new Sleeper(pool);
-            kept[i].tell(new Wake(tally));
+            retained[i] = new Sleeper(pool);
+            retained[i].tell(new Wake(tally));
         }
         return tally.await();
     }

@@ -31,7 +31,7 @@ final class CodecByReference {
         }
     }
 
-    void begin(byte[] bytes) {
+    void reset(byte[] bytes) {
         try {
             input.reset(bytes);
             unpacker.reset(input);

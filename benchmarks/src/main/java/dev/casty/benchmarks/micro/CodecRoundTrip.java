@@ -105,7 +105,7 @@ public class CodecRoundTrip {
     @Benchmark
     @OperationsPerInvocation(FRAME)
     public void readByReference(Blackhole hole) {
-        reference.begin(bytes);
+        reference.reset(bytes);
         for (int i = 0; i < FRAME; i++) {
             hole.consume(reference.read());
         }

@@ -3,7 +3,7 @@ package dev.casty.benchmarks.nodes;
 import dev.casty.benchmarks.fork.ForkedJvm;
 import dev.casty.benchmarks.fork.Outcome;
 import dev.casty.benchmarks.fork.Reading;
-import dev.casty.benchmarks.page.Figures;
+import dev.casty.benchmarks.page.NumberFormats;
 import dev.casty.benchmarks.page.Table;
 import java.io.IOException;
 import java.time.Duration;
@@ -27,7 +27,7 @@ public final class ClusterSizes {
             var row = new ArrayList<String>();
             row.add(size);
             for (var reading : measure(size)) {
-                row.add(Figures.digits(reading.value()));
+                row.add(NumberFormats.digits(reading.value()));
             }
             table.row(row);
         }

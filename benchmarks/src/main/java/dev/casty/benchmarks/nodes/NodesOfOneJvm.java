@@ -25,7 +25,7 @@ final class NodesOfOneJvm {
     static final List<String> READINGS = List.of(START, START_CPU, IDLE, HEAP, CONNECTIONS, FIRST_ASK);
 
     private static final double NANOS = 1e9;
-    private static final double NANOS_A_MILLI = 1e6;
+    private static final double NANOS_PER_MILLI = 1e6;
     private static final double MEGABYTE = 1e6;
     private static final int ACTORS = 200;
     private static final long SETTLE_MILLIS = 5_000;
@@ -49,10 +49,10 @@ final class NodesOfOneJvm {
         DevelopmentCluster.start(2).close();
         long empty = Heap.used();
 
-        long begin = System.nanoTime();
+        long startNanos = System.nanoTime();
         long before = cpuNanos();
         var cluster = DevelopmentCluster.start(size);
-        new Reading(START, (System.nanoTime() - begin) / NANOS).print();
+        new Reading(START, (System.nanoTime() - startNanos) / NANOS).print();
         new Reading(START_CPU, (cpuNanos() - before) / NANOS).print();
 
         Thread.sleep(SETTLE_MILLIS);
@@ -63,10 +63,10 @@ final class NodesOfOneJvm {
     }
 
     private static double idleCores() throws InterruptedException {
-        long began = System.nanoTime();
+        long startNanos = System.nanoTime();
         long before = cpuNanos();
         Thread.sleep(IDLE_MILLIS);
-        return (cpuNanos() - before) / (double) (System.nanoTime() - began);
+        return (cpuNanos() - before) / (double) (System.nanoTime() - startNanos);
     }
 
     /** Returns the CPU time of this JVM, which, unlike elapsed time, barely depends on background load. */
@@ -92,11 +92,11 @@ final class NodesOfOneJvm {
     private static double firstAskMillis(DevelopmentCluster cluster) {
         var spread = new Spread();
         for (int each = 0; each < ACTORS; each++) {
-            long begin = System.nanoTime();
+            long startNanos = System.nanoTime();
             GreeterRef greeter = cluster.node(each % cluster.size())
                     .actor("greeter-" + each, GreeterRef.spec().scope(ClusterScope.cluster()));
             greeter.ask(new Greeter.Greet(each));
-            spread.add((System.nanoTime() - begin) / NANOS_A_MILLI);
+            spread.add((System.nanoTime() - startNanos) / NANOS_PER_MILLI);
         }
         return spread.median();
     }

@@ -8,9 +8,9 @@ public final class Table {
     private final StringBuilder text = new StringBuilder();
 
     /** Creates a table with these column headings. */
-    public Table(List<String> heads) {
-        row(heads);
-        row(Collections.nCopies(heads.size(), "---"));
+    public Table(List<String> headings) {
+        row(headings);
+        row(Collections.nCopies(headings.size(), "---"));
     }
 
     /** Appends a row. */

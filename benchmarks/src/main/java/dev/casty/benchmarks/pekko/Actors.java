@@ -16,7 +16,7 @@ import org.apache.pekko.japi.function.Function;
 /** A Pekko actor system whose guardian spawns actors on behalf of the scenarios. */
 public final class Actors implements AutoCloseable {
     /** Pekko has no default ask timeout. This one is far longer than an iteration. */
-    static final Duration PATIENCE = Duration.ofMinutes(1);
+    static final Duration ASK_TIMEOUT = Duration.ofMinutes(1);
 
     private static final String TUNED = """
         pekko.actor.default-dispatcher {
@@ -51,7 +51,7 @@ public final class Actors implements AutoCloseable {
 
     /** Asks from outside the system. */
     public <M, R> CompletableFuture<R> ask(RecipientRef<M> actor, Function<ActorRef<R>, M> message) {
-        return AskPattern.ask(actor, message, PATIENCE, system.scheduler()).toCompletableFuture();
+        return AskPattern.ask(actor, message, ASK_TIMEOUT, system.scheduler()).toCompletableFuture();
     }
 
     @Override

@@ -85,7 +85,7 @@ final class AskFromActor extends PekkoScenario {
                     .ask(
                             Long.class,
                             server,
-                            Actors.PATIENCE,
+                            Actors.ASK_TIMEOUT,
                             (ActorRef<Long> replyTo) -> new Server.Next(number, replyTo),
                             Asker::outcome);
         }

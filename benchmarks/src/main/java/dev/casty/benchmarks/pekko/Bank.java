@@ -130,7 +130,7 @@ final class Bank extends PekkoScenario {
             context.ask(
                     Integer.class,
                     message.to,
-                    Actors.PATIENCE,
+                    Actors.ASK_TIMEOUT,
                     (ActorRef<Integer> replyTo) -> new Deposit(message.amount, replyTo),
                     (amount, failure) -> outcome(message.teller, amount, failure));
             return waiting();

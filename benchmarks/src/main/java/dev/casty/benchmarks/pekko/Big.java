@@ -1,6 +1,6 @@
 package dev.casty.benchmarks.pekko;
 
-import dev.casty.benchmarks.workload.Neighbours;
+import dev.casty.benchmarks.workload.PingTargets;
 import dev.casty.benchmarks.workload.Tally;
 import dev.casty.benchmarks.workload.Workload;
 import java.util.ArrayList;
@@ -45,7 +45,7 @@ final class Big extends PekkoScenario {
     private static final class Node extends AbstractBehavior<Message> {
         private static final Pong PONG = new Pong();
 
-        private final Neighbours neighbours;
+        private final PingTargets neighbours;
         private final Ping ping;
         private List<ActorRef<Message>> nodes = List.of();
         private Tally tally = new Tally(0);
@@ -54,7 +54,7 @@ final class Big extends PekkoScenario {
 
         Node(ActorContext<Message> context, int number) {
             super(context);
-            neighbours = new Neighbours(number);
+            neighbours = new PingTargets(number);
             ping = new Ping(context.getSelf());
         }
 

@@ -14,7 +14,7 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 /** Creates actors that handle one message and stay idle. Pekko requires a parent actor to spawn them. */
 final class Idle extends PekkoScenario {
     private final ActorRef<Start> parent;
-    private final List<ActorRef<Wake>> kept = new ArrayList<>(Workload.IDLE_ACTORS);
+    private final List<ActorRef<Wake>> retained = new ArrayList<>(Workload.IDLE_ACTORS);
 
     Idle(Actors actors) {
         super(actors);
@@ -31,7 +31,7 @@ final class Idle extends PekkoScenario {
     private Behavior<Start> spawn(ActorContext<Start> context, Start start) {
         for (long i = 0; i < start.actors; i++) {
             var sleeper = context.spawnAnonymous(Behaviors.setup(Sleeper::new));
-            kept.add(sleeper);
+            retained.add(sleeper);
             sleeper.tell(new Wake(start.tally));
         }
         return Behaviors.same();

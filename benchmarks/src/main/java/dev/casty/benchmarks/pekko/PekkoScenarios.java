@@ -8,7 +8,7 @@ public final class PekkoScenarios {
     private PekkoScenarios() {}
 
     /** Returns whether Pekko can run the workload. A blocking ask would hold a dispatcher thread. */
-    public static boolean offers(Workload workload) {
+    public static boolean supports(Workload workload) {
         return workload != Workload.ASK_BLOCKING;
     }
 

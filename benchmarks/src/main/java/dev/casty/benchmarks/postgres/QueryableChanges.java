@@ -2,7 +2,7 @@ package dev.casty.benchmarks.postgres;
 
 import com.sun.management.OperatingSystemMXBean;
 import dev.casty.ActorSystem;
-import dev.casty.benchmarks.workload.Window;
+import dev.casty.benchmarks.workload.AskWindow;
 import dev.casty.postgres.PostgresJournal;
 import dev.casty.testkit.postgres.PostgresServer;
 import java.io.IOException;
@@ -70,18 +70,18 @@ final class QueryableChanges {
         long writer = writer(url);
         double server = serverMicros(writer);
         long client = PROCESS.getProcessCpuTime();
-        long begun = System.nanoTime();
-        Window.ask(IN_FLIGHT, CHANGES, ask);
+        long startNanos = System.nanoTime();
+        AskWindow.ask(IN_FLIGHT, CHANGES, ask);
         return new Cost(
                 (PROCESS.getProcessCpuTime() - client) / 1e3 / CHANGES,
                 (serverMicros(writer) - server) / CHANGES,
-                (System.nanoTime() - begun) / 1e3 / CHANGES);
+                (System.nanoTime() - startNanos) / 1e3 / CHANGES);
     }
 
     private static long writer(String url) throws SQLException {
         try (var connection = DriverManager.getConnection(url);
-                var question = connection.createStatement();
-                var found = question.executeQuery("SELECT backend FROM casty_writer WHERE id = 0")) {
+                var statement = connection.createStatement();
+                var found = statement.executeQuery("SELECT backend FROM casty_writer WHERE id = 0")) {
             found.next();
             return found.getLong(1);
         }
@@ -93,10 +93,10 @@ final class QueryableChanges {
         return (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) * MICROS_PER_TICK;
     }
 
-    private static void print(String what, Cost[] costs) {
+    private static void print(String label, Cost[] costs) {
         System.out.printf(
                 "%-10s one change: %.1f us of this process, %.1f us of the server, %.1f us between two%n",
-                what,
+                label,
                 median(Arrays.stream(costs).mapToDouble(Cost::client).toArray()),
                 median(Arrays.stream(costs).mapToDouble(Cost::server).toArray()),
                 median(Arrays.stream(costs).mapToDouble(Cost::elapsed).toArray()));

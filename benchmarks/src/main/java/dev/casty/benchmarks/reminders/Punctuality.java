@@ -3,7 +3,7 @@ package dev.casty.benchmarks.reminders;
 import dev.casty.ActorSystem;
 import dev.casty.benchmarks.fork.Reading;
 import dev.casty.benchmarks.fork.Spread;
-import dev.casty.benchmarks.workload.Window;
+import dev.casty.benchmarks.workload.AskWindow;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.DevelopmentCluster;
 import dev.casty.journal.FileJournal;
@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 final class Punctuality {
     static final String MEDIAN_MILLIS = "median-millis";
     static final String LATEST_MILLIS = "latest-millis";
-    static final String ASKS_A_SECOND = "asks-a-second";
+    static final String ASKS_PER_SECOND = "asks-a-second";
     static final String FAILOVER_MILLIS = "failover-millis";
 
     static final int CARTS = 10_000;
@@ -30,10 +30,10 @@ final class Punctuality {
     private static final Duration LEAD = Duration.ofSeconds(8);
 
     private static final Duration IDLE = Duration.ofSeconds(1);
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
-    private static final int ASKS_A_ROUND = 20 * IN_FLIGHT;
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final int ASKS_PER_ROUND = 20 * IN_FLIGHT;
     private static final int NODES = 3;
-    private static final double NANOS_A_MILLI = 1e6;
+    private static final double NANOS_PER_MILLI = 1e6;
 
     private Punctuality() {}
 
@@ -48,21 +48,21 @@ final class Punctuality {
 
     private static void underLoad(Path folder) throws InterruptedException {
         try (var system = ActorSystem.builder().journal(FileJournal.at(folder)).build()) {
-            var resting = CartRef.spec().passivateAfter(IDLE);
-            var first = plan(CARTS, number -> system.actor("cart-" + number, resting));
+            var passivating = CartRef.spec().passivateAfter(IDLE);
+            var first = scheduleExpiries(CARTS, number -> system.actor("cart-" + number, passivating));
             var busy = IntStream.range(0, IN_FLIGHT)
                     .mapToObj(number -> system.actor("busy-" + number, CartRef.spec()))
                     .toList();
             var add = new Cart.Add("tea");
-            var begin = Instant.now();
+            var start = Instant.now();
             long asks = 0;
-            while (Cart.DELAYS.size() < CARTS && Instant.now().isBefore(first.plus(PATIENCE))) {
-                asks += Window.ask(
+            while (Cart.DELAYS.size() < CARTS && Instant.now().isBefore(first.plus(TIMEOUT))) {
+                asks += AskWindow.ask(
                         IN_FLIGHT,
-                        ASKS_A_ROUND,
+                        ASKS_PER_ROUND,
                         each -> busy.get((int) (each % IN_FLIGHT)).askAsync(add));
             }
-            new Reading(ASKS_A_SECOND, asks * 1e3 / millis(Duration.between(begin, Instant.now()))).print();
+            new Reading(ASKS_PER_SECOND, asks * 1e3 / millis(Duration.between(start, Instant.now()))).print();
             report(CARTS);
         }
     }
@@ -74,8 +74,8 @@ final class Punctuality {
             var asked = IntStream.range(0, REPLICATED_CARTS)
                     .mapToObj(number -> node.actor("asked-" + number, replicated))
                     .toList();
-            asked.forEach(each -> each.ask(new Cart.Add("tea"), PATIENCE));
-            var first = plan(REPLICATED_CARTS, number -> node.actor("cart-" + number, replicated));
+            asked.forEach(each -> each.ask(new Cart.Add("tea"), TIMEOUT));
+            var first = scheduleExpiries(REPLICATED_CARTS, number -> node.actor("cart-" + number, replicated));
             Thread.sleep(Duration.between(Instant.now(), first));
             cluster.kill(NODES - 1);
             asked.stream().map(Punctuality::askUntilAnswered).toList().forEach(CompletableFuture::join);
@@ -89,12 +89,12 @@ final class Punctuality {
     }
 
     /** Schedules one cart to expire per millisecond, and returns the first expiry time. */
-    private static Instant plan(int count, LongFunction<CartRef> carts) {
+    private static Instant scheduleExpiries(int count, LongFunction<CartRef> carts) {
         var first = Instant.now().plus(LEAD);
-        Window.ask(
+        AskWindow.ask(
                 IN_FLIGHT,
                 count,
-                number -> carts.apply(number).askAsync(new Cart.AddUntil("tea", first.plusMillis(number)), PATIENCE));
+                number -> carts.apply(number).askAsync(new Cart.AddUntil("tea", first.plusMillis(number)), TIMEOUT));
         if (Instant.now().isAfter(first)) {
             throw new IllegalStateException("to set the reminders took longer than " + LEAD);
         }
@@ -103,18 +103,18 @@ final class Punctuality {
 
     private static void report(int count) throws InterruptedException {
         var delays = new Spread();
-        for (int came = 0; came < count; came++) {
-            var delay = Cart.DELAYS.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        for (int fired = 0; fired < count; fired++) {
+            var delay = Cart.DELAYS.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             if (delay == null) {
-                throw new IllegalStateException("only " + came + " of " + count + " reminders have come");
+                throw new IllegalStateException("only " + fired + " of " + count + " reminders have come");
             }
             delays.add(millis(delay));
         }
         new Reading(MEDIAN_MILLIS, delays.median()).print();
-        new Reading(LATEST_MILLIS, delays.most()).print();
+        new Reading(LATEST_MILLIS, delays.max()).print();
     }
 
     private static double millis(Duration time) {
-        return time.toNanos() / NANOS_A_MILLI;
+        return time.toNanos() / NANOS_PER_MILLI;
     }
 }

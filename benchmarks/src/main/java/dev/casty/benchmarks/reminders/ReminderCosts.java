@@ -3,7 +3,7 @@ package dev.casty.benchmarks.reminders;
 import dev.casty.benchmarks.fork.Folders;
 import dev.casty.benchmarks.fork.ForkedJvm;
 import dev.casty.benchmarks.fork.Outcome;
-import dev.casty.benchmarks.page.Figures;
+import dev.casty.benchmarks.page.NumberFormats;
 import dev.casty.benchmarks.page.Results;
 import dev.casty.benchmarks.page.Table;
 import java.io.IOException;
@@ -58,20 +58,20 @@ public final class ReminderCosts {
         table.row(delays(
                 Subject.UNDER_LOAD,
                 "%,d, beside %d durable asks in flight".formatted(Punctuality.CARTS, Punctuality.IN_FLIGHT),
-                results.cell(Subject.UNDER_LOAD, Punctuality.ASKS_A_SECOND, Figures::rate) + " asks a second"));
+                results.cell(Subject.UNDER_LOAD, Punctuality.ASKS_PER_SECOND, NumberFormats::rate) + " asks a second"));
         table.row(delays(
                 Subject.NODE_DIES,
                 Punctuality.REPLICATED_CARTS + ", due as one of three nodes dies",
                 "as many other actors answer after %s ms"
-                        .formatted(results.cell(Subject.NODE_DIES, Punctuality.FAILOVER_MILLIS, Figures::whole))));
+                        .formatted(results.cell(Subject.NODE_DIES, Punctuality.FAILOVER_MILLIS, NumberFormats::whole))));
         return table;
     }
 
     private List<String> delays(Subject subject, String title, String meanwhile) {
         return List.of(
                 title,
-                results.cell(subject, Punctuality.MEDIAN_MILLIS, Figures::whole),
-                results.cell(subject, Punctuality.LATEST_MILLIS, Figures::whole),
+                results.cell(subject, Punctuality.MEDIAN_MILLIS, NumberFormats::whole),
+                results.cell(subject, Punctuality.LATEST_MILLIS, NumberFormats::whole),
                 meanwhile);
     }
 
@@ -99,11 +99,11 @@ public final class ReminderCosts {
         double heap = results.median(opened, RestingCarts.HEAP_BYTES);
         return List.of(
                 title,
-                results.cell(filled, RestingCarts.SECONDS, Figures::digits),
-                results.cell(opened, RestingCarts.SECONDS, Figures::digits),
+                results.cell(filled, RestingCarts.SECONDS, NumberFormats::digits),
+                results.cell(opened, RestingCarts.SECONDS, NumberFormats::digits),
                 results.ratio(opened, Subject.PLAIN, RestingCarts.SECONDS),
-                Figures.whole(heap / MEGABYTE),
-                Figures.whole((heap - results.median(Subject.PLAIN, RestingCarts.HEAP_BYTES)) / carts));
+                NumberFormats.whole(heap / MEGABYTE),
+                NumberFormats.whole((heap - results.median(Subject.PLAIN, RestingCarts.HEAP_BYTES)) / carts));
     }
 
     private String journal(String name) {

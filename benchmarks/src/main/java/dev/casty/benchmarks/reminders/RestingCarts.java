@@ -3,7 +3,7 @@ package dev.casty.benchmarks.reminders;
 import dev.casty.ActorSystem;
 import dev.casty.benchmarks.fork.Heap;
 import dev.casty.benchmarks.fork.Reading;
-import dev.casty.benchmarks.workload.Window;
+import dev.casty.benchmarks.workload.AskWindow;
 import dev.casty.journal.FileJournal;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,13 +27,13 @@ final class RestingCarts {
     /** Takes the journal folder and, to fill it, the number of carts and {@link #PLAIN} or {@link #REMINDED}. */
     public static void main(String[] args) throws InterruptedException {
         long empty = Heap.used();
-        long begin = System.nanoTime();
+        long startNanos = System.nanoTime();
         try (var system =
                 ActorSystem.builder().journal(FileJournal.at(Path.of(args[0]))).build()) {
             if (args.length > 1) {
                 fill(system, Long.parseLong(args[1]), args[2].equals(REMINDED));
             }
-            new Reading(SECONDS, (System.nanoTime() - begin) / NANOS).print();
+            new Reading(SECONDS, (System.nanoTime() - startNanos) / NANOS).print();
             new Reading(HEAP_BYTES, (double) (Heap.used() - empty)).print();
         }
     }
@@ -41,7 +41,7 @@ final class RestingCarts {
     private static void fill(ActorSystem system, long carts, boolean isReminded) {
         var spec = CartRef.spec().passivateAfter(IDLE);
         var expiry = Instant.now().plus(NEXT_MONTH);
-        long added = Window.ask(BUSY, carts, number -> {
+        long added = AskWindow.ask(BUSY, carts, number -> {
             var cart = system.actor("cart-" + number, spec);
             return isReminded
                     ? cart.askAsync(new Cart.AddUntil(ARTICLE, expiry.plusMillis(number)))

@@ -2,7 +2,7 @@ package dev.casty.benchmarks.remote;
 
 import com.typesafe.config.ConfigFactory;
 import dev.casty.benchmarks.workload.Scenario;
-import dev.casty.benchmarks.workload.Window;
+import dev.casty.benchmarks.workload.AskWindow;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.AbstractActor;
@@ -20,7 +20,7 @@ import org.apache.pekko.remote.RemoteActorRefProvider;
  */
 final class ArterySystems implements Scenario {
     private static final String NAME = "clerk";
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Long QUESTION = 1L;
     private static final Boolean COUNT = true;
     /** Artery drops messages when its outbound queue is full, so the sender throttles itself with periodic asks. */
@@ -49,7 +49,7 @@ final class ArterySystems implements Scenario {
     ArterySystems(Traffic traffic, String server) {
         this.traffic = traffic;
         clerk = system.actorSelection(server + "/user/" + NAME)
-                .resolveOne(PATIENCE)
+                .resolveOne(TIMEOUT)
                 .toCompletableFuture()
                 .join();
     }
@@ -88,7 +88,7 @@ final class ArterySystems implements Scenario {
     public long run(long size) {
         return switch (traffic) {
             case ONE -> one(size);
-            case WINDOW -> Window.ask(Traffic.IN_FLIGHT, size, i -> ask(QUESTION));
+            case WINDOW -> AskWindow.ask(Traffic.IN_FLIGHT, size, i -> ask(QUESTION));
             case TELLS -> tells(size);
         };
     }
@@ -102,7 +102,7 @@ final class ArterySystems implements Scenario {
     }
 
     private CompletableFuture<Long> ask(Object question) {
-        return Patterns.ask(clerk, question, PATIENCE)
+        return Patterns.ask(clerk, question, TIMEOUT)
                 .thenApply(Long.class::cast)
                 .toCompletableFuture();
     }

@@ -1,7 +1,7 @@
 package dev.casty.benchmarks.remote;
 
 import dev.casty.benchmarks.workload.Scenario;
-import dev.casty.benchmarks.workload.Window;
+import dev.casty.benchmarks.workload.AskWindow;
 import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
@@ -35,7 +35,7 @@ final class CastyNodes implements Scenario {
     public long run(long size) {
         return switch (traffic) {
             case ONE -> one(size);
-            case WINDOW -> Window.ask(Traffic.IN_FLIGHT, size, i -> clerk.askAsync(new Clerk.Question(1)));
+            case WINDOW -> AskWindow.ask(Traffic.IN_FLIGHT, size, i -> clerk.askAsync(new Clerk.Question(1)));
             case TELLS -> tells(size);
         };
     }

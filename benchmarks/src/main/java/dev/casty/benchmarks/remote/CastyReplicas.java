@@ -2,7 +2,7 @@ package dev.casty.benchmarks.remote;
 
 import dev.casty.AskException;
 import dev.casty.benchmarks.workload.Scenario;
-import dev.casty.benchmarks.workload.Window;
+import dev.casty.benchmarks.workload.AskWindow;
 import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
@@ -17,7 +17,7 @@ import java.time.Duration;
  * changes are acknowledged once two of the three nodes have them in memory.
  */
 final class CastyReplicas implements Scenario {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Traffic traffic;
     private final OtherProcess third;
@@ -26,7 +26,7 @@ final class CastyReplicas implements Scenario {
 
     CastyReplicas(Traffic traffic, String second, String heap) throws IOException {
         this.traffic = traffic;
-        third = new OtherProcess(Server.REPLICA, heap, second);
+        third = new OtherProcess(ServerKind.REPLICA, heap, second);
         node = start(0, second, second);
         ledger = ledgerOn(second);
     }
@@ -41,7 +41,7 @@ final class CastyReplicas implements Scenario {
     }
 
     /** Starts the founder in the second process and returns its address. */
-    static String found() throws IOException {
+    static String startFounder() throws IOException {
         int port;
         try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = socket.getLocalPort();
@@ -56,8 +56,8 @@ final class CastyReplicas implements Scenario {
 
     /** Returns an actor on the given node. Placement depends on the name, so this tries names until one matches. */
     private LedgerRef ledgerOn(String address) {
-        long begin = System.nanoTime();
-        for (int number = 0; System.nanoTime() - begin < PATIENCE.toNanos(); number++) {
+        long startNanos = System.nanoTime();
+        for (int number = 0; System.nanoTime() - startNanos < TIMEOUT.toNanos(); number++) {
             LedgerRef found = node.actor("ledger-" + number, LedgerRef.spec().scope(ClusterScope.replicas(3)));
             try {
                 if (found.ask(new Ledger.Where()).equals(address)) {
@@ -67,14 +67,14 @@ final class CastyReplicas implements Scenario {
                 // The cluster is still forming.
             }
         }
-        throw new IllegalStateException("after " + PATIENCE + " no actor runs on " + address);
+        throw new IllegalStateException("after " + TIMEOUT + " no actor runs on " + address);
     }
 
     @Override
     public long run(long size) {
         return traffic == Traffic.ONE
                 ? one(size)
-                : Window.ask(Traffic.IN_FLIGHT, size, i -> ledger.askAsync(new Ledger.Add(1)));
+                : AskWindow.ask(Traffic.IN_FLIGHT, size, i -> ledger.askAsync(new Ledger.Add(1)));
     }
 
     private long one(long size) {

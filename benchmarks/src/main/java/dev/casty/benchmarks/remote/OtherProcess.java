@@ -17,7 +17,7 @@ final class OtherProcess implements AutoCloseable {
     private final String address;
 
     /** Starts a server of the given kind and waits until it is listening. */
-    OtherProcess(Server server, String heap, String... arguments) throws IOException {
+    OtherProcess(ServerKind server, String heap, String... arguments) throws IOException {
         var command = new ArrayList<>(List.of(
                 ForkedJvm.tool("java"),
                 "-Xmx" + heap,
@@ -54,7 +54,7 @@ final class OtherProcess implements AutoCloseable {
 
     /** The entry point of the remote JVM. */
     public static void main(String[] args) throws Exception {
-        System.out.println(READY + Server.valueOf(args[0]).listen(Arrays.copyOfRange(args, 1, args.length)));
+        System.out.println(READY + ServerKind.valueOf(args[0]).listen(Arrays.copyOfRange(args, 1, args.length)));
         while (System.in.read() >= 0) {
             // The parent process is still alive.
         }

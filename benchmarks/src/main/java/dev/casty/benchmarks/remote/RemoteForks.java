@@ -3,7 +3,7 @@ package dev.casty.benchmarks.remote;
 import dev.casty.benchmarks.fork.ForkedJvm;
 import dev.casty.benchmarks.fork.Outcome;
 import dev.casty.benchmarks.fork.Plan;
-import dev.casty.benchmarks.page.Figures;
+import dev.casty.benchmarks.page.NumberFormats;
 import dev.casty.benchmarks.page.Results;
 import dev.casty.benchmarks.page.Section;
 import dev.casty.benchmarks.page.Table;
@@ -15,23 +15,23 @@ import java.util.function.DoubleFunction;
 /** Runs the remote messaging benchmarks, interleaving the subjects over several forks that each start a second JVM. */
 public final class RemoteForks {
     /** The target for ask latency, relative to an echo. */
-    private static final double MOST_OF_ECHO = 1.5;
+    private static final double MAX_LATENCY_RATIO = 1.5;
     /** The target for ask throughput, relative to echoes. */
-    private static final double LEAST_OF_ECHO = 0.33;
+    private static final double MIN_RATE_RATIO = 0.33;
     /** The target number of sends per second. */
-    private static final double LEAST_TELLS = 2_000_000;
+    private static final double MIN_TELL_RATE = 2_000_000;
     /** The target number of acknowledged changes per second. */
-    private static final double LEAST_REPLICATED = 100_000;
+    private static final double MIN_REPLICATED_RATE = 100_000;
 
-    private static final List<Subject> ONE = List.of(Subject.CASTY_ONE, Subject.ECHO_ONE, Subject.ARTERY_ONE);
-    private static final List<Subject> WINDOW =
-            List.of(Subject.CASTY_WINDOW, Subject.ECHO_WINDOW, Subject.ARTERY_WINDOW);
-    private static final List<Subject> REPLICATED_ONE = List.of(Subject.REPLICAS_ONE, Subject.CASTY_ONE);
-    private static final List<Subject> REPLICATED_WINDOW = List.of(Subject.REPLICAS_WINDOW, Subject.CASTY_WINDOW);
-    private static final List<Subject> TELLS = List.of(Subject.CASTY_TELLS, Subject.ARTERY_TELLS);
+    private static final List<RemoteSubject> ONE = List.of(RemoteSubject.CASTY_ONE, RemoteSubject.ECHO_ONE, RemoteSubject.ARTERY_ONE);
+    private static final List<RemoteSubject> WINDOW =
+            List.of(RemoteSubject.CASTY_WINDOW, RemoteSubject.ECHO_WINDOW, RemoteSubject.ARTERY_WINDOW);
+    private static final List<RemoteSubject> REPLICATED_ONE = List.of(RemoteSubject.REPLICAS_ONE, RemoteSubject.CASTY_ONE);
+    private static final List<RemoteSubject> REPLICATED_WINDOW = List.of(RemoteSubject.REPLICAS_WINDOW, RemoteSubject.CASTY_WINDOW);
+    private static final List<RemoteSubject> TELLS = List.of(RemoteSubject.CASTY_TELLS, RemoteSubject.ARTERY_TELLS);
 
     private final Plan plan;
-    private final Results<Subject> results = new Results<>(Subject.class);
+    private final Results<RemoteSubject> results = new Results<>(RemoteSubject.class);
 
     public RemoteForks(Plan plan) {
         this.plan = plan;
@@ -40,14 +40,14 @@ public final class RemoteForks {
     /** Runs the benchmarks and returns their section of the results page. */
     public Section measure() throws IOException, InterruptedException {
         for (int fork = 1; fork <= plan.forks(); fork++) {
-            for (var subject : Subject.values()) {
+            for (var subject : RemoteSubject.values()) {
                 run(subject, fork);
             }
         }
         return new Section(markdown(), results.failures());
     }
 
-    private void run(Subject subject, int number) throws IOException, InterruptedException {
+    private void run(RemoteSubject subject, int number) throws IOException, InterruptedException {
         var arguments = new ArrayList<>(List.of(subject.name(), plan.heap()));
         arguments.addAll(plan.timing().toArguments());
         var jvm = new ForkedJvm(
@@ -59,7 +59,7 @@ public final class RemoteForks {
         var outcome = jvm.run();
         System.out.println(jvm.name() + ": "
                 + switch (outcome) {
-                    case Outcome.Measured measured -> Figures.rate(measured.value());
+                    case Outcome.Measured measured -> NumberFormats.rate(measured.value());
                     case Outcome.Failed failed -> failed.reason();
                 });
         results.add(subject, outcome);
@@ -81,46 +81,46 @@ public final class RemoteForks {
             """.formatted(
                         table(
                                 "one ask in flight",
-                                "at most " + Figures.ratio(MOST_OF_ECHO),
+                                "at most " + NumberFormats.ratio(MAX_LATENCY_RATIO),
                                 "microseconds",
                                 ONE,
-                                Subject.MICROS,
-                                Figures::digits),
+                                RemoteSubject.MICROS,
+                                NumberFormats::digits),
                         table(
                                 Traffic.IN_FLIGHT + " asks in flight",
-                                "at least " + Figures.ratio(LEAST_OF_ECHO),
+                                "at least " + NumberFormats.ratio(MIN_RATE_RATIO),
                                 "a second",
                                 WINDOW,
-                                Subject.RATE,
-                                Figures::rate),
+                                RemoteSubject.RATE,
+                                NumberFormats::rate),
                         table(
                                 "tells of " + Traffic.TELL_BYTES + " bytes",
-                                "at least " + Figures.rate(LEAST_TELLS),
+                                "at least " + NumberFormats.rate(MIN_TELL_RATE),
                                 "a second",
                                 TELLS,
-                                Subject.RATE,
-                                Figures::rate),
+                                RemoteSubject.RATE,
+                                NumberFormats::rate),
                         table(
                                 "one replicated ask in flight",
                                 "",
                                 "microseconds",
                                 REPLICATED_ONE,
-                                Subject.MICROS,
-                                Figures::digits),
+                                RemoteSubject.MICROS,
+                                NumberFormats::digits),
                         table(
                                 Traffic.IN_FLIGHT + " replicated asks in flight",
-                                "at least " + Figures.rate(LEAST_REPLICATED),
+                                "at least " + NumberFormats.rate(MIN_REPLICATED_RATE),
                                 "a second",
                                 REPLICATED_WINDOW,
-                                Subject.RATE,
-                                Figures::rate));
+                                RemoteSubject.RATE,
+                                NumberFormats::rate));
     }
 
     private Table table(
             String title,
-            String aim,
+            String target,
             String unit,
-            List<Subject> subjects,
+            List<RemoteSubject> subjects,
             String reading,
             DoubleFunction<String> figure) {
         var table =
@@ -128,7 +128,7 @@ public final class RemoteForks {
         for (var subject : subjects) {
             table.row(List.of(
                     subject.title(),
-                    subject.equals(subjects.getFirst()) ? aim : "",
+                    subject.equals(subjects.getFirst()) ? target : "",
                     results.ratio(subject, subjects.get(1), reading),
                     results.cell(subject, reading, figure)));
         }

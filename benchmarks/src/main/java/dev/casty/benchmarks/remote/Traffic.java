@@ -19,12 +19,12 @@ enum Traffic implements Work {
     static final int TEXT_LENGTH = 42;
 
     private final long step;
-    private final long most;
+    private final long maxSize;
     private final int bytes;
 
-    Traffic(long step, long most, int bytes) {
+    Traffic(long step, long maxSize, int bytes) {
         this.step = step;
-        this.most = most;
+        this.maxSize = maxSize;
         this.bytes = bytes;
     }
 
@@ -44,7 +44,7 @@ enum Traffic implements Work {
     }
 
     @Override
-    public long most() {
-        return most;
+    public long maxSize() {
+        return maxSize;
     }
 }

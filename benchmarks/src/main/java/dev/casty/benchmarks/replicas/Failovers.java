@@ -1,7 +1,7 @@
 package dev.casty.benchmarks.replicas;
 
 import dev.casty.benchmarks.fork.Folders;
-import dev.casty.benchmarks.page.Figures;
+import dev.casty.benchmarks.page.NumberFormats;
 import dev.casty.benchmarks.page.Table;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,18 +11,18 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** Measures failover time by repeating each kind of {@link Loss} in dedicated clusters. */
+/** Measures failover time by repeating each kind of {@link NodeFailure} in dedicated clusters. */
 final class Failovers {
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final int trials;
-    private final Map<Loss, List<Duration>> times = new EnumMap<>(Loss.class);
+    private final Map<NodeFailure, List<Duration>> times = new EnumMap<>(NodeFailure.class);
     private int failures;
 
     /** Creates a benchmark that measures {@code trials} failovers of each kind. */
     Failovers(int trials) {
         this.trials = trials;
-        for (var loss : Loss.values()) {
+        for (var loss : NodeFailure.values()) {
             times.put(loss, new ArrayList<>());
         }
     }
@@ -30,9 +30,9 @@ final class Failovers {
     /** Runs all clusters concurrently, because they spend most of their time waiting. */
     void measure() throws InterruptedException {
         var threads = new ArrayList<Thread>();
-        for (var loss : Loss.values()) {
+        for (var loss : NodeFailure.values()) {
             for (int cluster = 0; cluster < loss.clusters(); cluster++) {
-                threads.add(Thread.ofPlatform().start(() -> lose(loss)));
+                threads.add(Thread.ofPlatform().start(() -> runFailovers(loss)));
             }
         }
         for (var each : threads) {
@@ -45,12 +45,12 @@ final class Failovers {
         return failures;
     }
 
-    private void lose(Loss loss) {
+    private void runFailovers(NodeFailure loss) {
         try {
             var folder = Files.createTempDirectory("casty-failover");
             try (var trio = new Trio(loss, folder)) {
                 while (count(loss) < trials) {
-                    add(loss, trio.lose());
+                    add(loss, trio.failOver());
                 }
             } finally {
                 Folders.delete(folder);
@@ -60,7 +60,7 @@ final class Failovers {
         }
     }
 
-    private List<Duration> of(Loss loss) {
+    private List<Duration> of(NodeFailure loss) {
         var found = times.get(loss);
         if (found == null) {
             throw new IllegalStateException(loss + " was not prepared");
@@ -68,30 +68,30 @@ final class Failovers {
         return found;
     }
 
-    private synchronized int count(Loss loss) {
+    private synchronized int count(NodeFailure loss) {
         return of(loss).size();
     }
 
-    private synchronized void add(Loss loss, Duration took) {
-        of(loss).add(took);
-        System.out.println("failover: " + loss.title() + ": " + seconds(took) + " s");
+    private synchronized void add(NodeFailure loss, Duration elapsed) {
+        of(loss).add(elapsed);
+        System.out.println("failover: " + loss.title() + ": " + seconds(elapsed) + " s");
     }
 
-    private synchronized void fail(Loss loss, Exception cause) {
+    private synchronized void fail(NodeFailure loss, Exception cause) {
         System.out.println("failover: " + loss.title() + ": " + cause);
         failures++;
     }
 
     String markdown() {
         var table = new Table(List.of("the actor's node is", "p99 at most", "p50", "p99", "max", "times"));
-        for (var loss : Loss.values()) {
+        for (var loss : NodeFailure.values()) {
             var sorted = of(loss).stream().sorted().toList();
             table.row(List.of(
                     loss.title(),
-                    seconds(loss.most()),
-                    at(sorted, 0.5),
-                    at(sorted, 0.99),
-                    at(sorted, 1),
+                    seconds(loss.maxP99()),
+                    percentile(sorted, 0.5),
+                    percentile(sorted, 0.99),
+                    percentile(sorted, 1),
                     Integer.toString(sorted.size())));
         }
         return """
@@ -106,11 +106,11 @@ final class Failovers {
     }
 
     /** Formats the nearest-rank percentile of the sorted times. */
-    private static String at(List<Duration> sorted, double share) {
-        return sorted.isEmpty() ? "" : seconds(sorted.get((int) Math.ceil(share * sorted.size()) - 1));
+    private static String percentile(List<Duration> sorted, double quantile) {
+        return sorted.isEmpty() ? "" : seconds(sorted.get((int) Math.ceil(quantile * sorted.size()) - 1));
     }
 
     private static String seconds(Duration time) {
-        return Figures.digits(time.toNanos() / NANOS_PER_SECOND);
+        return NumberFormats.digits(time.toNanos() / NANOS_PER_SECOND);
     }
 }

@@ -32,7 +32,7 @@ final class Moves {
     private static final int FOUNDERS = 3;
     private static final int FEW = 10;
     private static final int MANY = 1_000_000;
-    private static final int FILLED_AT_A_TIME = 50_000;
+    private static final int FILL_BATCH = 50_000;
     private static final int PUTS = 2_000;
     private static final int MAX_MESSAGE_BYTES = 64 * 1024 * 1024;
     private static final long SETTLE_MILLIS = 2_000;
@@ -77,31 +77,31 @@ final class Moves {
         measureBytes(BYTES_FEW, FEW);
         measureBytes(BYTES_MANY, MANY);
 
-        var askers = new Askers(nodes.getFirst(), actors);
-        askers.begin();
+        var askers = new AskLoad(nodes.getFirst(), actors);
+        askers.start();
         nodes.add(start(0));
         var joined = nodes.getLast();
         double share = askers.settledShare(joined.nodeId());
         new Reading(SHARE, share).print();
-        var join = askers.since();
+        var join = askers.takeWorst();
         new Reading(JOIN_LONGEST, join.longestMillis()).print();
         new Reading(JOIN_FAILED, join.failed()).print();
 
-        long begin = System.nanoTime();
+        long startNanos = System.nanoTime();
         nodes.get(1).close();
-        new Reading(LEAVE_SECONDS, (System.nanoTime() - begin) / 1e9).print();
+        new Reading(LEAVE_SECONDS, (System.nanoTime() - startNanos) / 1e9).print();
         Thread.sleep(SETTLE_MILLIS);
-        var leave = askers.since();
+        var leave = askers.takeWorst();
         new Reading(LEAVE_LONGEST, leave.longestMillis()).print();
         new Reading(LEAVE_FAILED, leave.failed()).print();
-        new Reading(MISSING, askers.end()).print();
+        new Reading(MISSING, askers.stopAndCountLost()).print();
     }
 
     private void measureBytes(String reading, int entries) throws IOException {
         ShelfRef shelf =
                 nodes.getFirst().actor("shelf-" + entries, ShelfRef.spec().scope(ClusterScope.replicas(FOUNDERS)));
-        for (int from = 0; from < entries; from += FILLED_AT_A_TIME) {
-            shelf.ask(new Shelf.Fill(from, Math.min(entries, from + FILLED_AT_A_TIME)));
+        for (int from = 0; from < entries; from += FILL_BATCH) {
+            shelf.ask(new Shelf.Fill(from, Math.min(entries, from + FILL_BATCH)));
         }
         long before = loopbackBytes();
         IntStream.range(0, PUTS).forEach(each -> shelf.ask(new Shelf.Put(each % FEW, each + 1)));

@@ -16,7 +16,7 @@ final class NodeProcess {
     private final PrintWriter input;
 
     /** Starts the process, with its journal and log in the folder. */
-    NodeProcess(Loss loss, Path folder, String address, List<String> nodes) throws IOException {
+    NodeProcess(NodeFailure loss, Path folder, String address, List<String> nodes) throws IOException {
         var name = address.replace(':', '-');
         var command = new ArrayList<>(List.of(
                 ForkedJvm.tool("java"),
@@ -36,8 +36,8 @@ final class NodeProcess {
         input = new PrintWriter(process.outputWriter(StandardCharsets.UTF_8), true);
     }
 
-    void say(String order) {
-        input.println(order);
+    void send(String command) {
+        input.println(command);
     }
 
     /** Waits for an output line that starts with {@code word}, and returns the rest of the line. */
@@ -51,7 +51,7 @@ final class NodeProcess {
     }
 
     /** Suspends the process, so that connections to it hang. */
-    void stop() throws IOException, InterruptedException {
+    void suspend() throws IOException, InterruptedException {
         new ProcessBuilder("kill", "-STOP", Long.toString(process.pid()))
                 .inheritIO()
                 .start()

@@ -4,7 +4,7 @@ import dev.casty.benchmarks.fork.ForkedJvm;
 import dev.casty.benchmarks.fork.Outcome;
 import dev.casty.benchmarks.fork.Plan;
 import dev.casty.benchmarks.fork.Reading;
-import dev.casty.benchmarks.page.Figures;
+import dev.casty.benchmarks.page.NumberFormats;
 import dev.casty.benchmarks.page.Section;
 import dev.casty.benchmarks.page.Table;
 import java.io.IOException;
@@ -27,10 +27,10 @@ public final class Replicas {
                         "moves",
                         List.of("-Xmx" + plan.heap()),
                         Moves.class,
-                        List.of(Integer.toString(plan.moved())),
+                        List.of(Integer.toString(plan.replicatedActors())),
                         plan.timeout().multipliedBy(2))
                 .run();
-        var failovers = new Failovers(plan.losses());
+        var failovers = new Failovers(plan.failovers());
         failovers.measure();
         return switch (moves) {
             case Outcome.Measured measured ->
@@ -46,45 +46,45 @@ public final class Replicas {
         var values = new HashMap<String, Double>();
         readings.forEach(each -> values.put(each.name(), each.value()));
         var table =
-                new Table(List.of("while %,d actors are asked all the time".formatted(plan.moved()), "aim", "figure"));
+                new Table(List.of("while %,d actors are asked all the time".formatted(plan.replicatedActors()), "aim", "figure"));
         row(
                 table,
                 values,
                 "a fourth node joins: share of the actors that move there",
                 "0.25",
                 Moves.SHARE,
-                Figures::ratio);
-        row(table, values, "the longest ask meanwhile, in ms", "at most 1,000", Moves.JOIN_LONGEST, Figures::whole);
-        row(table, values, "asks that failed", "0", Moves.JOIN_FAILED, Figures::whole);
+                NumberFormats::ratio);
+        row(table, values, "the longest ask meanwhile, in ms", "at most 1,000", Moves.JOIN_LONGEST, NumberFormats::whole);
+        row(table, values, "asks that failed", "0", Moves.JOIN_FAILED, NumberFormats::whole);
         row(
                 table,
                 values,
                 "a node leaves in order: seconds until it has ended",
                 "",
                 Moves.LEAVE_SECONDS,
-                Figures::digits);
-        row(table, values, "the longest ask meanwhile, in ms", "", Moves.LEAVE_LONGEST, Figures::whole);
-        row(table, values, "asks that failed", "0", Moves.LEAVE_FAILED, Figures::whole);
-        row(table, values, "acknowledged changes that are lost", "0", Moves.MISSING, Figures::whole);
+                NumberFormats::digits);
+        row(table, values, "the longest ask meanwhile, in ms", "", Moves.LEAVE_LONGEST, NumberFormats::whole);
+        row(table, values, "asks that failed", "0", Moves.LEAVE_FAILED, NumberFormats::whole);
+        row(table, values, "acknowledged changes that are lost", "0", Moves.MISSING, NumberFormats::whole);
         row(
                 table,
                 values,
                 "bytes on the network for one `put` into a map of 10 entries, for all replicas",
                 "",
                 Moves.BYTES_FEW,
-                Figures::whole);
-        row(table, values, "the same, of 1,000,000 entries", "less than 1,000", Moves.BYTES_MANY, Figures::whole);
+                NumberFormats::whole);
+        row(table, values, "the same, of 1,000,000 entries", "less than 1,000", Moves.BYTES_MANY, NumberFormats::whole);
         return "## Replicas that move\n\nOne run, with all nodes in one JVM: these figures have no spread.\n\n" + table;
     }
 
     private static void row(
             Table table,
             Map<String, Double> values,
-            String what,
-            String aim,
+            String label,
+            String target,
             String reading,
             DoubleFunction<String> figure) {
         var value = values.get(reading);
-        table.row(List.of(what, aim, value == null ? "" : figure.apply(value)));
+        table.row(List.of(label, target, value == null ? "" : figure.apply(value)));
     }
 }

@@ -12,16 +12,16 @@ import java.util.concurrent.ThreadLocalRandom;
 /** A cluster of three processes that runs one replicated actor. */
 final class Trio implements AutoCloseable {
     private static final int NODES = 3;
-    private static final int LOOK_MILLIS = 200;
+    private static final int POLL_MILLIS = 200;
     /** The actor counts as settled once this many consecutive polls find it on the same node. */
     private static final int SETTLED = 5;
 
-    private final Loss loss;
+    private final NodeFailure loss;
     private final Path folder;
     private final List<String> addresses = new ArrayList<>();
     private final List<NodeProcess> nodes = new ArrayList<>();
 
-    Trio(Loss loss, Path folder) throws IOException {
+    Trio(NodeFailure loss, Path folder) throws IOException {
         this.loss = loss;
         this.folder = folder;
         for (int node = 0; node < NODES; node++) {
@@ -40,7 +40,7 @@ final class Trio implements AutoCloseable {
     private record Answer(long nanos, String owner) {}
 
     private Answer ask(int node) throws IOException {
-        nodes.get(node).say(TrioNode.ASK);
+        nodes.get(node).send(TrioNode.ASK);
         return answer(node);
     }
 
@@ -50,39 +50,39 @@ final class Trio implements AutoCloseable {
     }
 
     /** Fails the actor's node and restarts it. Returns the time from the failure until another node got a reply. */
-    Duration lose() throws IOException, InterruptedException {
+    Duration failOver() throws IOException, InterruptedException {
         int owner = addresses.indexOf(settledOwner());
         int other = (owner + 1) % NODES;
         // Randomize the failure's timing relative to the cluster's periodic tasks.
         Thread.sleep(ThreadLocalRandom.current().nextInt(1_000));
         long lost = System.nanoTime();
         if (loss.isSilent()) {
-            nodes.get(owner).stop();
+            nodes.get(owner).suspend();
         } else {
             nodes.get(owner).kill();
         }
-        var took = Duration.ofNanos(ask(other).nanos() - lost);
+        var elapsed = Duration.ofNanos(ask(other).nanos() - lost);
         nodes.get(owner).kill();
         nodes.set(owner, new NodeProcess(loss, folder, addresses.get(owner), addresses));
         nodes.get(owner).await(TrioNode.READY);
-        return took;
+        return elapsed;
     }
 
     /** Waits until all nodes know each other and the actor has stopped moving, and returns its owner. */
     private String settledOwner() throws IOException, InterruptedException {
         var owner = "";
         for (int same = 0; same < SETTLED; ) {
-            Thread.sleep(LOOK_MILLIS);
+            Thread.sleep(POLL_MILLIS);
             var now = ask(0).owner();
-            same = now.equals(owner) && allAreThere() ? same + 1 : 0;
+            same = now.equals(owner) && allNodesJoined() ? same + 1 : 0;
             owner = now;
         }
         return owner;
     }
 
-    private boolean allAreThere() throws IOException {
+    private boolean allNodesJoined() throws IOException {
         for (var each : nodes) {
-            each.say(TrioNode.COUNT);
+            each.send(TrioNode.COUNT);
             if (Integer.parseInt(each.await(TrioNode.COUNT)) != NODES) {
                 return false;
             }

@@ -22,10 +22,10 @@ final class TrioNode {
 
     private TrioNode() {}
 
-    /** Takes the {@link Loss}, a journal folder, this node's port and the addresses of all three nodes. */
+    /** Takes the {@link NodeFailure}, a journal folder, this node's port and the addresses of all three nodes. */
     public static void main(String[] args) throws IOException {
         var nodes = List.of(args).subList(3, args.length).toArray(String[]::new);
-        var system = ClusterSystem.start(Loss.valueOf(args[0])
+        var system = ClusterSystem.start(NodeFailure.valueOf(args[0])
                 .config()
                 .port(Integer.parseInt(args[2]))
                 .seeds(nodes)
@@ -34,9 +34,9 @@ final class TrioNode {
                 .build());
         GuardRef guard = system.actor("guard", GuardRef.spec().scope(ClusterScope.replicas(nodes.length)));
         System.out.println(READY);
-        var orders = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        for (var order = orders.readLine(); order != null; order = orders.readLine()) {
-            if (order.equals(ASK)) {
+        var commands = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        for (var command = commands.readLine(); command != null; command = commands.readLine()) {
+            if (command.equals(ASK)) {
                 var owner = ask(guard);
                 // The monotonic clock is shared by all processes on the machine.
                 System.out.println(ANSWERED + " " + System.nanoTime() + " " + owner);

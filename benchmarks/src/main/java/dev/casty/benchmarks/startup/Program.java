@@ -24,7 +24,7 @@ enum Program {
     CASTY_LOGBACK("Casty with logback", FirstAnswer.class, true);
 
     private static final String LOGBACK = "logback";
-    private static final List<String> OF_A_USER = List.of("casty-", "slf4j-api", LOGBACK);
+    private static final List<String> USER_JARS = List.of("casty-", "slf4j-api", LOGBACK);
 
     private final String title;
     private final Class<?> main;
@@ -57,7 +57,7 @@ enum Program {
                 main.getProtectionDomain().getCodeSource().getLocation().toString()));
         Predicate<String> isOwn = entry -> Path.of(entry).equals(own);
         return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-                .filter(isOwn.or(entry -> OF_A_USER.stream().anyMatch(entry::contains)))
+                .filter(isOwn.or(entry -> USER_JARS.stream().anyMatch(entry::contains)))
                 .filter(entry -> logback || !entry.contains(LOGBACK))
                 .collect(Collectors.joining(File.pathSeparator));
     }

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
  * @param endMillis the time until the JVM exited
  */
 record StartUp(double answerMillis, double endMillis) {
-    private static final double NANOS_A_MILLI = 1e6;
+    private static final double NANOS_PER_MILLI = 1e6;
     private static final long TIMEOUT_SECONDS = 30;
 
     /**
@@ -20,7 +20,7 @@ record StartUp(double answerMillis, double endMillis) {
      * @throws IllegalStateException if it failed or hung
      */
     static StartUp of(Program program) throws IOException, InterruptedException {
-        long begin = System.nanoTime();
+        long startNanos = System.nanoTime();
         var process = new ProcessBuilder(program.command())
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
@@ -35,7 +35,7 @@ record StartUp(double answerMillis, double endMillis) {
                 throw new IllegalStateException(
                         "%s ended with status %d and printed %d".formatted(program, status, first));
             }
-            return new StartUp((answered - begin) / NANOS_A_MILLI, (ended - begin) / NANOS_A_MILLI);
+            return new StartUp((answered - startNanos) / NANOS_PER_MILLI, (ended - startNanos) / NANOS_PER_MILLI);
         }
     }
 }

@@ -2,7 +2,7 @@ package dev.casty.benchmarks.startup;
 
 import dev.casty.benchmarks.fork.Plan;
 import dev.casty.benchmarks.fork.Spread;
-import dev.casty.benchmarks.page.Figures;
+import dev.casty.benchmarks.page.NumberFormats;
 import dev.casty.benchmarks.page.Section;
 import dev.casty.benchmarks.page.Table;
 import java.io.IOException;
@@ -13,10 +13,10 @@ import java.util.Map;
 /** Runs the startup benchmark, starting every program once per round. */
 public final class StartUps {
     /** The target for the time that Casty adds to an empty {@code main}. */
-    private static final int AIM_MILLIS = 150;
+    private static final int TARGET_MILLIS = 150;
 
     private final int rounds;
-    private final Map<Program, Times> times = new EnumMap<>(Program.class);
+    private final Map<Program, StartUpTimes> times = new EnumMap<>(Program.class);
     private int failures;
 
     public StartUps(Plan plan) {
@@ -31,7 +31,7 @@ public final class StartUps {
                 var starts = startAll();
                 if (round > 0) {
                     starts.forEach((program, start) ->
-                            times.computeIfAbsent(program, p -> new Times()).add(start, starts));
+                            times.computeIfAbsent(program, p -> new StartUpTimes()).add(start, starts));
                 }
             } catch (IllegalStateException e) {
                 System.out.println("start-up: " + e.getMessage());
@@ -57,9 +57,9 @@ public final class StartUps {
             table.row(List.of(
                     program.title(),
                     program == Program.EMPTY ? "" : cell(of.answer()),
-                    base ? "" : cell(of.answerOnTop()),
+                    base ? "" : cell(of.answerOverhead()),
                     cell(of.end()),
-                    base ? "" : cell(of.endOnTop())));
+                    base ? "" : cell(of.endOverhead())));
         });
         return """
             ## Start-up
@@ -69,10 +69,10 @@ public final class StartUps {
             turn. The aim for Casty is at most %d ms on top of an empty `main`.
 
             %s\
-            """.formatted(rounds, AIM_MILLIS, table);
+            """.formatted(rounds, TARGET_MILLIS, table);
     }
 
     private static String cell(Spread millis) {
-        return Figures.spread(millis, Figures::whole);
+        return NumberFormats.spread(millis, NumberFormats::whole);
     }
 }

@@ -9,7 +9,7 @@ import io.vertx.core.eventbus.MessageConsumer;
 /** A verticle that consumes the messages sent to one address, like an actor. */
 abstract class AddressedVerticle extends VerticleBase {
     static final DeliveryOptions LOCAL =
-            new DeliveryOptions().setLocalOnly(true).setCodecName(AsIs.NAME);
+            new DeliveryOptions().setLocalOnly(true).setCodecName(PassThroughCodec.NAME);
 
     final String address;
 

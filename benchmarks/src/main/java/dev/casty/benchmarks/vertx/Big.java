@@ -1,6 +1,6 @@
 package dev.casty.benchmarks.vertx;
 
-import dev.casty.benchmarks.workload.Neighbours;
+import dev.casty.benchmarks.workload.PingTargets;
 import dev.casty.benchmarks.workload.Tally;
 import dev.casty.benchmarks.workload.Workload;
 import io.vertx.core.eventbus.Message;
@@ -35,7 +35,7 @@ final class Big extends VertxScenario {
     private static final class Node extends AddressedVerticle {
         private static final Pong PONG = new Pong();
 
-        private final Neighbours neighbours;
+        private final PingTargets neighbours;
         private final Ping ping;
         private Tally tally = new Tally(0);
         private long pings;
@@ -43,7 +43,7 @@ final class Big extends VertxScenario {
 
         Node(int number) {
             super(NODES.get(number));
-            neighbours = new Neighbours(number);
+            neighbours = new PingTargets(number);
             ping = new Ping(address);
         }
 

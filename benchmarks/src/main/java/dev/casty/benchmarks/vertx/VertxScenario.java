@@ -8,7 +8,7 @@ abstract class VertxScenario implements Scenario {
     final Vertx vertx = Vertx.vertx();
 
     VertxScenario() {
-        vertx.eventBus().registerCodec(new AsIs());
+        vertx.eventBus().registerCodec(new PassThroughCodec());
     }
 
     final void deploy(AddressedVerticle verticle) {

@@ -20,9 +20,9 @@ public final class AskingThreads {
         return switch (workload) {
             case ASK_THREAD -> oneByOne(0, size, ask);
             case ASK_VIRTUAL ->
-                Crowd.share(Workload.ASKING_THREADS, size, (first, count) -> oneByOne(first, count, ask));
-            case ASK_1000 -> Window.ask(size, askAsync);
-            case ASK_CALLBACK -> Callbacks.ask(size, askAsync);
+                VirtualThreads.divide(Workload.ASKING_THREADS, size, (first, count) -> oneByOne(first, count, ask));
+            case ASK_1000 -> AskWindow.ask(size, askAsync);
+            case ASK_CALLBACK -> CallbackAsks.ask(size, askAsync);
             default -> throw new IllegalArgumentException(workload + " has no threads that ask");
         };
     }

@@ -9,7 +9,7 @@ import java.util.Random;
 public final class Transfers {
     private static final int[] FROM = new int[Workload.BANK_TRANSFERS];
     private static final int[] TO = new int[Workload.BANK_TRANSFERS];
-    private static final int HIGHEST_AMOUNT = 1_000;
+    private static final int MAX_AMOUNT = 1_000;
 
     static {
         var random = new Random(123_456);
@@ -32,7 +32,7 @@ public final class Transfers {
     }
 
     public static int amount(int transfer) {
-        return transfer % HIGHEST_AMOUNT;
+        return transfer % MAX_AMOUNT;
     }
 
     static long total() {

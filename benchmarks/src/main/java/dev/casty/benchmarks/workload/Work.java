@@ -9,7 +9,7 @@ public interface Work {
     long step();
 
     /** Returns the maximum iteration size, a multiple of {@link #step}, which keeps mailboxes within the heap. */
-    long most();
+    long maxSize();
 
     /** Returns the result that an iteration of this size must produce. */
     default long expected(long size) {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Benchmark Suite", AGERE 2014).
  *
  * <p>As in Savina, the number of actors is fixed. The number of operations is not: a fork calibrates it to the
- * iteration time, between {@link #step} and {@link #most}, so that a slow peer doesn't take a hundred times as long as
+ * iteration time, between {@link #step} and {@link #maxSize}, so that a slow peer doesn't take a hundred times as long as
  * a fast one. Results are reported as throughput.
  */
 public enum Workload implements Work {
@@ -81,7 +81,7 @@ public enum Workload implements Work {
         }
 
         @Override
-        public Workload ratioTo() {
+        public Workload baseline() {
             return ASK_ACTOR;
         }
     },
@@ -146,15 +146,15 @@ public enum Workload implements Work {
     private final String title;
     private final String unit;
     private final long step;
-    private final long most;
-    private final double aim;
+    private final long maxSize;
+    private final double target;
 
-    Workload(String title, String unit, long step, long most, double aim) {
+    Workload(String title, String unit, long step, long maxSize, double target) {
         this.title = title;
         this.unit = unit;
         this.step = step;
-        this.most = most;
-        this.aim = aim;
+        this.maxSize = maxSize;
+        this.target = target;
     }
 
     @Override
@@ -178,17 +178,17 @@ public enum Workload implements Work {
     }
 
     @Override
-    public long most() {
-        return most;
+    public long maxSize() {
+        return maxSize;
     }
 
     /** Returns Casty's target as a ratio to {@code limit}, or NaN if the target is not a ratio. */
-    public double aim() {
-        return aim;
+    public double target() {
+        return target;
     }
 
     /** Returns the workload whose {@code limit} result is the baseline for this one's ratios, usually itself. */
-    public Workload ratioTo() {
+    public Workload baseline() {
         return this;
     }
 

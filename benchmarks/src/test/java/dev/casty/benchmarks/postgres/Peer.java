@@ -7,7 +7,7 @@ import java.time.Duration;
 /** One implementation of durable writes, measured in turns that are interleaved with those of the others. */
 final class Peer {
     private static final double NANOS = 1e9;
-    private static final double NANOS_A_MICRO = 1e3;
+    private static final double NANOS_PER_MICRO = 1e3;
     private static final double TURN_SECONDS = 0.5;
 
     private final String name;
@@ -22,7 +22,7 @@ final class Peer {
 
     /** Performs the given number of changes. */
     interface Work {
-        void make(int changes) throws SQLException;
+        void perform(int changes) throws SQLException;
     }
 
     /** Creates a peer whose turns perform a multiple of {@code step} changes. */
@@ -44,16 +44,16 @@ final class Peer {
 
     /** Returns the CPU microseconds per change in this JVM's child processes, which are the database server. */
     double serverMicros() {
-        return serverNanos / NANOS_A_MICRO / changes;
+        return serverNanos / NANOS_PER_MICRO / changes;
     }
 
     /** Runs one measured or warm-up turn, and adjusts the size of the next toward the target duration. */
-    void turn(boolean counts) throws SQLException {
+    void turn(boolean measured) throws SQLException {
         long before = serverNanosSoFar();
-        long begun = System.nanoTime();
-        work.make(size);
-        double rate = size * NANOS / (System.nanoTime() - begun);
-        if (counts) {
+        long startNanos = System.nanoTime();
+        work.perform(size);
+        double rate = size * NANOS / (System.nanoTime() - startNanos);
+        if (measured) {
             rates.add(rate);
             changes += size;
             serverNanos += serverNanosSoFar() - before;

@@ -21,7 +21,7 @@ final class PekkoTills implements AutoCloseable {
     /** The plugin's default pool size. */
     static final int DEFAULT_CONNECTIONS = 20;
     /** A driver parameter that writes a batch of rows with one statement, as the other peers do. */
-    static final String TOGETHER = "&reWriteBatchedInserts=true";
+    static final String BATCHED_INSERTS = "&reWriteBatchedInserts=true";
 
     private final Actors actors;
     private final ActorRef<PekkoTill.Take>[] tills;
@@ -66,7 +66,7 @@ final class PekkoTills implements AutoCloseable {
     }
 
     /** Creates the plugin's tables, dropping any that exist. */
-    static void makeTables(String url) throws SQLException {
+    static void createTables(String url) throws SQLException {
         try (var connection = DriverManager.getConnection(url);
                 var statement = connection.createStatement()) {
             for (var script : SCRIPTS) {

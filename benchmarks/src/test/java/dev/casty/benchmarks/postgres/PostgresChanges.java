@@ -1,9 +1,9 @@
 package dev.casty.benchmarks.postgres;
 
 import dev.casty.ActorSystem;
-import dev.casty.benchmarks.page.Figures;
+import dev.casty.benchmarks.page.NumberFormats;
 import dev.casty.benchmarks.page.Table;
-import dev.casty.benchmarks.workload.Window;
+import dev.casty.benchmarks.workload.AskWindow;
 import dev.casty.postgres.PostgresJournal;
 import dev.casty.testkit.postgres.PostgresServer;
 import java.sql.DriverManager;
@@ -44,12 +44,12 @@ final class PostgresChanges {
     }
 
     private static void measure(String url) throws SQLException {
-        makeTables(url);
-        PekkoTills.makeTables(url);
+        createTables(url);
+        PekkoTills.createTables(url);
         try (var system = ActorSystem.builder().journal(PostgresJournal.at(url)).build();
                 var rows = new RowsByHand(url, IN_FLIGHT);
                 var row = new RowsByHand(url, 1);
-                var pekko = new PekkoTills("tuned", url + PekkoTills.TOGETHER, FEW_CONNECTIONS, IN_FLIGHT);
+                var pekko = new PekkoTills("tuned", url + PekkoTills.BATCHED_INSERTS, FEW_CONNECTIONS, IN_FLIGHT);
                 var untuned = new PekkoTills("untuned", url, PekkoTills.DEFAULT_CONNECTIONS, IN_FLIGHT)) {
             var tills = IntStream.range(0, IN_FLIGHT)
                     .mapToObj(each -> system.actor("till-" + each, TillRef.spec()))
@@ -69,15 +69,15 @@ final class PostgresChanges {
                             tills[0].ask(take);
                         }
                     }),
-                    new Peer("Pekko Persistence", 1, size -> Window.ask(1, size, pekko::take)));
+                    new Peer("Pekko Persistence", 1, size -> AskWindow.ask(1, size, pekko::take)));
         }
     }
 
     private static Peer many(String name, LongFunction<CompletableFuture<Long>> ask) {
-        return new Peer(name, IN_FLIGHT, size -> Window.ask(IN_FLIGHT, size, ask));
+        return new Peer(name, IN_FLIGHT, size -> AskWindow.ask(IN_FLIGHT, size, ask));
     }
 
-    private static void makeTables(String url) throws SQLException {
+    private static void createTables(String url) throws SQLException {
         try (var connection = DriverManager.getConnection(url);
                 var statement = connection.createStatement()) {
             statement.execute(
@@ -98,10 +98,10 @@ final class PostgresChanges {
         for (var peer : peers) {
             table.row(List.of(
                     peer.name(),
-                    Figures.spread(peer.rates(), Figures::rate),
-                    Figures.ratio(peer.rates().median() / peers[0].rates().median()),
-                    Figures.whole(1e6 / peer.rates().median()),
-                    Figures.digits(peer.serverMicros())));
+                    NumberFormats.spread(peer.rates(), NumberFormats::rate),
+                    NumberFormats.ratio(peer.rates().median() / peers[0].rates().median()),
+                    NumberFormats.whole(1e6 / peer.rates().median()),
+                    NumberFormats.digits(peer.serverMicros())));
         }
         System.out.println(table);
     }

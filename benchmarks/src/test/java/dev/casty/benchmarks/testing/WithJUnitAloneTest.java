@@ -19,14 +19,14 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 @EnabledIfSystemProperty(named = "casty.depth", matches = "deep|night")
 class WithJUnitAloneTest {
-    private static final long PATIENCE_SECONDS = 30;
+    private static final long TIMEOUT_SECONDS = 30;
     private static final Duration SHORT = Duration.ofMillis(500);
 
     private final BlockingQueue<Object> seen = new LinkedBlockingQueue<>();
 
     private Object next() throws InterruptedException {
-        var next = seen.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
-        assertThat(next).as("something within " + PATIENCE_SECONDS + " s").isNotNull();
+        var next = seen.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        assertThat(next).as("something within " + TIMEOUT_SECONDS + " s").isNotNull();
         return next;
     }
 
@@ -37,7 +37,7 @@ class WithJUnitAloneTest {
             BasketRef basket = system.actor("basket", BasketRef.spec(SHORT));
             basket.ask(new Basket.Add("teapot"));
             assertThat(basket.ask(new Basket.Articles())).containsExactly("teapot");
-            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
             while (!basket.ask(new Basket.Articles()).isEmpty()) {
                 assertThat(System.nanoTime() - deadline).isNegative();
                 Thread.sleep(10);
@@ -105,7 +105,7 @@ class WithJUnitAloneTest {
         try (var cluster = DevelopmentCluster.start(3)) {
             cluster.node(0).actor("stock", spec).ask(new Stock.Take());
             cluster.isolate(0);
-            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
             while (true) {
                 try {
                     assertThat(cluster.node(1).actor("stock", spec).ask(new Stock.Take()))

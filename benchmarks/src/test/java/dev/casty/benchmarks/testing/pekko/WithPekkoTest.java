@@ -43,12 +43,12 @@ class WithPekkoTest {
         pekko.cluster.downing-provider-class = "org.apache.pekko.cluster.sbr.SplitBrainResolverProvider"
         pekko.cluster.split-brain-resolver.stable-after = 3s
         """);
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private ActorTestKit kit = ActorTestKit.create(ManualTime.config().withFallback(JOURNAL));
 
     @AfterEach
-    void end() {
+    void shutDown() {
         kit.shutdownTestKit();
     }
 
@@ -123,11 +123,11 @@ class WithPekkoTest {
             var stocks = nodes.stream()
                     .map(each -> ClusterSingleton.get(each).init(SingletonActor.of(Stock.create(3), "stock")))
                     .toList();
-            assertThat(take(nodes.getFirst(), stocks.getFirst(), PATIENCE)).isEqualTo(2);
+            assertThat(take(nodes.getFirst(), stocks.getFirst(), TIMEOUT)).isEqualTo(2);
             Network.cut(nodes.get(0), nodes.get(1));
             Network.cut(nodes.get(0), nodes.get(2));
             awaitMembers(nodes.get(1), 2);
-            assertThat(take(nodes.get(1), stocks.get(1), PATIENCE)).isNotNegative();
+            assertThat(take(nodes.get(1), stocks.get(1), TIMEOUT)).isNotNegative();
             assertThatThrownBy(() -> take(nodes.get(0), stocks.get(0), Duration.ofSeconds(1)))
                     .hasCauseInstanceOf(TimeoutException.class);
         } finally {
@@ -135,14 +135,14 @@ class WithPekkoTest {
         }
     }
 
-    private static int take(ActorSystem<?> node, ActorRef<Stock.Take> stock, Duration patience) {
-        return AskPattern.ask(stock, Stock.Take::new, patience, node.scheduler())
+    private static int take(ActorSystem<?> node, ActorRef<Stock.Take> stock, Duration timeout) {
+        return AskPattern.ask(stock, Stock.Take::new, timeout, node.scheduler())
                 .toCompletableFuture()
                 .join();
     }
 
     private void awaitMembers(ActorSystem<?> node, int count) {
-        kit.createTestProbe().awaitAssert(PATIENCE, () -> {
+        kit.createTestProbe().awaitAssert(TIMEOUT, () -> {
             assertThat(Cluster.get(node).state().getMembers())
                     .hasSize(count)
                     .allMatch(each -> each.status() == MemberStatus.up());

@@ -6,17 +6,17 @@ import java.nio.file.Path;
 import java.util.stream.IntStream;
 
 /** Increments an {@code int} in one durable actor, or in many actors round-robin. */
-final class CastyChanges extends Changes {
-    /** Long enough to pad a journal record to {@link RawChanges#RECORD_BYTES}. */
+final class CastyWrites extends WriteScenario {
+    /** Long enough to pad a journal record to {@link RawFileWrites#RECORD_BYTES}. */
     private static final String NAME = "current-account-of-customer-0123456789-at-branch-";
 
     private final Path folder;
-    private final Askers askers;
+    private final AskConcurrency askers;
     private final Counter.Increment increment = new Counter.Increment();
     private final ActorSystem system;
     private final CounterRef[] counters;
 
-    CastyChanges(Path folder, int actors, Askers askers) {
+    CastyWrites(Path folder, int actors, AskConcurrency askers) {
         this.folder = folder;
         this.askers = askers;
         system = open();
@@ -34,8 +34,8 @@ final class CastyChanges extends Changes {
     }
 
     @Override
-    void make(long size) throws Exception {
-        if (askers.equals(Askers.ONE_BY_ONE)) {
+    void performWrites(long size) throws Exception {
+        if (askers.equals(AskConcurrency.SEQUENTIAL)) {
             for (long i = 0; i < size; i++) {
                 counters[0].ask(increment);
             }
@@ -50,7 +50,7 @@ final class CastyChanges extends Changes {
     }
 
     @Override
-    long kept() {
+    long countRecovered() {
         long count = 0;
         try (var reopened = open()) {
             for (var counter : counters(reopened, counters.length)) {

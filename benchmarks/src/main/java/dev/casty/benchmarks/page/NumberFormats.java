@@ -5,8 +5,8 @@ import java.util.Locale;
 import java.util.function.DoubleFunction;
 
 /** Formats numbers for result tables, usually to three significant digits. */
-public final class Figures {
-    private Figures() {}
+public final class NumberFormats {
+    private NumberFormats() {}
 
     /** Formats a rate, such as {@code "23.4 M"}, {@code "51.2 k"} or {@code "142"}. */
     public static String rate(double value) {
@@ -38,10 +38,10 @@ public final class Figures {
     }
 
     /** Formats the median, minimum and maximum, such as {@code "142 (120 to 150)"}. */
-    public static String spread(Spread spread, DoubleFunction<String> figure) {
-        var median = figure.apply(spread.median());
-        return spread.most() > spread.least()
-                ? "%s (%s to %s)".formatted(median, figure.apply(spread.least()), figure.apply(spread.most()))
+    public static String spread(Spread spread, DoubleFunction<String> format) {
+        var median = format.apply(spread.median());
+        return spread.max() > spread.min()
+                ? "%s (%s to %s)".formatted(median, format.apply(spread.min()), format.apply(spread.max()))
                 : median;
     }
 

@@ -6,8 +6,8 @@ import java.util.function.LongBinaryOperator;
 import java.util.stream.IntStream;
 
 /** Divides work among virtual threads. */
-public final class Crowd {
-    private Crowd() {}
+public final class VirtualThreads {
+    private VirtualThreads() {}
 
     /**
      * Runs the work in equal parts and returns the sum of the results.
@@ -15,7 +15,7 @@ public final class Crowd {
      * @param size the number of operations, a multiple of {@code threads}
      * @param work performs one part, given its first index and its length
      */
-    public static long share(int threads, long size, LongBinaryOperator work)
+    public static long divide(int threads, long size, LongBinaryOperator work)
             throws InterruptedException, ExecutionException {
         long part = size / threads;
         try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {

@@ -7,13 +7,13 @@ import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 
 /** Measures deliveries between pairs of durable actors that pass a message back and forth. */
-final class Rallies extends Changes {
+final class DeliveryPingPong extends WriteScenario {
     private final Path folder;
     private final int pairs;
     private final ActorSystem system;
     private final PlayerRef[] players;
 
-    Rallies(Path folder, int pairs) {
+    DeliveryPingPong(Path folder, int pairs) {
         this.folder = folder;
         this.pairs = pairs;
         system = open();
@@ -32,7 +32,7 @@ final class Rallies extends Changes {
 
     /** Performs {@code size} deliveries, divided evenly among the pairs. */
     @Override
-    void make(long size) throws InterruptedException {
+    void performWrites(long size) throws InterruptedException {
         int hits = Math.toIntExact(size / pairs);
         Player.rallies = new CountDownLatch(pairs);
         for (int i = 0; i < pairs; i++) {
@@ -47,7 +47,7 @@ final class Rallies extends Changes {
     }
 
     @Override
-    long kept() {
+    long countRecovered() {
         long count = 0;
         try (var reopened = open()) {
             for (var player : players(reopened)) {

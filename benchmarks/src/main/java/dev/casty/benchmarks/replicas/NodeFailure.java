@@ -4,7 +4,7 @@ import dev.casty.cluster.ClusterConfig;
 import java.time.Duration;
 
 /** The ways in which an actor's node fails, each with its cluster configuration. */
-enum Loss {
+enum NodeFailure {
     KILLED_LOCAL("killed, `ClusterConfig.local()`", Duration.ofMillis(2_500), 1, false) {
         @Override
         ClusterConfig.Builder config() {
@@ -16,13 +16,13 @@ enum Loss {
     SILENT("silent, defaults", Duration.ofSeconds(12), 2, true);
 
     private final String title;
-    private final Duration most;
+    private final Duration maxP99;
     private final int clusters;
     private final boolean silent;
 
-    Loss(String title, Duration most, int clusters, boolean silent) {
+    NodeFailure(String title, Duration maxP99, int clusters, boolean silent) {
         this.title = title;
-        this.most = most;
+        this.maxP99 = maxP99;
         this.clusters = clusters;
         this.silent = silent;
     }
@@ -36,8 +36,8 @@ enum Loss {
     }
 
     /** Returns the target for the p99 failover time. */
-    Duration most() {
-        return most;
+    Duration maxP99() {
+        return maxP99;
     }
 
     /** Returns the number of clusters to run concurrently, which is possible because they mostly wait. */

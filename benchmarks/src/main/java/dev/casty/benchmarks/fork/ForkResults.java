@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** Aggregates the outcomes of all forks of one benchmark. */
-public final class Forks {
+public final class ForkResults {
     private final Map<String, Spread> spreads = new HashMap<>();
     private int failed;
 

@@ -1,7 +1,7 @@
 package dev.casty.benchmarks.durable;
 
-import dev.casty.benchmarks.workload.Crowd;
-import dev.casty.benchmarks.workload.Window;
+import dev.casty.benchmarks.workload.VirtualThreads;
+import dev.casty.benchmarks.workload.AskWindow;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.LongFunction;
@@ -11,16 +11,16 @@ import java.util.function.LongFunction;
  *
  * @param threads the number of virtual threads, or 0 to ask from the measuring platform thread
  */
-record Askers(int threads, int inFlight) {
+record AskConcurrency(int threads, int inFlight) {
     /** One platform thread that waits for each reply before it asks again. */
-    static final Askers ONE_BY_ONE = new Askers(0, 1);
+    static final AskConcurrency SEQUENTIAL = new AskConcurrency(0, 1);
 
     /** Performs {@code size} asks, divided evenly among the threads. */
     void ask(long size, LongFunction<CompletableFuture<Long>> ask) throws InterruptedException, ExecutionException {
         if (threads == 0) {
-            Window.ask(inFlight, size, ask);
+            AskWindow.ask(inFlight, size, ask);
             return;
         }
-        Crowd.share(threads, size, (first, count) -> Window.ask(inFlight, count, i -> ask.apply(first + i)));
+        VirtualThreads.divide(threads, size, (first, count) -> AskWindow.ask(inFlight, count, i -> ask.apply(first + i)));
     }
 }

@@ -4,38 +4,38 @@ package dev.casty.benchmarks.harness;
  * The region of the results page that belongs to one part, delimited by two marker comments that each occur once. The
  * region contains only generated text, so replacing it loses neither other text nor another part's results.
  */
-record Place(Part part) {
+record PageRegion(Part part) {
     private static final String COMMENT = "<!--";
 
     /** Returns the page with the contents of this region replaced. */
     String fill(String page, String markdown) {
-        int begin = only(page, begin()) + begin().length();
-        int end = only(page, end());
-        if (end < begin) {
-            throw new IllegalStateException("'%s' comes before '%s'".formatted(end().strip(), begin().strip()));
+        int start = indexOfOnly(page, startMarker()) + startMarker().length();
+        int end = indexOfOnly(page, endMarker());
+        if (end < start) {
+            throw new IllegalStateException("'%s' comes before '%s'".formatted(endMarker().strip(), startMarker().strip()));
         }
-        if (page.substring(begin, end).contains(COMMENT)) {
+        if (page.substring(start, end).contains(COMMENT)) {
             throw new IllegalStateException(
                     "between '%s' and '%s' is another comment: the figures of another part would be lost"
-                            .formatted(begin().strip(), end().strip()));
+                            .formatted(startMarker().strip(), endMarker().strip()));
         }
-        return page.substring(0, begin) + markdown + page.substring(end);
+        return page.substring(0, start) + markdown + page.substring(end);
     }
 
     /** Returns the markers with nothing between them, for a new page. */
     String empty() {
-        return begin() + end();
+        return startMarker() + endMarker();
     }
 
-    private String begin() {
+    private String startMarker() {
         return "<!-- measured: " + part.id() + " -->\n";
     }
 
-    private String end() {
+    private String endMarker() {
         return "<!-- end of " + part.id() + " -->\n";
     }
 
-    private static int only(String page, String line) {
+    private static int indexOfOnly(String page, String line) {
         int index = page.indexOf(line);
         if (index < 0 || page.indexOf(line, index + 1) >= 0) {
             throw new IllegalStateException(

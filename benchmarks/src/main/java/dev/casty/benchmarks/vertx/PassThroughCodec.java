@@ -4,7 +4,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.MessageCodec;
 
 /** A codec that passes messages by reference. It works only within one JVM, and messages must be immutable. */
-final class AsIs implements MessageCodec<Object, Object> {
+final class PassThroughCodec implements MessageCodec<Object, Object> {
     static final String NAME = "as-is";
 
     @Override

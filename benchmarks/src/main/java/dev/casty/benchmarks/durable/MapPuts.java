@@ -1,19 +1,19 @@
 package dev.casty.benchmarks.durable;
 
 import dev.casty.ActorSystem;
-import dev.casty.benchmarks.workload.Window;
+import dev.casty.benchmarks.workload.AskWindow;
 import dev.casty.journal.FileJournal;
 import java.nio.file.Path;
 import java.time.Duration;
 
 /** Overwrites existing keys of a durable map, with enough puts in flight that the disk is not the bottleneck. */
-final class Puts extends Changes {
+final class MapPuts extends WriteScenario {
     static final int IN_FLIGHT = 4_096;
 
     /** A prime, so that it visits all keys out of order for any map size that is not a multiple of it. */
     private static final long STRIDE = 7_919;
     /** Long enough even if every put were to write the whole map. */
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration ASK_TIMEOUT = Duration.ofMinutes(2);
 
     private final Path folder;
     private final ActorSystem system;
@@ -23,7 +23,7 @@ final class Puts extends Changes {
 
     private long put;
 
-    Puts(Path folder, int size) {
+    MapPuts(Path folder, int size) {
         this.folder = folder;
         values = new int[size];
         system = open();
@@ -34,7 +34,7 @@ final class Puts extends Changes {
     private ActorSystem open() {
         return ActorSystem.builder()
                 .journal(FileJournal.at(folder))
-                .askTimeout(PATIENCE)
+                .askTimeout(ASK_TIMEOUT)
                 .build();
     }
 
@@ -43,8 +43,8 @@ final class Puts extends Changes {
     }
 
     @Override
-    void make(long size) {
-        Window.ask(IN_FLIGHT, size, i -> stock.askAsync(next()));
+    void performWrites(long size) {
+        AskWindow.ask(IN_FLIGHT, size, i -> stock.askAsync(next()));
     }
 
     private Stock.Put next() {
@@ -58,7 +58,7 @@ final class Puts extends Changes {
     }
 
     @Override
-    long kept() {
+    long countRecovered() {
         try (var reopened = open()) {
             return stock(reopened).ask(new Stock.Sum());
         }

@@ -3,7 +3,7 @@ package dev.casty.benchmarks.remote;
 import java.io.IOException;
 
 /** The kinds of server that the remote process can run. */
-enum Server {
+enum ServerKind {
     ECHO {
         @Override
         String listen(String... arguments) throws InterruptedException {
@@ -26,7 +26,7 @@ enum Server {
     REPLICAS {
         @Override
         String listen(String... arguments) throws IOException {
-            return CastyReplicas.found();
+            return CastyReplicas.startFounder();
         }
     },
     /** The third replica node, which takes the address of the second as its argument. */

@@ -4,11 +4,11 @@ import dev.casty.benchmarks.fork.Spread;
 import java.util.Map;
 
 /** Collects one program's startup times, and its overhead over the baseline programs of the same round. */
-final class Times {
+final class StartUpTimes {
     private final Spread answer = new Spread();
-    private final Spread answerOnTop = new Spread();
+    private final Spread answerOverhead = new Spread();
     private final Spread end = new Spread();
-    private final Spread endOnTop = new Spread();
+    private final Spread endOverhead = new Spread();
 
     /** Records a start, given the starts of all programs in the same round. */
     void add(StartUp start, Map<Program, StartUp> round) {
@@ -17,8 +17,8 @@ final class Times {
         var line = round.get(Program.LINE);
         var empty = round.get(Program.EMPTY);
         if (line != null && empty != null) {
-            answerOnTop.add(start.answerMillis() - line.answerMillis());
-            endOnTop.add(start.endMillis() - empty.endMillis());
+            answerOverhead.add(start.answerMillis() - line.answerMillis());
+            endOverhead.add(start.endMillis() - empty.endMillis());
         }
     }
 
@@ -28,8 +28,8 @@ final class Times {
     }
 
     /** Returns how much later than {@link Program#LINE} the first character was printed. */
-    Spread answerOnTop() {
-        return answerOnTop;
+    Spread answerOverhead() {
+        return answerOverhead;
     }
 
     /** Returns the times until the JVM exited. */
@@ -38,7 +38,7 @@ final class Times {
     }
 
     /** Returns how much later than {@link Program#EMPTY} the JVM exited. */
-    Spread endOnTop() {
-        return endOnTop;
+    Spread endOverhead() {
+        return endOverhead;
     }
 }

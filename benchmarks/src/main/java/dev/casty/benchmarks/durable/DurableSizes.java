@@ -12,9 +12,9 @@ import java.util.List;
  * @param megabytes the approximate size of the journal in the recovery benchmark
  * @param timing the timing of all other benchmarks
  */
-record Extent(int changes, int megabytes, Timing timing) {
-    static Extent of(Plan plan) {
-        return new Extent(plan.changes(), plan.recovered(), plan.durable());
+record DurableSizes(int changes, int megabytes, Timing timing) {
+    static DurableSizes of(Plan plan) {
+        return new DurableSizes(plan.changes(), plan.recoveredMegabytes(), plan.durable());
     }
 
     /** Returns the command-line arguments that pass these settings to a fork. */
@@ -25,11 +25,11 @@ record Extent(int changes, int megabytes, Timing timing) {
     }
 
     /** Parses the last arguments of a fork's command line. */
-    static Extent atEndOf(String... arguments) {
+    static DurableSizes parseTrailing(String... arguments) {
         int timing = arguments.length - Timing.ARGUMENTS;
-        return new Extent(
+        return new DurableSizes(
                 Integer.parseInt(arguments[timing - 2]),
                 Integer.parseInt(arguments[timing - 1]),
-                Timing.atEndOf(arguments));
+                Timing.parseTrailing(arguments));
     }
 }

@@ -5,8 +5,8 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps a sliding window of asks in flight from one thread. */
-public final class Window {
-    private Window() {}
+public final class AskWindow {
+    private AskWindow() {}
 
     /** Asks each number below {@code size}, {@link Workload#ASKS_IN_FLIGHT} at a time, and sums the replies. */
     public static long ask(long size, LongFunction<CompletableFuture<Long>> ask) {

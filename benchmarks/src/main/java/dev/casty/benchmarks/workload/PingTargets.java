@@ -3,11 +3,11 @@ package dev.casty.benchmarks.workload;
 import java.util.SplittableRandom;
 
 /** Chooses the actors that an actor of {@link Workload#BIG} pings, in the same sequence for every peer. */
-public final class Neighbours {
+public final class PingTargets {
     private final SplittableRandom random;
 
     /** Creates the sequence for the actor with this index. */
-    public Neighbours(int actor) {
+    public PingTargets(int actor) {
         random = new SplittableRandom(actor);
     }
 

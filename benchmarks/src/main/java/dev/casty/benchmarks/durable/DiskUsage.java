@@ -2,7 +2,7 @@ package dev.casty.benchmarks.durable;
 
 import dev.casty.ActorSystem;
 import dev.casty.benchmarks.fork.Reading;
-import dev.casty.benchmarks.workload.Window;
+import dev.casty.benchmarks.workload.AskWindow;
 import dev.casty.journal.Entry;
 import dev.casty.journal.FileJournal;
 import dev.casty.journal.OpenJournal;
@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Measures the disk usage and live state size of {@value #ACTORS} actors after many changes of an {@code int}. */
-final class Space {
+final class DiskUsage {
     /** The name of the reading for the bytes on disk at the end. */
     static final String DISK = "disk";
     /** The peak number of bytes on disk during the run. */
@@ -22,19 +22,19 @@ final class Space {
     static final int ACTORS = 100;
     private static final int IN_FLIGHT = 512;
     /** The number of times that disk usage is sampled during the run. */
-    private static final int PARTS = 200;
+    private static final int SAMPLES = 200;
 
     private final Path folder;
     private final int characters;
 
-    private Space(Path folder, int characters) {
+    private DiskUsage(Path folder, int characters) {
         this.folder = folder;
         this.characters = characters;
     }
 
     /** Measures actors whose state also contains a constant string of the given length. */
-    static List<Reading> measure(Path folder, int characters, Extent extent) throws IOException {
-        return new Space(folder, characters).measure(extent.changes());
+    static List<Reading> measure(Path folder, int characters, DurableSizes sizes) throws IOException {
+        return new DiskUsage(folder, characters).measure(sizes.changes());
     }
 
     private List<Reading> measure(int changes) throws IOException {
@@ -59,8 +59,8 @@ final class Space {
             for (int i = 0; i < ACTORS; i++) {
                 document(system, i).ask(new Document.Write("x".repeat(characters)));
             }
-            for (int part = 0; part < PARTS; part++) {
-                Window.ask(IN_FLIGHT, changes / PARTS, i -> document(system, i).askAsync(new Document.Revise()));
+            for (int part = 0; part < SAMPLES; part++) {
+                AskWindow.ask(IN_FLIGHT, changes / SAMPLES, i -> document(system, i).askAsync(new Document.Revise()));
                 peak = Math.max(peak, JournalFiles.bytes(folder));
             }
         }
@@ -69,7 +69,7 @@ final class Space {
 
     private void check(int changes) {
         try (var system = open()) {
-            long sum = Window.ask(IN_FLIGHT, ACTORS, i -> document(system, i).askAsync(new Document.Sum()));
+            long sum = AskWindow.ask(IN_FLIGHT, ACTORS, i -> document(system, i).askAsync(new Document.Sum()));
             long expected = changes + (long) ACTORS * characters;
             if (sum != expected) {
                 throw new IllegalStateException("the documents hold %,d instead of %,d".formatted(sum, expected));

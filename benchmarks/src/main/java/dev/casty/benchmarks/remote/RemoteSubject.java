@@ -1,6 +1,6 @@
 package dev.casty.benchmarks.remote;
 
-import dev.casty.benchmarks.fork.Rate;
+import dev.casty.benchmarks.fork.ThroughputMeter;
 import dev.casty.benchmarks.fork.Reading;
 import dev.casty.benchmarks.fork.Timing;
 import dev.casty.benchmarks.workload.Scenario;
@@ -8,17 +8,17 @@ import java.util.List;
 import java.util.Locale;
 
 /** The remote messaging benchmarks, one per fork. Subjects that are compared run back to back. */
-enum Subject {
-    ECHO_ONE(Server.ECHO, Traffic.ONE),
-    CASTY_ONE(Server.CASTY, Traffic.ONE),
-    ARTERY_ONE(Server.ARTERY, Traffic.ONE),
-    REPLICAS_ONE(Server.REPLICAS, Traffic.ONE),
-    ECHO_WINDOW(Server.ECHO, Traffic.WINDOW),
-    CASTY_WINDOW(Server.CASTY, Traffic.WINDOW),
-    ARTERY_WINDOW(Server.ARTERY, Traffic.WINDOW),
-    REPLICAS_WINDOW(Server.REPLICAS, Traffic.WINDOW),
-    CASTY_TELLS(Server.CASTY, Traffic.TELLS),
-    ARTERY_TELLS(Server.ARTERY, Traffic.TELLS);
+enum RemoteSubject {
+    ECHO_ONE(ServerKind.ECHO, Traffic.ONE),
+    CASTY_ONE(ServerKind.CASTY, Traffic.ONE),
+    ARTERY_ONE(ServerKind.ARTERY, Traffic.ONE),
+    REPLICAS_ONE(ServerKind.REPLICAS, Traffic.ONE),
+    ECHO_WINDOW(ServerKind.ECHO, Traffic.WINDOW),
+    CASTY_WINDOW(ServerKind.CASTY, Traffic.WINDOW),
+    ARTERY_WINDOW(ServerKind.ARTERY, Traffic.WINDOW),
+    REPLICAS_WINDOW(ServerKind.REPLICAS, Traffic.WINDOW),
+    CASTY_TELLS(ServerKind.CASTY, Traffic.TELLS),
+    ARTERY_TELLS(ServerKind.ARTERY, Traffic.TELLS);
 
     /** The name of the reading for messages per second. */
     static final String RATE = "rate";
@@ -26,14 +26,14 @@ enum Subject {
     static final String MICROS = "micros";
 
     /** Two JVMs need a longer warm-up than one: each waits for the other, and both compile on the same cores. */
-    private static final int WARMER = 8;
+    private static final int WARM_UP_FACTOR = 8;
 
-    private static final double MICROS_A_SECOND = 1e6;
+    private static final double MICROS_PER_SECOND = 1e6;
 
-    private final Server server;
+    private final ServerKind server;
     private final Traffic traffic;
 
-    Subject(Server server, Traffic traffic) {
+    RemoteSubject(ServerKind server, Traffic traffic) {
         this.server = server;
         this.traffic = traffic;
     }
@@ -42,8 +42,8 @@ enum Subject {
     List<Reading> measure(String heap, Timing timing) throws Exception {
         try (var other = new OtherProcess(server, heap);
                 var scenario = scenario(other.address(), heap)) {
-            double rate = new Rate(traffic, scenario).measure(timing.warmer(WARMER));
-            return List.of(new Reading(RATE, rate), new Reading(MICROS, MICROS_A_SECOND / rate));
+            double rate = new ThroughputMeter(traffic, scenario).measure(timing.withWarmUpFactor(WARM_UP_FACTOR));
+            return List.of(new Reading(RATE, rate), new Reading(MICROS, MICROS_PER_SECOND / rate));
         }
     }
 
@@ -56,7 +56,7 @@ enum Subject {
         };
     }
 
-    Server server() {
+    ServerKind server() {
         return server;
     }
 

@@ -7,13 +7,13 @@ import dev.casty.benchmarks.workload.Scenario;
 import dev.casty.spi.GeneratedRef;
 
 /** A scenario that sends one actor each of its message types round-robin. */
-final class Kinds implements Scenario {
+final class MessageTypes implements Scenario {
     private final ActorSystem system = ActorSystem.create();
     private final WideProtocol protocol;
     private final GeneratedRef wide;
-    private long told;
+    private long sent;
 
-    Kinds(WideProtocol protocol) {
+    MessageTypes(WideProtocol protocol) {
         this.protocol = protocol;
         ActorRef ref = system.actor(protocol.spec());
         wide = GeneratedRef.of(ref);
@@ -28,11 +28,11 @@ final class Kinds implements Scenario {
             wide.tellUntyped(messages[kind]);
             kind = kind == messages.length - 1 ? 0 : kind + 1;
         }
-        told += size;
-        while (protocol.handled() != told) {
+        sent += size;
+        while (protocol.handled() != sent) {
             Thread.onSpinWait();
         }
-        return told - before;
+        return sent - before;
     }
 
     @Override

@@ -6,8 +6,8 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongFunction;
 
 /** Keeps many asks in flight from one platform thread, and handles the replies in callbacks. */
-final class Callbacks {
-    private Callbacks() {}
+final class CallbackAsks {
+    private CallbackAsks() {}
 
     /** Asks each number below {@code size}, {@link Workload#ASKS_IN_FLIGHT} at a time, and sums the replies. */
     static long ask(long size, LongFunction<CompletableFuture<Long>> ask) throws InterruptedException {

@@ -13,21 +13,21 @@ import java.time.ZoneOffset;
  * @param markdown the part's section of the page, whose last line states when, where and how often it was measured
  * @param failures the number of forks that produced no result
  */
-record Measured(String markdown, int failures) {
+record PartResult(String markdown, int failures) {
     /** Measures a part, which may take half an hour. */
-    static Measured of(Part part, Options options) throws IOException, InterruptedException {
-        long begin = System.nanoTime();
+    static PartResult of(Part part, Options options) throws IOException, InterruptedException {
+        long startNanos = System.nanoTime();
         var section = part.measure(options);
-        var took = Duration.ofNanos(System.nanoTime() - begin);
-        return new Measured(section.markdown() + "\n" + origin(part, options, section, took), section.failures());
+        var elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
+        return new PartResult(section.markdown() + "\n" + origin(part, options, section, elapsed), section.failures());
     }
 
-    private static String origin(Part part, Options options, Section section, Duration took) {
+    private static String origin(Part part, Options options, Section section, Duration elapsed) {
         return "%sMeasured on %s (UTC) in %d minutes%s: %s. Load average at the end: %s.%s\n"
                 .formatted(
                         options.quick() ? "**A quick run: it shows what runs, not how fast.** " : "",
                         LocalDate.now(ZoneOffset.UTC),
-                        took.plusSeconds(30).toMinutes(),
+                        elapsed.plusSeconds(30).toMinutes(),
                         part.repeated(options.plan()),
                         Machine.describe(),
                         Machine.load(),

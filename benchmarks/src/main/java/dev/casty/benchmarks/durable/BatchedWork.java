@@ -7,8 +7,8 @@ import dev.casty.benchmarks.workload.Work;
  *
  * @param step the number of changes per batch
  */
-record Groups(long step) implements Work {
-    private static final long MOST = 16_384;
+record BatchedWork(long step) implements Work {
+    private static final long MAX_BATCHES = 16_384;
 
     @Override
     public String id() {
@@ -16,7 +16,7 @@ record Groups(long step) implements Work {
     }
 
     @Override
-    public long most() {
-        return step * MOST;
+    public long maxSize() {
+        return step * MAX_BATCHES;
     }
 }

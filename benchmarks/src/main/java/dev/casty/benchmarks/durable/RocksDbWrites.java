@@ -9,13 +9,13 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /** Writes counters to RocksDB, individually or in batches, with a sync per write. */
-final class RocksDbChanges extends Changes {
+final class RocksDbWrites extends WriteScenario {
     static {
         RocksDB.loadLibrary();
     }
 
     private final String path;
-    private final int group;
+    private final int batchSize;
     private final Options options = new Options().setCreateIfMissing(true);
     private final WriteOptions synced = new WriteOptions().setSync(true);
     private final byte[][] keys;
@@ -23,8 +23,8 @@ final class RocksDbChanges extends Changes {
     private final RocksDB db;
 
     /** Opens a database in the folder. Each write puts {@code batchSize} of the counters. */
-    RocksDbChanges(Path folder, int counters, int group) throws RocksDBException {
-        this.group = group;
+    RocksDbWrites(Path folder, int counters, int batchSize) throws RocksDBException {
+        this.batchSize = batchSize;
         path = folder.resolve("rocksdb").toString();
         db = RocksDB.open(options, path);
         counts = new long[counters];
@@ -36,20 +36,20 @@ final class RocksDbChanges extends Changes {
 
     /** Increments a counter and returns its encoded value. */
     private byte[] count(int counter) {
-        return ByteBuffer.allocate(RawChanges.RECORD_BYTES - 2 * Long.BYTES)
+        return ByteBuffer.allocate(RawFileWrites.RECORD_BYTES - 2 * Long.BYTES)
                 .putLong(++counts[counter])
                 .array();
     }
 
     @Override
-    void make(long size) throws RocksDBException {
-        for (long left = size; left > 0; left -= group) {
-            if (group == 1) {
+    void performWrites(long size) throws RocksDBException {
+        for (long left = size; left > 0; left -= batchSize) {
+            if (batchSize == 1) {
                 db.put(synced, keys[0], count(0));
                 continue;
             }
             try (var batch = new WriteBatch()) {
-                for (int i = 0; i < group; i++) {
+                for (int i = 0; i < batchSize; i++) {
                     int counter = i % keys.length;
                     batch.put(keys[counter], count(counter));
                 }
@@ -64,7 +64,7 @@ final class RocksDbChanges extends Changes {
     }
 
     @Override
-    long kept() throws RocksDBException {
+    long countRecovered() throws RocksDBException {
         long count = 0;
         try (var reopened = RocksDB.open(options, path)) {
             for (var key : keys) {

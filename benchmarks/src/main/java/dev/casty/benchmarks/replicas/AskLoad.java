@@ -11,25 +11,25 @@ import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Platform threads that keep asking random replicated actors, and count each actor's acknowledged changes. */
-final class Askers {
+final class AskLoad {
     private static final int THREADS = 4;
-    private static final long LOOK_MILLIS = 3_000;
+    private static final long POLL_MILLIS = 3_000;
 
     private final List<GuardRef> guards = new ArrayList<>();
     private final AtomicIntegerArray acknowledged;
     private final AtomicLong longestNanos = new AtomicLong();
     private final AtomicInteger failed = new AtomicInteger();
     private final List<Thread> threads = new ArrayList<>();
-    private volatile boolean ended;
+    private volatile boolean stopped;
 
     /** Creates the actors and asks each of them once. */
-    Askers(ClusterSystem node, int actors) {
+    AskLoad(ClusterSystem node, int actors) {
         acknowledged = new AtomicIntegerArray(actors);
         for (int each = 0; each < actors; each++) {
             guards.add(node.actor("guard-" + each, GuardRef.spec().scope(ClusterScope.replicas(3))));
             ask(each);
         }
-        since();
+        takeWorst();
     }
 
     /**
@@ -40,10 +40,10 @@ final class Askers {
      */
     record Worst(double longestMillis, int failed) {}
 
-    void begin() {
+    void start() {
         for (int each = 0; each < THREADS; each++) {
             threads.add(Thread.ofPlatform().start(() -> {
-                while (!ended) {
+                while (!stopped) {
                     ask(ThreadLocalRandom.current().nextInt(guards.size()));
                 }
             }));
@@ -51,7 +51,7 @@ final class Askers {
     }
 
     private String ask(int guard) {
-        long begin = System.nanoTime();
+        long startNanos = System.nanoTime();
         try {
             var where = guards.get(guard).ask(new Guard.Pass());
             acknowledged.incrementAndGet(guard);
@@ -61,12 +61,12 @@ final class Askers {
             failed.incrementAndGet();
             return "";
         } finally {
-            longestNanos.accumulateAndGet(System.nanoTime() - begin, Math::max);
+            longestNanos.accumulateAndGet(System.nanoTime() - startNanos, Math::max);
         }
     }
 
     /** Returns the worst results since the previous call, and resets them. */
-    Worst since() {
+    Worst takeWorst() {
         return new Worst(longestNanos.getAndSet(0) / 1e6, failed.getAndSet(0));
     }
 
@@ -74,7 +74,7 @@ final class Askers {
     double settledShare(String nodeId) throws InterruptedException {
         long before = -1;
         for (long now = 0; now != before || now == 0; ) {
-            Thread.sleep(LOOK_MILLIS);
+            Thread.sleep(POLL_MILLIS);
             before = now;
             now = 0;
             for (int each = 0; each < guards.size(); each++) {
@@ -85,8 +85,8 @@ final class Askers {
     }
 
     /** Stops the threads and returns the number of acknowledged changes that were lost. */
-    long end() throws InterruptedException {
-        ended = true;
+    long stopAndCountLost() throws InterruptedException {
+        stopped = true;
         for (var each : threads) {
             each.join();
         }
