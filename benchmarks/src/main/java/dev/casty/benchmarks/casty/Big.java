@@ -3,13 +3,13 @@ package dev.casty.benchmarks.casty;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 import dev.casty.annotation.OnStart;
-import dev.casty.benchmarks.workload.Neighbours;
+import dev.casty.benchmarks.workload.PingTargets;
 import dev.casty.benchmarks.workload.Tally;
 import dev.casty.benchmarks.workload.Workload;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Many actors that ping one another. */
+/** The big workload: many actors ping one another at random. */
 final class Big extends SystemScenario {
     private final List<Big_NodeRef> nodes = new ArrayList<>();
 
@@ -39,16 +39,16 @@ final class Big extends SystemScenario {
 
         private static final Pong PONG = new Pong();
 
-        private final Neighbours neighbours;
+        private final PingTargets neighbours;
         private Ping ping;
         private List<Big_NodeRef> nodes = List.of();
         private Tally tally = new Tally(0);
         private long pings;
         private long pongs;
 
-        @SuppressWarnings("NullAway.Init") // begin comes first
+        @SuppressWarnings("NullAway.Init") // initialized by the @OnStart hook
         Node(int number) {
-            neighbours = new Neighbours(number);
+            neighbours = new PingTargets(number);
         }
 
         @OnStart

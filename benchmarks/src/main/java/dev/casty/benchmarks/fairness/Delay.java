@@ -6,130 +6,130 @@ import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 
-/** What has to wait while all workers are busy. A sample is taken by a platform thread, which needs no worker. */
+/** The scheduling delays measured under load. They are sampled by a platform thread, which needs no worker. */
 enum Delay {
-    /** What the operating system makes a thread wait when all cores are busy: a part of all the others. */
+    /** The operating system's scheduling delay when all cores are busy, which is part of every other delay. */
     PLATFORM_SLEEP("for comparison: a platform thread after `Thread.sleep`", false) {
         @Override
-        CompletableFuture<Long> begin(ProberRef prober, SplittableRandom random) throws InterruptedException {
-            var time = someTime(random);
+        CompletableFuture<Long> startSample(ProberRef prober, SplittableRandom random) throws InterruptedException {
+            var time = randomPause(random);
             long due = System.nanoTime() + time.toNanos();
             Thread.sleep(time);
             return CompletableFuture.completedFuture(System.nanoTime() - due);
         }
     },
-    /** A handler's sleep ends; until it goes on. */
+    /** From the end of a handler's sleep until the handler resumes. */
     SLEEP("a handler after `Thread.sleep`", true) {
         @Override
-        CompletableFuture<Long> begin(ProberRef prober, SplittableRandom random) {
+        CompletableFuture<Long> startSample(ProberRef prober, SplittableRandom random) {
             var delay = new CompletableFuture<Long>();
-            prober.send(new Prober.Sleep(someTime(random), delay));
+            prober.send(new Prober.Sleep(randomPause(random), delay));
             return delay;
         }
     },
-    /** A platform thread opens what a handler waits for; until it goes on. */
+    /** From a platform thread's release of a latch until the waiting handler resumes. */
     WAKE("a handler after a platform thread's `countDown`", true) {
         @Override
-        CompletableFuture<Long> begin(ProberRef prober, SplittableRandom random) throws InterruptedException {
+        CompletableFuture<Long> startSample(ProberRef prober, SplittableRandom random) throws InterruptedException {
             var gate = new Gate();
             var delay = new CompletableFuture<Long>();
             prober.send(new Prober.Wait(gate, delay));
-            if (gate.awaitThatSomebodyWaits(PATIENCE)) {
-                Thread.sleep(someTime(random));
+            if (gate.awaitWaiter(STARVATION_THRESHOLD)) {
+                Thread.sleep(randomPause(random));
                 gate.open();
             }
             return delay;
         }
     },
-    /** A timer is due; until its message is handled. */
+    /** From a timer's due time until its message is handled. */
     TIMER("a timer, beyond the time that was asked for", true) {
         @Override
-        CompletableFuture<Long> begin(ProberRef prober, SplittableRandom random) {
+        CompletableFuture<Long> startSample(ProberRef prober, SplittableRandom random) {
             var delay = new CompletableFuture<Long>();
-            prober.send(new Prober.Arm(someTime(random), delay));
+            prober.send(new Prober.Arm(randomPause(random), delay));
             return delay;
         }
     },
-    /** The user starts a virtual thread; until it runs. */
+    /** From the start of an application's virtual thread until it runs. */
     VIRTUAL_START("a virtual thread of the user, from `start` until it runs", false) {
         @Override
-        CompletableFuture<Long> begin(ProberRef prober, SplittableRandom random) {
+        CompletableFuture<Long> startSample(ProberRef prober, SplittableRandom random) {
             var delay = new CompletableFuture<Long>();
-            long begin = System.nanoTime();
-            Thread.ofVirtual().start(() -> delay.complete(System.nanoTime() - begin));
+            long startNanos = System.nanoTime();
+            Thread.ofVirtual().start(() -> delay.complete(System.nanoTime() - startNanos));
             return delay;
         }
     },
-    /** A virtual thread of the user's yields; until it goes on. */
+    /** From the yield of an application's virtual thread until it resumes. */
     VIRTUAL_YIELD("a virtual thread of the user in `Thread.yield`", false) {
         @Override
-        @SuppressWarnings("ThreadPriorityCheck") // this is what is measured
-        CompletableFuture<Long> begin(ProberRef prober, SplittableRandom random) {
+        @SuppressWarnings("ThreadPriorityCheck") // the yield is being measured
+        CompletableFuture<Long> startSample(ProberRef prober, SplittableRandom random) {
             var delay = new CompletableFuture<Long>();
             Thread.ofVirtual().start(() -> {
-                long begin = System.nanoTime();
+                long startNanos = System.nanoTime();
                 Thread.yield();
-                delay.complete(System.nanoTime() - begin);
+                delay.complete(System.nanoTime() - startNanos);
             });
             return delay;
         }
     },
-    /** A platform thread asks an actor that is idle; until the question is handled. */
+    /** From a platform thread's ask of an idle actor until the message is handled. */
     TELL("a message to an idle actor, until it is handled", false) {
         @Override
-        CompletableFuture<Long> begin(ProberRef prober, SplittableRandom random) {
-            long begin = System.nanoTime();
-            return prober.askAsync(new Prober.Ping()).thenApply(handled -> handled - begin);
+        CompletableFuture<Long> startSample(ProberRef prober, SplittableRandom random) {
+            long startNanos = System.nanoTime();
+            return prober.askAsync(new Prober.Ping()).thenApply(handled -> handled - startNanos);
         }
     },
-    /** A platform thread asks an actor that is idle; until it has the answer. */
+    /** From a platform thread's ask of an idle actor until the thread has the reply. */
     ASK("an ask of an idle actor, until the asking platform thread has the answer", false) {
         @Override
-        CompletableFuture<Long> begin(ProberRef prober, SplittableRandom random) {
-            long begin = System.nanoTime();
+        CompletableFuture<Long> startSample(ProberRef prober, SplittableRandom random) {
+            long startNanos = System.nanoTime();
             try {
-                prober.ask(new Prober.Ping(), PATIENCE);
+                prober.ask(new Prober.Ping(), STARVATION_THRESHOLD);
             } catch (AskTimeoutException starved) {
-                // It took this long, which says enough.
+                // The elapsed time already shows the starvation.
             }
-            return CompletableFuture.completedFuture(System.nanoTime() - begin);
+            return CompletableFuture.completedFuture(System.nanoTime() - startNanos);
         }
     };
 
-    /** Who has to wait for that long starves; nobody waits for its end. */
-    static final Duration PATIENCE = Duration.ofMillis(500);
+    /** A delay of this length counts as starvation, and the sample is cut short. */
+    static final Duration STARVATION_THRESHOLD = Duration.ofMillis(500);
 
-    private static final long LEAST_NANOS = 300_000;
-    private static final long MOST_NANOS = 2_000_000;
+    private static final long MIN_PAUSE_NANOS = 300_000;
+    private static final long MAX_PAUSE_NANOS = 2_000_000;
 
     private final String title;
-    private final boolean limited;
+    private final boolean hasTarget;
 
-    Delay(String title, boolean limited) {
+    Delay(String title, boolean hasTarget) {
         this.title = title;
-        this.limited = limited;
+        this.hasTarget = hasTarget;
     }
 
-    /** Takes one sample: nanoseconds, some time later. */
-    abstract CompletableFuture<Long> begin(ProberRef prober, SplittableRandom random) throws InterruptedException;
+    /** Starts one sample. The future completes with the delay in nanoseconds. */
+    abstract CompletableFuture<Long> startSample(ProberRef prober, SplittableRandom random) throws InterruptedException;
 
-    /** Neither in step with the workers' turns nor with the monitor's looks. */
-    static Duration someTime(SplittableRandom random) {
-        return Duration.ofNanos(random.nextLong(LEAST_NANOS, MOST_NANOS));
+    /** Returns a random duration, so that samples are not in phase with the workers' turns or the monitor's checks. */
+    static Duration randomPause(SplittableRandom random) {
+        return Duration.ofNanos(random.nextLong(MIN_PAUSE_NANOS, MAX_PAUSE_NANOS));
     }
 
-    /** As the readings call it. */
+    /** Returns the name used in readings. */
     String id() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** As a reader's table calls it. */
+    /** Returns the label used in result tables. */
     String title() {
         return title;
     }
 
-    /** Whether its p99 is to stay within {@link FairnessTable#AIM_MILLIS}. */
-    boolean limited() {
-        return limited;
+    /** Returns whether the p99 has a target of {@link FairnessTable#TARGET_MILLIS}. */
+    boolean hasTarget() {
+        return hasTarget;
     }
 }

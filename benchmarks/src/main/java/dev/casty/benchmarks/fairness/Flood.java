@@ -6,15 +6,15 @@ import dev.casty.annotation.On;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-/** An actor that always has a backlog: platform threads tell it more whenever that becomes small. */
+/** A load of one actor that always has a backlog, which platform threads top up whenever it runs low. */
 final class Flood implements Saturation {
     private static final int PRODUCERS = 2;
-    /** Some ten milliseconds of work: a producer that doesn't get a core for a while is not noticed. */
+    /** Tens of milliseconds of work, so that the backlog survives a producer being descheduled. */
     private static final long BACKLOG = 100_000;
-    /** With less than a turn's messages there is no flood. */
-    private static final long LEAST_BACKLOG = 64;
+    /** A backlog of less than one turn does not count as a flood. */
+    private static final long MIN_BACKLOG = 64;
 
-    private static final int AT_A_TIME = 1_000;
+    private static final int BATCH = 1_000;
     private static final long PAUSE_NANOS = 100_000;
 
     private final AtomicLong sent = new AtomicLong();
@@ -22,7 +22,7 @@ final class Flood implements Saturation {
 
     private Flood() {}
 
-    static Flood begin(ActorSystem system) {
+    static Flood start(ActorSystem system) {
         var flood = new Flood();
         var flooded = system.actor(Flood_FloodedRef.spec(flood.handled));
         for (int i = 0; i < PRODUCERS; i++) {
@@ -38,10 +38,10 @@ final class Flood implements Saturation {
                 LockSupport.parkNanos(PAUSE_NANOS);
                 continue;
             }
-            for (int i = 0; i < AT_A_TIME; i++) {
+            for (int i = 0; i < BATCH; i++) {
                 flooded.send(drop);
             }
-            sent.addAndGet(AT_A_TIME);
+            sent.addAndGet(BATCH);
         }
     }
 
@@ -55,20 +55,20 @@ final class Flood implements Saturation {
     }
 
     @Override
-    public boolean holds() {
-        return backlog() >= LEAST_BACKLOG;
+    public boolean hasWork() {
+        return backlog() >= MIN_BACKLOG;
     }
 
     @Actor
     static final class Flooded {
         record Drop() {}
 
-        /** Some hundred nanoseconds of work, so that the producers need not keep all cores busy themselves. */
+        /** A few hundred nanoseconds of work, so that the producers can keep up without occupying all cores. */
         private static final int STEPS = 50;
 
         private final AtomicLong handled;
 
-        @SuppressWarnings("unused") // the work
+        @SuppressWarnings("unused") // written only to consume CPU time
         private long state = 1;
 
         Flooded(AtomicLong handled) {

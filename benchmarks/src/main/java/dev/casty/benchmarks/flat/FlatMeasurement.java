@@ -1,22 +1,21 @@
 package dev.casty.benchmarks.flat;
 
-import dev.casty.benchmarks.fork.Rate;
+import dev.casty.benchmarks.fork.ThroughputMeter;
 import dev.casty.benchmarks.fork.Reading;
 import dev.casty.benchmarks.fork.Timing;
 import java.nio.file.Path;
 
-/** What a fork of {@link FlatForks} does: it measures one cost. */
+/** The main class of a {@link FlatForks} fork, which measures one {@link FlatCost}. */
 final class FlatMeasurement {
     /** The name of the only {@link Reading}. */
     static final String RATE = "rate";
 
     private FlatMeasurement() {}
 
-    /** Called by {@link FlatForks} in a JVM of its own. */
     public static void main(String[] args) {
         try {
             var cost = FlatCost.valueOf(args[0]);
-            double rate = new Rate(cost, cost.open(Path.of(args[1]))).measure(Timing.atEndOf(args));
+            double rate = new ThroughputMeter(cost, cost.open(Path.of(args[1]))).measure(Timing.parseTrailing(args));
             new Reading(RATE, rate).print();
         } catch (Throwable e) {
             e.printStackTrace();

@@ -1,34 +1,33 @@
 package dev.casty.benchmarks.harness;
 
 import dev.casty.benchmarks.fork.Heap;
-import dev.casty.benchmarks.fork.Rate;
+import dev.casty.benchmarks.fork.ThroughputMeter;
 import dev.casty.benchmarks.fork.Reading;
 import dev.casty.benchmarks.fork.Timing;
 import dev.casty.benchmarks.workload.Workload;
 
-/** What a fork of {@link Workloads} does: it measures one workload of one peer. */
+/** The main class of a {@link Workloads} fork, which measures one workload of one peer. */
 final class Measurement {
-    /** The name of the only {@link Reading}: a rate a second, or bytes. */
+    /** The name of the only {@link Reading}, which is in operations per second or in bytes. */
     static final String FIGURE = "figure";
 
     private Measurement() {}
 
-    /** Called by {@link Workloads} in a JVM of its own. */
     public static void main(String[] args) {
         try {
             var workload = Workload.valueOf(args[0]);
-            var rate = new Rate(workload, Peer.valueOf(args[1]).open(workload));
-            double figure = workload == Workload.IDLE ? bytes(rate) : rate.measure(Timing.atEndOf(args));
+            var rate = new ThroughputMeter(workload, Peer.valueOf(args[1]).open(workload));
+            double figure = workload == Workload.IDLE ? bytes(rate) : rate.measure(Timing.parseTrailing(args));
             new Reading(FIGURE, figure).print();
         } catch (Throwable e) {
             e.printStackTrace();
             Runtime.getRuntime().halt(1);
         }
-        // A peer takes its time to shut down, and nobody measures that.
+        // Skip the peer's shutdown, which is slow and is not measured.
         Runtime.getRuntime().halt(0);
     }
 
-    private static double bytes(Rate idle) throws Exception {
+    private static double bytes(ThroughputMeter idle) throws Exception {
         double userObject = UserObject.bytes();
         long before = Heap.used();
         idle.run(Workload.IDLE_ACTORS);

@@ -1,13 +1,13 @@
 package dev.casty.benchmarks.limit;
 
-import dev.casty.benchmarks.workload.Neighbours;
+import dev.casty.benchmarks.workload.PingTargets;
 import dev.casty.benchmarks.workload.Tally;
 import dev.casty.benchmarks.workload.Workload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ForkJoinPool;
 
-/** Many actors that ping one another. */
+/** The big workload: many actors ping one another at random. */
 final class Big extends PoolScenario {
     private final List<Node> nodes = new ArrayList<>();
 
@@ -38,7 +38,7 @@ final class Big extends PoolScenario {
     private static final class Node extends HandWrittenActor<Message> {
         private static final Pong PONG = new Pong();
 
-        private final Neighbours neighbours;
+        private final PingTargets neighbours;
         private final Ping ping = new Ping(this);
         private List<Node> nodes = List.of();
         private Tally tally = new Tally(0);
@@ -47,7 +47,7 @@ final class Big extends PoolScenario {
 
         Node(ForkJoinPool pool, int number) {
             super(pool);
-            neighbours = new Neighbours(number);
+            neighbours = new PingTargets(number);
         }
 
         @Override

@@ -1,5 +1,2 @@
-/**
- * The floor: actors as an expert writes them by hand in an afternoon, without names, supervision, time-outs or anything else
- * that a workload doesn't need.
- */
+/** The baseline: hand-written actors without names, supervision, timeouts or other features the workloads don't use. */
 package dev.casty.benchmarks.limit;

@@ -8,7 +8,7 @@ import org.msgpack.core.MessageUnpacker;
 import org.msgpack.core.buffer.ArrayBufferInput;
 import org.msgpack.core.buffer.MessageBuffer;
 
-/** The same bytes by msgpack-core, used as its own documentation does, packer and unpacker kept. */
+/** A msgpack-core codec for the same bytes, written as that library recommends, with a reused packer and unpacker. */
 final class CodecByReference {
     private final MessageBufferPacker packer = MessagePack.newDefaultBufferPacker();
 
@@ -31,7 +31,7 @@ final class CodecByReference {
         }
     }
 
-    void begin(byte[] bytes) {
+    void reset(byte[] bytes) {
         try {
             input.reset(bytes);
             unpacker.reset(input);

@@ -3,21 +3,21 @@ package dev.casty.benchmarks.nodes;
 import dev.casty.benchmarks.fork.ForkedJvm;
 import dev.casty.benchmarks.fork.Outcome;
 import dev.casty.benchmarks.fork.Reading;
-import dev.casty.benchmarks.page.Figures;
+import dev.casty.benchmarks.page.NumberFormats;
 import dev.casty.benchmarks.page.Table;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Prints what development clusters of some sizes cost, each in a JVM of its own. */
+/** Prints the resource usage of development clusters of several sizes, each measured in its own JVM. */
 public final class ClusterSizes {
     private static final List<String> SIZES = List.of("5", "20", "60", "100");
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private ClusterSizes() {}
 
-    /** With the numbers of nodes, or none for 5, 20, 60 and 100. */
+    /** Takes the cluster sizes as arguments. The defaults are 5, 20, 60 and 100. */
     public static void main(String[] args) throws IOException, InterruptedException {
         var title = new ArrayList<String>();
         title.add("nodes");
@@ -27,7 +27,7 @@ public final class ClusterSizes {
             var row = new ArrayList<String>();
             row.add(size);
             for (var reading : measure(size)) {
-                row.add(Figures.digits(reading.value()));
+                row.add(NumberFormats.digits(reading.value()));
             }
             table.row(row);
         }

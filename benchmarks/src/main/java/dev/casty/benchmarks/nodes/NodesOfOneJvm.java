@@ -12,7 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A development cluster of so many nodes: what it takes to start it, to leave it alone, and to find a new actor in it. */
+/** Measures the startup cost, idle cost and first-ask latency of a development cluster of a given size. */
 final class NodesOfOneJvm {
     static final String START = "start-seconds";
     static final String START_CPU = "start-cpu-seconds";
@@ -21,11 +21,11 @@ final class NodesOfOneJvm {
     static final String HEAP = "heap-megabytes";
     static final String CONNECTIONS = "connections";
 
-    /** In the order in which they are printed. */
+    /** The names of the readings, in the order in which they are printed. */
     static final List<String> READINGS = List.of(START, START_CPU, IDLE, HEAP, CONNECTIONS, FIRST_ASK);
 
     private static final double NANOS = 1e9;
-    private static final double NANOS_A_MILLI = 1e6;
+    private static final double NANOS_PER_MILLI = 1e6;
     private static final double MEGABYTE = 1e6;
     private static final int ACTORS = 200;
     private static final long SETTLE_MILLIS = 5_000;
@@ -33,7 +33,7 @@ final class NodesOfOneJvm {
 
     private NodesOfOneJvm() {}
 
-    /** Called by {@link ClusterSizes} in a JVM of its own, with the number of nodes. */
+    /** Takes the number of nodes. {@link ClusterSizes} runs this in a separate JVM. */
     public static void main(String[] args) {
         try {
             measure(Integer.parseInt(args[0]));
@@ -45,14 +45,14 @@ final class NodesOfOneJvm {
     }
 
     private static void measure(int size) throws InterruptedException, IOException {
-        // The classes are to be there before: they take as long for one node as for a hundred.
+        // Load the classes first, because that cost is the same for one node as for a hundred.
         DevelopmentCluster.start(2).close();
         long empty = Heap.used();
 
-        long begin = System.nanoTime();
+        long startNanos = System.nanoTime();
         long before = cpuNanos();
         var cluster = DevelopmentCluster.start(size);
-        new Reading(START, (System.nanoTime() - begin) / NANOS).print();
+        new Reading(START, (System.nanoTime() - startNanos) / NANOS).print();
         new Reading(START_CPU, (cpuNanos() - before) / NANOS).print();
 
         Thread.sleep(SETTLE_MILLIS);
@@ -63,18 +63,18 @@ final class NodesOfOneJvm {
     }
 
     private static double idleCores() throws InterruptedException {
-        long began = System.nanoTime();
+        long startNanos = System.nanoTime();
         long before = cpuNanos();
         Thread.sleep(IDLE_MILLIS);
-        return (cpuNanos() - before) / (double) (System.nanoTime() - began);
+        return (cpuNanos() - before) / (double) (System.nanoTime() - startNanos);
     }
 
-    /** What all threads of this JVM have computed: unlike the time it takes, this hardly depends on what else the machine does. */
+    /** Returns the CPU time of this JVM, which, unlike elapsed time, barely depends on background load. */
     private static long cpuNanos() {
         return ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getProcessCpuTime();
     }
 
-    /** Each has two ends here. */
+    /** Counts connections. Both sockets of each connection are in this process. */
     private static long connections() throws IOException {
         try (var open = Files.list(Path.of("/proc/self/fd"))) {
             return open.filter(NodesOfOneJvm::isSocket).count() / 2;
@@ -85,18 +85,18 @@ final class NodesOfOneJvm {
         try {
             return Files.readSymbolicLink(descriptor).toString().startsWith("socket:");
         } catch (IOException e) {
-            return false; // closed meanwhile
+            return false; // closed after the folder was listed
         }
     }
 
     private static double firstAskMillis(DevelopmentCluster cluster) {
         var spread = new Spread();
         for (int each = 0; each < ACTORS; each++) {
-            long begin = System.nanoTime();
+            long startNanos = System.nanoTime();
             GreeterRef greeter = cluster.node(each % cluster.size())
                     .actor("greeter-" + each, GreeterRef.spec().scope(ClusterScope.cluster()));
             greeter.ask(new Greeter.Greet(each));
-            spread.add((System.nanoTime() - begin) / NANOS_A_MILLI);
+            spread.add((System.nanoTime() - startNanos) / NANOS_PER_MILLI);
         }
         return spread.median();
     }

@@ -1,52 +1,51 @@
 package dev.casty.benchmarks.page;
 
-import dev.casty.benchmarks.fork.Forks;
+import dev.casty.benchmarks.fork.ForkResults;
 import dev.casty.benchmarks.fork.Outcome;
 import dev.casty.benchmarks.fork.Spread;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.DoubleFunction;
 
-/** What the forks of all subjects came to. */
+/** Collects the outcomes of the forks for each subject of a benchmark. */
 public final class Results<S extends Enum<S>> {
-    private final Map<S, Forks> forks;
+    private final Map<S, ForkResults> forks;
 
-    /** Of none yet. */
     public Results(Class<S> subjects) {
         forks = new EnumMap<>(subjects);
     }
 
-    /** How one more fork ended. */
+    /** Records the outcome of a fork. */
     public void add(S subject, Outcome outcome) {
-        forks.computeIfAbsent(subject, each -> new Forks()).add(outcome);
+        forks.computeIfAbsent(subject, each -> new ForkResults()).add(outcome);
     }
 
-    /** How many gave no figure. */
+    /** Returns the number of forks that produced no result. */
     public int failures() {
-        return forks.values().stream().mapToInt(Forks::failed).sum();
+        return forks.values().stream().mapToInt(ForkResults::failed).sum();
     }
 
-    private Forks of(S subject) {
-        return forks.getOrDefault(subject, new Forks());
+    private ForkResults of(S subject) {
+        return forks.getOrDefault(subject, new ForkResults());
     }
 
     private Spread of(S subject, String reading) {
         return of(subject).of(reading);
     }
 
-    /** For a table. */
-    public String cell(S subject, String reading, DoubleFunction<String> figure) {
+    /** Formats the median and range of a reading as a table cell. */
+    public String cell(S subject, String reading, DoubleFunction<String> format) {
         var spread = of(subject, reading);
-        return spread.isEmpty() ? "hung or failed" : Figures.spread(spread, figure);
+        return spread.isEmpty() ? "hung or failed" : NumberFormats.spread(spread, format);
     }
 
-    /** Of the medians of a reading, for a table; empty if there are not both. */
+    /** Formats the ratio of two subjects' medians as a table cell, which is empty if either is missing. */
     public String ratio(S of, S to, String reading) {
         double ratio = median(of, reading) / median(to, reading);
-        return Double.isNaN(ratio) ? "" : Figures.ratio(ratio);
+        return Double.isNaN(ratio) ? "" : NumberFormats.ratio(ratio);
     }
 
-    /** Not a number if there is none. */
+    /** Returns the median of a reading, or NaN if no fork reported it. */
     public double median(S subject, String reading) {
         var spread = of(subject, reading);
         return spread.isEmpty() ? Double.NaN : spread.median();

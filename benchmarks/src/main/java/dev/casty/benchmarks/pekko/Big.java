@@ -1,6 +1,6 @@
 package dev.casty.benchmarks.pekko;
 
-import dev.casty.benchmarks.workload.Neighbours;
+import dev.casty.benchmarks.workload.PingTargets;
 import dev.casty.benchmarks.workload.Tally;
 import dev.casty.benchmarks.workload.Workload;
 import java.util.ArrayList;
@@ -12,7 +12,7 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 
-/** Many actors that ping one another. */
+/** The big workload: many actors ping one another at random. */
 final class Big extends PekkoScenario {
     private final List<ActorRef<Message>> nodes = new ArrayList<>();
 
@@ -45,7 +45,7 @@ final class Big extends PekkoScenario {
     private static final class Node extends AbstractBehavior<Message> {
         private static final Pong PONG = new Pong();
 
-        private final Neighbours neighbours;
+        private final PingTargets neighbours;
         private final Ping ping;
         private List<ActorRef<Message>> nodes = List.of();
         private Tally tally = new Tally(0);
@@ -54,7 +54,7 @@ final class Big extends PekkoScenario {
 
         Node(ActorContext<Message> context, int number) {
             super(context);
-            neighbours = new Neighbours(number);
+            neighbours = new PingTargets(number);
             ping = new Ping(context.getSelf());
         }
 

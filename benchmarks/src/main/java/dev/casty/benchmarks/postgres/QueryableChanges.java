@@ -2,7 +2,7 @@ package dev.casty.benchmarks.postgres;
 
 import com.sun.management.OperatingSystemMXBean;
 import dev.casty.ActorSystem;
-import dev.casty.benchmarks.workload.Window;
+import dev.casty.benchmarks.workload.AskWindow;
 import dev.casty.postgres.PostgresJournal;
 import dev.casty.testkit.postgres.PostgresServer;
 import java.io.IOException;
@@ -17,14 +17,15 @@ import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 
 /**
- * Measures what a change of a {@code @Queryable} actor costs more than one of an actor that is not, by turns on one server: CPU time of this process and of the server's process that
- * writes, which says more than a rate on a machine that has other things to do. For Linux.
+ * Measures the extra cost of a state change in a {@code @Queryable} actor, interleaved with a plain durable actor on
+ * the same server. It reports the CPU time of this process and of the server's writing backend, which is more reliable
+ * than throughput on a busy machine. Requires Linux.
  */
 final class QueryableChanges {
     private static final int ROUNDS = 7;
     private static final int IN_FLIGHT = 512;
     private static final int CHANGES = 10_000;
-    /** Of the kernel, for {@code /proc/PID/stat}. */
+    /** The length of the kernel's clock tick, which is the unit of {@code /proc/PID/stat}. */
     private static final double MICROS_PER_TICK = 10_000;
 
     private static final OperatingSystemMXBean PROCESS =
@@ -32,7 +33,7 @@ final class QueryableChanges {
 
     private QueryableChanges() {}
 
-    /** What a change costs, in microseconds. */
+    /** The cost of one change, in microseconds. */
     private record Cost(double client, double server, double elapsed) {}
 
     public static void main(String... args) throws SQLException, IOException {
@@ -69,18 +70,18 @@ final class QueryableChanges {
         long writer = writer(url);
         double server = serverMicros(writer);
         long client = PROCESS.getProcessCpuTime();
-        long begun = System.nanoTime();
-        Window.ask(IN_FLIGHT, CHANGES, ask);
+        long startNanos = System.nanoTime();
+        AskWindow.ask(IN_FLIGHT, CHANGES, ask);
         return new Cost(
                 (PROCESS.getProcessCpuTime() - client) / 1e3 / CHANGES,
                 (serverMicros(writer) - server) / CHANGES,
-                (System.nanoTime() - begun) / 1e3 / CHANGES);
+                (System.nanoTime() - startNanos) / 1e3 / CHANGES);
     }
 
     private static long writer(String url) throws SQLException {
         try (var connection = DriverManager.getConnection(url);
-                var question = connection.createStatement();
-                var found = question.executeQuery("SELECT backend FROM casty_writer WHERE id = 0")) {
+                var statement = connection.createStatement();
+                var found = statement.executeQuery("SELECT backend FROM casty_writer WHERE id = 0")) {
             found.next();
             return found.getLong(1);
         }
@@ -92,10 +93,10 @@ final class QueryableChanges {
         return (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) * MICROS_PER_TICK;
     }
 
-    private static void print(String what, Cost[] costs) {
+    private static void print(String label, Cost[] costs) {
         System.out.printf(
                 "%-10s one change: %.1f us of this process, %.1f us of the server, %.1f us between two%n",
-                what,
+                label,
                 median(Arrays.stream(costs).mapToDouble(Cost::client).toArray()),
                 median(Arrays.stream(costs).mapToDouble(Cost::server).toArray()),
                 median(Arrays.stream(costs).mapToDouble(Cost::elapsed).toArray()));

@@ -3,13 +3,13 @@ package dev.casty.benchmarks.reminders;
 import dev.casty.ActorSystem;
 import dev.casty.benchmarks.fork.Heap;
 import dev.casty.benchmarks.fork.Reading;
-import dev.casty.benchmarks.workload.Window;
+import dev.casty.benchmarks.workload.AskWindow;
 import dev.casty.journal.FileJournal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 
-/** A journal with far more carts than are in memory: a JVM that fills it, or one that opens it. */
+/** Measures the time and heap needed to fill or reopen a journal with far more carts than are in memory. */
 final class RestingCarts {
     static final String PLAIN = "plain";
     static final String REMINDED = "reminded";
@@ -24,16 +24,16 @@ final class RestingCarts {
 
     private RestingCarts() {}
 
-    /** With the folder of the journal. To fill it, also with the number of carts, and {@link #PLAIN} or {@link #REMINDED}. */
+    /** Takes the journal folder and, to fill it, the number of carts and {@link #PLAIN} or {@link #REMINDED}. */
     public static void main(String[] args) throws InterruptedException {
         long empty = Heap.used();
-        long begin = System.nanoTime();
+        long startNanos = System.nanoTime();
         try (var system =
                 ActorSystem.builder().journal(FileJournal.at(Path.of(args[0]))).build()) {
             if (args.length > 1) {
                 fill(system, Long.parseLong(args[1]), args[2].equals(REMINDED));
             }
-            new Reading(SECONDS, (System.nanoTime() - begin) / NANOS).print();
+            new Reading(SECONDS, (System.nanoTime() - startNanos) / NANOS).print();
             new Reading(HEAP_BYTES, (double) (Heap.used() - empty)).print();
         }
     }
@@ -41,7 +41,7 @@ final class RestingCarts {
     private static void fill(ActorSystem system, long carts, boolean isReminded) {
         var spec = CartRef.spec().passivateAfter(IDLE);
         var expiry = Instant.now().plus(NEXT_MONTH);
-        long added = Window.ask(BUSY, carts, number -> {
+        long added = AskWindow.ask(BUSY, carts, number -> {
             var cart = system.actor("cart-" + number, spec);
             return isReminded
                     ? cart.askAsync(new Cart.AddUntil(ARTICLE, expiry.plusMillis(number)))

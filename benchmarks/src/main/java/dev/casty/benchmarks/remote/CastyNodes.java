@@ -1,12 +1,12 @@
 package dev.casty.benchmarks.remote;
 
 import dev.casty.benchmarks.workload.Scenario;
-import dev.casty.benchmarks.workload.Window;
+import dev.casty.benchmarks.workload.AskWindow;
 import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
 
-/** Two nodes of a cluster; a plain thread of one talks to an actor on the other. */
+/** A scenario with two cluster nodes, where a platform thread on one sends to an actor on the other. */
 final class CastyNodes implements Scenario {
     private static final String NAME = "clerk";
 
@@ -22,7 +22,7 @@ final class CastyNodes implements Scenario {
         clerk = node.actor(NAME, ClerkRef.spec().scope(ClusterScope.cluster()));
     }
 
-    /** In the other process. */
+    /** Starts the server side in the remote process and returns its address. */
     static String listen() {
         var node = ClusterSystem.start(ClusterConfig.local().port(0).build());
         var clerk =
@@ -35,7 +35,7 @@ final class CastyNodes implements Scenario {
     public long run(long size) {
         return switch (traffic) {
             case ONE -> one(size);
-            case WINDOW -> Window.ask(Traffic.IN_FLIGHT, size, i -> clerk.askAsync(new Clerk.Question(1)));
+            case WINDOW -> AskWindow.ask(Traffic.IN_FLIGHT, size, i -> clerk.askAsync(new Clerk.Question(1)));
             case TELLS -> tells(size);
         };
     }

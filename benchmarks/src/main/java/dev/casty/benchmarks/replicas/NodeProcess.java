@@ -9,14 +9,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A {@link TrioNode} in a process of its own. */
+/** Controls a {@link TrioNode} that runs in a child process. */
 final class NodeProcess {
     private final Process process;
     private final BufferedReader output;
     private final PrintWriter input;
 
-    /** Starts it. Its journal and its log are in the folder. */
-    NodeProcess(Loss loss, Path folder, String address, List<String> nodes) throws IOException {
+    /** Starts the process, with its journal and log in the folder. */
+    NodeProcess(NodeFailure loss, Path folder, String address, List<String> nodes) throws IOException {
         var name = address.replace(':', '-');
         var command = new ArrayList<>(List.of(
                 ForkedJvm.tool("java"),
@@ -36,11 +36,11 @@ final class NodeProcess {
         input = new PrintWriter(process.outputWriter(StandardCharsets.UTF_8), true);
     }
 
-    void say(String order) {
-        input.println(order);
+    void send(String command) {
+        input.println(command);
     }
 
-    /** What comes after this word, when it has said that. */
+    /** Waits for an output line that starts with {@code word}, and returns the rest of the line. */
     String await(String word) throws IOException {
         for (var line = output.readLine(); line != null; line = output.readLine()) {
             if (line.startsWith(word)) {
@@ -50,8 +50,8 @@ final class NodeProcess {
         throw new IOException("a node has ended without a word of " + word);
     }
 
-    /** It stands still; whoever connects waits for ever. */
-    void stop() throws IOException, InterruptedException {
+    /** Suspends the process, so that connections to it hang. */
+    void suspend() throws IOException, InterruptedException {
         new ProcessBuilder("kill", "-STOP", Long.toString(process.pid()))
                 .inheritIO()
                 .start()

@@ -2,7 +2,7 @@ package dev.casty.benchmarks.startup;
 
 import dev.casty.benchmarks.fork.Plan;
 import dev.casty.benchmarks.fork.Spread;
-import dev.casty.benchmarks.page.Figures;
+import dev.casty.benchmarks.page.NumberFormats;
 import dev.casty.benchmarks.page.Section;
 import dev.casty.benchmarks.page.Table;
 import java.io.IOException;
@@ -10,29 +10,28 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** The part of the benchmarks about start-up: all programs by turns, again and again. */
+/** Runs the startup benchmark, starting every program once per round. */
 public final class StartUps {
-    /** What Casty may take on top of an empty {@code main}. */
-    private static final int AIM_MILLIS = 150;
+    /** The target for the time that Casty adds to an empty {@code main}. */
+    private static final int TARGET_MILLIS = 150;
 
     private final int rounds;
-    private final Map<Program, Times> times = new EnumMap<>(Program.class);
+    private final Map<Program, StartUpTimes> times = new EnumMap<>(Program.class);
     private int failures;
 
-    /** To be measured like this. */
     public StartUps(Plan plan) {
         rounds = plan.starts();
     }
 
-    /** Measures. */
+    /** Runs the benchmarks and returns their section of the results page. */
     public Section measure() throws IOException, InterruptedException {
-        // Once for the files to be in memory.
+        // Round 0 only warms the page cache.
         for (int round = 0; round <= rounds; round++) {
             try {
                 var starts = startAll();
                 if (round > 0) {
                     starts.forEach((program, start) ->
-                            times.computeIfAbsent(program, p -> new Times()).add(start, starts));
+                            times.computeIfAbsent(program, p -> new StartUpTimes()).add(start, starts));
                 }
             } catch (IllegalStateException e) {
                 System.out.println("start-up: " + e.getMessage());
@@ -58,9 +57,9 @@ public final class StartUps {
             table.row(List.of(
                     program.title(),
                     program == Program.EMPTY ? "" : cell(of.answer()),
-                    base ? "" : cell(of.answerOnTop()),
+                    base ? "" : cell(of.answerOverhead()),
                     cell(of.end()),
-                    base ? "" : cell(of.endOnTop())));
+                    base ? "" : cell(of.endOverhead())));
         });
         return """
             ## Start-up
@@ -70,10 +69,10 @@ public final class StartUps {
             turn. The aim for Casty is at most %d ms on top of an empty `main`.
 
             %s\
-            """.formatted(rounds, AIM_MILLIS, table);
+            """.formatted(rounds, TARGET_MILLIS, table);
     }
 
     private static String cell(Spread millis) {
-        return Figures.spread(millis, Figures::whole);
+        return NumberFormats.spread(millis, NumberFormats::whole);
     }
 }

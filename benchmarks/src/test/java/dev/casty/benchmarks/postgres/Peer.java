@@ -4,28 +4,28 @@ import dev.casty.benchmarks.fork.Spread;
 import java.sql.SQLException;
 import java.time.Duration;
 
-/** A way to make changes that is measured by turns with others. */
+/** One implementation of durable writes, measured in turns that are interleaved with those of the others. */
 final class Peer {
     private static final double NANOS = 1e9;
-    private static final double NANOS_A_MICRO = 1e3;
+    private static final double NANOS_PER_MICRO = 1e3;
     private static final double TURN_SECONDS = 0.5;
 
     private final String name;
     private final int step;
     private final Work work;
     private final Spread rates = new Spread();
-    /** How many changes the next turn has. */
+    /** The number of changes in the next turn. */
     private int size;
 
     private long changes;
     private long serverNanos;
 
-    /** Makes so many changes. */
+    /** Performs the given number of changes. */
     interface Work {
-        void make(int changes) throws SQLException;
+        void perform(int changes) throws SQLException;
     }
 
-    /** Whose turns have a multiple of {@code step} changes. */
+    /** Creates a peer whose turns perform a multiple of {@code step} changes. */
     Peer(String name, int step, Work work) {
         this.name = name;
         this.step = step;
@@ -37,23 +37,23 @@ final class Peer {
         return name;
     }
 
-    /** Changes a second, of each turn that counts. */
+    /** Returns the changes per second of each measured turn. */
     Spread rates() {
         return rates;
     }
 
-    /** Microseconds of processor time that a change takes in the processes that this one has started: those of the server. */
+    /** Returns the CPU microseconds per change in this JVM's child processes, which are the database server. */
     double serverMicros() {
-        return serverNanos / NANOS_A_MICRO / changes;
+        return serverNanos / NANOS_PER_MICRO / changes;
     }
 
-    /** One turn, which counts, or makes it warm. Its length is that of the last one, but for what that was too short or too long. */
-    void turn(boolean counts) throws SQLException {
+    /** Runs one measured or warm-up turn, and adjusts the size of the next toward the target duration. */
+    void turn(boolean measured) throws SQLException {
         long before = serverNanosSoFar();
-        long begun = System.nanoTime();
-        work.make(size);
-        double rate = size * NANOS / (System.nanoTime() - begun);
-        if (counts) {
+        long startNanos = System.nanoTime();
+        work.perform(size);
+        double rate = size * NANOS / (System.nanoTime() - startNanos);
+        if (measured) {
             rates.add(rate);
             changes += size;
             serverNanos += serverNanosSoFar() - before;

@@ -1,9 +1,9 @@
 package dev.casty.benchmarks.postgres;
 
 import dev.casty.ActorSystem;
-import dev.casty.benchmarks.page.Figures;
+import dev.casty.benchmarks.page.NumberFormats;
 import dev.casty.benchmarks.page.Table;
-import dev.casty.benchmarks.workload.Window;
+import dev.casty.benchmarks.workload.AskWindow;
 import dev.casty.postgres.PostgresJournal;
 import dev.casty.testkit.postgres.PostgresServer;
 import java.sql.DriverManager;
@@ -14,21 +14,25 @@ import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 
 /**
- * Measures changes a second of durable actors in PostgreSQL, of the same rows written by hand, and of Pekko Persistence: by turns on one server, so that what else the machine does meets
- * all of them. The server is one of its own, or that of the URL that is given.
+ * Measures write throughput on PostgreSQL for durable actors, hand-written SQL and Pekko Persistence. They are
+ * interleaved on one server, so that background load affects them equally. The benchmark starts its own server unless
+ * it is given a URL.
  */
 final class PostgresChanges {
     private static final int IN_FLIGHT = 512;
-    /** Of Pekko's pool, for a machine with few cores. */
+    /** The size of Pekko's connection pool, tuned for a machine with few cores. */
     private static final int FEW_CONNECTIONS = 4;
-    /** Until the JIT compiler has seen enough. */
+    /** Enough for the JIT compiler to finish. */
     private static final int WARM_UP_ROUNDS = 20;
 
     private static final int ROUNDS = 9;
 
     private PostgresChanges() {}
 
-    /** The URL, with the user in it, of a database whose tables {@code casty_*} and {@code hand_*} and those of Pekko may be used; nothing for a new server. */
+    /**
+     * Optionally takes the JDBC URL, including the user, of a database in which the benchmark may overwrite the tables
+     * {@code casty_*}, {@code hand_*} and Pekko's. Without it, starts a new server.
+     */
     public static void main(String... args) throws SQLException {
         if (args.length > 0) {
             measure(args[0]);
@@ -40,12 +44,12 @@ final class PostgresChanges {
     }
 
     private static void measure(String url) throws SQLException {
-        makeTables(url);
-        PekkoTills.makeTables(url);
+        createTables(url);
+        PekkoTills.createTables(url);
         try (var system = ActorSystem.builder().journal(PostgresJournal.at(url)).build();
                 var rows = new RowsByHand(url, IN_FLIGHT);
                 var row = new RowsByHand(url, 1);
-                var pekko = new PekkoTills("tuned", url + PekkoTills.TOGETHER, FEW_CONNECTIONS, IN_FLIGHT);
+                var pekko = new PekkoTills("tuned", url + PekkoTills.BATCHED_INSERTS, FEW_CONNECTIONS, IN_FLIGHT);
                 var untuned = new PekkoTills("untuned", url, PekkoTills.DEFAULT_CONNECTIONS, IN_FLIGHT)) {
             var tills = IntStream.range(0, IN_FLIGHT)
                     .mapToObj(each -> system.actor("till-" + each, TillRef.spec()))
@@ -65,15 +69,15 @@ final class PostgresChanges {
                             tills[0].ask(take);
                         }
                     }),
-                    new Peer("Pekko Persistence", 1, size -> Window.ask(1, size, pekko::take)));
+                    new Peer("Pekko Persistence", 1, size -> AskWindow.ask(1, size, pekko::take)));
         }
     }
 
     private static Peer many(String name, LongFunction<CompletableFuture<Long>> ask) {
-        return new Peer(name, IN_FLIGHT, size -> Window.ask(IN_FLIGHT, size, ask));
+        return new Peer(name, IN_FLIGHT, size -> AskWindow.ask(IN_FLIGHT, size, ask));
     }
 
-    private static void makeTables(String url) throws SQLException {
+    private static void createTables(String url) throws SQLException {
         try (var connection = DriverManager.getConnection(url);
                 var statement = connection.createStatement()) {
             statement.execute(
@@ -82,7 +86,7 @@ final class PostgresChanges {
         }
     }
 
-    /** Prints a table. Ratios are of medians, to the first one. */
+    /** Measures the peers and prints a table, with each median relative to the first peer's. */
     private static void compare(String title, Peer... peers) throws SQLException {
         for (int round = -WARM_UP_ROUNDS; round < ROUNDS; round++) {
             for (var peer : peers) {
@@ -94,10 +98,10 @@ final class PostgresChanges {
         for (var peer : peers) {
             table.row(List.of(
                     peer.name(),
-                    Figures.spread(peer.rates(), Figures::rate),
-                    Figures.ratio(peer.rates().median() / peers[0].rates().median()),
-                    Figures.whole(1e6 / peer.rates().median()),
-                    Figures.digits(peer.serverMicros())));
+                    NumberFormats.spread(peer.rates(), NumberFormats::rate),
+                    NumberFormats.ratio(peer.rates().median() / peers[0].rates().median()),
+                    NumberFormats.whole(1e6 / peer.rates().median()),
+                    NumberFormats.digits(peer.serverMicros())));
         }
         System.out.println(table);
     }

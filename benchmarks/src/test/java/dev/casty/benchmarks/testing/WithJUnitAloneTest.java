@@ -19,25 +19,25 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 @EnabledIfSystemProperty(named = "casty.depth", matches = "deep|night")
 class WithJUnitAloneTest {
-    private static final long PATIENCE_SECONDS = 30;
+    private static final long TIMEOUT_SECONDS = 30;
     private static final Duration SHORT = Duration.ofMillis(500);
 
     private final BlockingQueue<Object> seen = new LinkedBlockingQueue<>();
 
     private Object next() throws InterruptedException {
-        var next = seen.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
-        assertThat(next).as("something within " + PATIENCE_SECONDS + " s").isNotNull();
+        var next = seen.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        assertThat(next).as("something within " + TIMEOUT_SECONDS + " s").isNotNull();
         return next;
     }
 
-    /** Nobody waits for half an hour: the basket has another time here than in the shop. */
+    /** A test can't wait half an hour, so it uses a shorter timeout than production does. */
     @Test
     void timer() throws InterruptedException {
         try (var system = ActorSystem.builder().journal(new MemoryJournal()).build()) {
             BasketRef basket = system.actor("basket", BasketRef.spec(SHORT));
             basket.ask(new Basket.Add("teapot"));
             assertThat(basket.ask(new Basket.Articles())).containsExactly("teapot");
-            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
             while (!basket.ask(new Basket.Articles()).isEmpty()) {
                 assertThat(System.nanoTime() - deadline).isNegative();
                 Thread.sleep(10);
@@ -85,7 +85,7 @@ class WithJUnitAloneTest {
         }
     }
 
-    /** A restart in order: what a crash would leave behind is not tested. */
+    /** Tests only a graceful restart, not recovery from a crash. */
     @Test
     void journal() {
         var journal = new MemoryJournal();
@@ -105,7 +105,7 @@ class WithJUnitAloneTest {
         try (var cluster = DevelopmentCluster.start(3)) {
             cluster.node(0).actor("stock", spec).ask(new Stock.Take());
             cluster.isolate(0);
-            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
             while (true) {
                 try {
                     assertThat(cluster.node(1).actor("stock", spec).ask(new Stock.Take()))

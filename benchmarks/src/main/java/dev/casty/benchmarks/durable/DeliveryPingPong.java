@@ -6,14 +6,14 @@ import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 
-/** Pairs of durable actors that deliver a message to each other again and again. What is counted is deliveries. */
-final class Rallies extends Changes {
+/** Measures deliveries between pairs of durable actors that pass a message back and forth. */
+final class DeliveryPingPong extends WriteScenario {
     private final Path folder;
     private final int pairs;
     private final ActorSystem system;
     private final PlayerRef[] players;
 
-    Rallies(Path folder, int pairs) {
+    DeliveryPingPong(Path folder, int pairs) {
         this.folder = folder;
         this.pairs = pairs;
         system = open();
@@ -30,9 +30,9 @@ final class Rallies extends Changes {
                 .toArray(PlayerRef[]::new);
     }
 
-    /** So many, shared by the pairs. */
+    /** Performs {@code size} deliveries, divided evenly among the pairs. */
     @Override
-    void make(long size) throws InterruptedException {
+    void performWrites(long size) throws InterruptedException {
         int hits = Math.toIntExact(size / pairs);
         Player.rallies = new CountDownLatch(pairs);
         for (int i = 0; i < pairs; i++) {
@@ -47,7 +47,7 @@ final class Rallies extends Changes {
     }
 
     @Override
-    long kept() {
+    long countRecovered() {
         long count = 0;
         try (var reopened = open()) {
             for (var player : players(reopened)) {

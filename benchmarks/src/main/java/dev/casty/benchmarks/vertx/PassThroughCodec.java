@@ -3,8 +3,8 @@ package dev.casty.benchmarks.vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.MessageCodec;
 
-/** Hands a message over as it is: within one JVM, and to be immutable. */
-final class AsIs implements MessageCodec<Object, Object> {
+/** A codec that passes messages by reference. It works only within one JVM, and messages must be immutable. */
+final class PassThroughCodec implements MessageCodec<Object, Object> {
     static final String NAME = "as-is";
 
     @Override

@@ -1,29 +1,29 @@
 package dev.casty.benchmarks.durable;
 
 import dev.casty.ActorSystem;
-import dev.casty.benchmarks.workload.Window;
+import dev.casty.benchmarks.workload.AskWindow;
 import dev.casty.journal.FileJournal;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** Values put into a durable map that has all of the keys, so many in flight that what is measured is not the disk. */
-final class Puts extends Changes {
+/** Overwrites existing keys of a durable map, with enough puts in flight that the disk is not the bottleneck. */
+final class MapPuts extends WriteScenario {
     static final int IN_FLIGHT = 4_096;
 
-    /** Prime, and so with every size but its multiples a way through all keys, not in their order. */
+    /** A prime, so that it visits all keys out of order for any map size that is not a multiple of it. */
     private static final long STRIDE = 7_919;
-    /** As long as it takes while a put still writes all of the map. */
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    /** Long enough even if every put were to write the whole map. */
+    private static final Duration ASK_TIMEOUT = Duration.ofMinutes(2);
 
     private final Path folder;
     private final ActorSystem system;
     private final StockRef stock;
-    /** How often each key was put: its value. */
+    /** The value of each key, which equals the number of times it was put. */
     private final int[] values;
 
     private long put;
 
-    Puts(Path folder, int size) {
+    MapPuts(Path folder, int size) {
         this.folder = folder;
         values = new int[size];
         system = open();
@@ -34,7 +34,7 @@ final class Puts extends Changes {
     private ActorSystem open() {
         return ActorSystem.builder()
                 .journal(FileJournal.at(folder))
-                .askTimeout(PATIENCE)
+                .askTimeout(ASK_TIMEOUT)
                 .build();
     }
 
@@ -43,8 +43,8 @@ final class Puts extends Changes {
     }
 
     @Override
-    void make(long size) {
-        Window.ask(IN_FLIGHT, size, i -> stock.askAsync(next()));
+    void performWrites(long size) {
+        AskWindow.ask(IN_FLIGHT, size, i -> stock.askAsync(next()));
     }
 
     private Stock.Put next() {
@@ -58,7 +58,7 @@ final class Puts extends Changes {
     }
 
     @Override
-    long kept() {
+    long countRecovered() {
         try (var reopened = open()) {
             return stock(reopened).ask(new Stock.Sum());
         }

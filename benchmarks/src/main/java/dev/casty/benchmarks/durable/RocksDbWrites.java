@@ -8,23 +8,23 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
-/** Counters in RocksDB, put one by one or in batches, with a sync each. */
-final class RocksDbChanges extends Changes {
+/** Writes counters to RocksDB, individually or in batches, with a sync per write. */
+final class RocksDbWrites extends WriteScenario {
     static {
         RocksDB.loadLibrary();
     }
 
     private final String path;
-    private final int group;
+    private final int batchSize;
     private final Options options = new Options().setCreateIfMissing(true);
     private final WriteOptions synced = new WriteOptions().setSync(true);
     private final byte[][] keys;
     private final long[] counts;
     private final RocksDB db;
 
-    /** In this folder: so many counters, of which so many are put at a time. */
-    RocksDbChanges(Path folder, int counters, int group) throws RocksDBException {
-        this.group = group;
+    /** Opens a database in the folder. Each write puts {@code batchSize} of the counters. */
+    RocksDbWrites(Path folder, int counters, int batchSize) throws RocksDBException {
+        this.batchSize = batchSize;
         path = folder.resolve("rocksdb").toString();
         db = RocksDB.open(options, path);
         counts = new long[counters];
@@ -34,22 +34,22 @@ final class RocksDbChanges extends Changes {
         }
     }
 
-    /** One more of the counter whose turn it is. */
+    /** Increments a counter and returns its encoded value. */
     private byte[] count(int counter) {
-        return ByteBuffer.allocate(RawChanges.RECORD_BYTES - 2 * Long.BYTES)
+        return ByteBuffer.allocate(RawFileWrites.RECORD_BYTES - 2 * Long.BYTES)
                 .putLong(++counts[counter])
                 .array();
     }
 
     @Override
-    void make(long size) throws RocksDBException {
-        for (long left = size; left > 0; left -= group) {
-            if (group == 1) {
+    void performWrites(long size) throws RocksDBException {
+        for (long left = size; left > 0; left -= batchSize) {
+            if (batchSize == 1) {
                 db.put(synced, keys[0], count(0));
                 continue;
             }
             try (var batch = new WriteBatch()) {
-                for (int i = 0; i < group; i++) {
+                for (int i = 0; i < batchSize; i++) {
                     int counter = i % keys.length;
                     batch.put(keys[counter], count(counter));
                 }
@@ -64,7 +64,7 @@ final class RocksDbChanges extends Changes {
     }
 
     @Override
-    long kept() throws RocksDBException {
+    long countRecovered() throws RocksDBException {
         long count = 0;
         try (var reopened = RocksDB.open(options, path)) {
             for (var key : keys) {

@@ -10,40 +10,40 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Plain threads that ask one of many actors after the other, by chance, and remember how often each has acknowledged a change. */
-final class Askers {
+/** Platform threads that keep asking random replicated actors, and count each actor's acknowledged changes. */
+final class AskLoad {
     private static final int THREADS = 4;
-    private static final long LOOK_MILLIS = 3_000;
+    private static final long POLL_MILLIS = 3_000;
 
     private final List<GuardRef> guards = new ArrayList<>();
     private final AtomicIntegerArray acknowledged;
     private final AtomicLong longestNanos = new AtomicLong();
     private final AtomicInteger failed = new AtomicInteger();
     private final List<Thread> threads = new ArrayList<>();
-    private volatile boolean ended;
+    private volatile boolean stopped;
 
-    /** All actors have answered once. */
-    Askers(ClusterSystem node, int actors) {
+    /** Creates the actors and asks each of them once. */
+    AskLoad(ClusterSystem node, int actors) {
         acknowledged = new AtomicIntegerArray(actors);
         for (int each = 0; each < actors; each++) {
             guards.add(node.actor("guard-" + each, GuardRef.spec().scope(ClusterScope.replicas(3))));
             ask(each);
         }
-        since();
+        takeWorst();
     }
 
     /**
-     * What was worst.
+     * The worst results during a period.
      *
-     * @param longestMillis how long an ask took
-     * @param failed how many asks had no answer
+     * @param longestMillis the latency of the slowest ask
+     * @param failed the number of asks that got no reply
      */
     record Worst(double longestMillis, int failed) {}
 
-    void begin() {
+    void start() {
         for (int each = 0; each < THREADS; each++) {
             threads.add(Thread.ofPlatform().start(() -> {
-                while (!ended) {
+                while (!stopped) {
                     ask(ThreadLocalRandom.current().nextInt(guards.size()));
                 }
             }));
@@ -51,7 +51,7 @@ final class Askers {
     }
 
     private String ask(int guard) {
-        long begin = System.nanoTime();
+        long startNanos = System.nanoTime();
         try {
             var where = guards.get(guard).ask(new Guard.Pass());
             acknowledged.incrementAndGet(guard);
@@ -61,20 +61,20 @@ final class Askers {
             failed.incrementAndGet();
             return "";
         } finally {
-            longestNanos.accumulateAndGet(System.nanoTime() - begin, Math::max);
+            longestNanos.accumulateAndGet(System.nanoTime() - startNanos, Math::max);
         }
     }
 
-    /** What was worst since the last call. */
-    Worst since() {
+    /** Returns the worst results since the previous call, and resets them. */
+    Worst takeWorst() {
         return new Worst(longestNanos.getAndSet(0) / 1e6, failed.getAndSet(0));
     }
 
-    /** Which share of the actors is on a node when it grows no more. */
+    /** Waits until the fraction of actors on a node stops changing, and returns it. */
     double settledShare(String nodeId) throws InterruptedException {
         long before = -1;
         for (long now = 0; now != before || now == 0; ) {
-            Thread.sleep(LOOK_MILLIS);
+            Thread.sleep(POLL_MILLIS);
             before = now;
             now = 0;
             for (int each = 0; each < guards.size(); each++) {
@@ -84,9 +84,9 @@ final class Askers {
         return before / (double) guards.size();
     }
 
-    /** Ends them. How many changes were acknowledged and are not there. */
-    long end() throws InterruptedException {
-        ended = true;
+    /** Stops the threads and returns the number of acknowledged changes that were lost. */
+    long stopAndCountLost() throws InterruptedException {
+        stopped = true;
         for (var each : threads) {
             each.join();
         }
