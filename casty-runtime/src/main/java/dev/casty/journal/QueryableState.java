@@ -21,7 +21,7 @@ public record QueryableState(
 
     /**
      * Accompanies an entry that deletes the actor's fields but keeps a tombstone. The journal removes the queryable
-     * state, as it does for a {@link Entry.Kind#DELETION}.
+     * state, as it does for an {@link Entry.Kind#DELETION}.
      */
     public static final QueryableState DELETED = new QueryableState("", null, null);
 }

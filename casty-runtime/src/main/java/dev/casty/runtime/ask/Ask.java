@@ -69,7 +69,7 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
     /** Written only by the asked actor. One byte, because a second would make every ask 8 bytes larger. */
     private volatile byte flags;
     /**
-     * The handler's reply while it waits for the journal. Storing it in an {@link SuccessReply}, like other replies, would
+     * The handler's reply while it waits for the journal. Storing it in a {@link SuccessReply}, like other replies, would
      * cost the journal's thread one more cache miss per ask.
      */
     private @Nullable Object answer;

@@ -4,7 +4,7 @@
  * <p>{@code Sending} creates a {@link dev.casty.runtime.ask.BlockingAsk} or a {@link dev.casty.runtime.ask.FutureAsk},
  * checks a blocking ask for deadlock, and enqueues it in the receiver's mailbox. A worker runs the handler, whose
  * result becomes the reply. A durable actor holds the reply back until the journal has committed its changes. The first
- * outcome (reply, failure or timeout) then unparks the caller or completes its future. An ask from another node is an
+ * outcome (reply, failure or timeout) then unparks the caller or completes its future. An ask from another node is a
  * {@link dev.casty.runtime.ask.ReceivedAsk}, and takes the same path from the mailbox on.
  */
 @NullMarked

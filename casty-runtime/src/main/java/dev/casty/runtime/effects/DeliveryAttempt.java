@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One transmission of a delivery. The first attempt is an {@link DeferredEffect} of the handler, so that the thread that learns
+ * One transmission of a delivery. The first attempt is a {@link DeferredEffect} of the handler, so that the thread that learns
  * of the commit can send it without giving the sender a turn. The outcome is processed in the sender's turn.
  */
 final class DeliveryAttempt implements DeferredEffect, DeliveredMessage.Sender, Runnable {

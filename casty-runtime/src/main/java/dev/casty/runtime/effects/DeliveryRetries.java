@@ -11,7 +11,7 @@ import dev.casty.runtime.retry.RetryPolicy;
 import dev.casty.runtime.telemetry.ObservedMessage;
 import java.util.Objects;
 
-/** Applies the retry policy to the failed attempts of a {@link OutboxSender}. Confined to the actor's thread. */
+/** Applies the retry policy to the failed attempts of an {@link OutboxSender}. Confined to the actor's thread. */
 final class DeliveryRetries {
     private final EffectContext activation;
     private final OutboxSender sender;

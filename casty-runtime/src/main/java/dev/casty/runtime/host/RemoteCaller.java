@@ -20,7 +20,7 @@ public interface RemoteCaller {
     /**
      * Reports that a delivery was not handled. Same threading rule as {@link #sendReply}.
      *
-     * @param failure a {@link AsyncFailure} or a {@link PermanentFailure} if the sender needs that distinction
+     * @param failure an {@link AsyncFailure} or a {@link PermanentFailure} if the sender needs that distinction
      */
     void sendDeliveryFailure(AskFailure failure);
 }

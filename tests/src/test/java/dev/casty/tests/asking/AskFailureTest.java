@@ -239,7 +239,7 @@ class AskFailureTest {
             var begin = sim.now();
             var failure = catchThrowableOfType(ActorFailedException.class, () -> puppet.ask(failing(cause)));
             assertThat(failure.getCause()).isSameAs(cause);
-            assertThat(failure).hasMessageContaining("/puppet").hasMessageContaining("Unspeakable");
+            assertThat(failure).hasMessageContaining("/puppet").hasMessageContaining("UnprintableException");
             assertThat(sim.now()).isEqualTo(begin);
             puppet.ask(new Puppet.Note("restarted"));
         });

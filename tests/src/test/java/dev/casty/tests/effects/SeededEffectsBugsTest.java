@@ -64,7 +64,7 @@ class SeededEffectsBugsTest {
     void aReminderDroppedByAFailedHandlerIsDetected() throws Exception {
         assertThat(new Failures().apply(1)).as("without the mistake").isEmpty();
         find(
-                SeededBug.inRuntime().change("durable/Reminders.java", "before.forEach(this::replace);", ""),
+                SeededBug.inRuntime().change("durable/parts/Reminders.java", "before.forEach(this::replace);", ""),
                 Failures.class);
     }
 
@@ -74,7 +74,7 @@ class SeededEffectsBugsTest {
                 SeededBug.inRuntime()
                         .change(
                                 "effects/DurableReceiver.java",
-                                "activation.host.persistence().effects().whenSafe(delivered.toAnswer(null));",
+                                "activation.host.persistence().effects().whenDurable(delivered.replyEffect(null));",
                                 "delivered.fail(() -> new ActorFailedException(\"it came before\", null));"),
                 Crashes.class);
     }

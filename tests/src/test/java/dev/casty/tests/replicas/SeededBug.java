@@ -43,7 +43,7 @@ public final class SeededBug {
     public SeededBug change(String file, String original, String replacement) {
         var source = sources.computeIfAbsent(file, this::read);
         assertThat(source.split(Pattern.quote(original), -1))
-                .as("%s says '%s' once; if it was rewritten, seed the bug anew", file, original)
+                .as("%s must contain '%s' exactly once; update the seeded bug if that code has changed", file, original)
                 .hasSize(2);
         sources.put(file, source.replace(original, replacement));
         return this;

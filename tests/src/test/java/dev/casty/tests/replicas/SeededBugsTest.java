@@ -84,7 +84,7 @@ class SeededBugsTest {
     void aReplyBeforeAQuorumHasTheChangeIsFound() throws Exception {
         find(
                 SeededBug.inCluster()
-                        .change("replication/Primary.java", "streams.safeAt(shard.needed())", "streams.safeAt(1)"),
+                        .change("quorum/QuorumPrimary.java", "streams.durableOn(shard.requiredAcks())", "streams.durableOn(1)"),
                 All.class);
     }
 
@@ -94,8 +94,8 @@ class SeededBugsTest {
         find(
                 SeededBug.inCluster()
                         .change(
-                                "replication/Primary.java",
-                                "if (known < shard.readQuorum(terms.former().size()))",
+                                "quorum/QuorumPrimary.java",
+                                "if (known < shard.readQuorum(replicaSet.previous().size()))",
                                 "if (known < 0)"),
                 All.class);
     }
@@ -112,9 +112,9 @@ class SeededBugsTest {
     void anEpochThatIsNotCheckedIsFound() throws Exception {
         find(
                 withoutLeases()
-                        .change("replication/Backup.java", "if (order.epoch() < newest)", "if (order.epoch() < 0)")
-                        .change("replication/Backup.java", " && store.epoch(read.shard()) == read.epoch()", "")
-                        .change("replication/Primary.java", "if (store.epoch(shard) != epoch)", "if (epoch < 0)"),
+                        .change("quorum/BackupReplica.java", "if (request.epoch() < newest)", "if (request.epoch() < 0)")
+                        .change("quorum/BackupReplica.java", " && store.epoch(start.shard()) == start.epoch()", "")
+                        .change("quorum/QuorumPrimary.java", "if (store.epoch(shard) != epoch)", "if (epoch < 0)"),
                 Changes.class);
     }
 
@@ -130,7 +130,7 @@ class SeededBugsTest {
         find(
                 SeededBug.inCluster()
                         .change(
-                                "replication/FencedPrimary.java",
+                                "quorum/FencedPrimary.java",
                                 "switch (cause) {",
                                 "if (cause instanceof JournalUnavailableException) { receipt.safe(); return; } switch"
                                         + " (cause) {"),
@@ -153,8 +153,8 @@ class SeededBugsTest {
     private static SeededBug withoutLeases() {
         return SeededBug.inCluster()
                 .change(
-                        "ownership/OwnLease.java",
-                        "return held && loop.nanoTime() - holdsUntil < 0 && !hasSlept();",
+                        "lease/LocalLease.java",
+                        "return held && loop.nanoTime() - validUntil < 0 && !wasSuspended();",
                         "return held;");
     }
 

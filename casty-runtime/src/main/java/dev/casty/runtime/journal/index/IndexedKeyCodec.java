@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes a {@link IndexedKey} as compact bytes for the cold part of the index, and decodes it. The common case, one
+ * Encodes an {@link IndexedKey} as compact bytes for the cold part of the index, and decodes it. The common case, one
  * entry in one record, has a short form of about eight bytes. Not thread-safe.
  */
 final class IndexedKeyCodec {
