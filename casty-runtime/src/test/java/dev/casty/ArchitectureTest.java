@@ -29,15 +29,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The arrows between the packages, and what the packages may be called. */
+/** Checks the dependencies between packages, and the packages' names. */
 class ArchitectureTest {
     private static final String[] INTERNALS = {"dev.casty.runtime.."};
     private static final Set<String> KINDS_OF_CLASSES =
             Set.of("util", "utils", "impl", "helper", "helpers", "common", "manager", "managers", "misc", "internal");
 
-    /** What other modules use: casty-cluster and the test kit the first, casty-journal, casty-cluster and a fuzz test the others. */
+    /** Packages and classes that are public for a user that this test can't see, usually another module. */
     private static final Set<String> FOR_OTHER_MODULES = Set.of(
             "dev.casty.runtime.host",
+            "dev.casty.runtime.spec",
+            "dev.casty.runtime.journal.ForwardingJournal",
+            "dev.casty.runtime.tracked.edit.Edit",
             "dev.casty.runtime.inspection.ReservedFields",
             "dev.casty.runtime.inspection.StoredDeliveries",
             "dev.casty.runtime.inspection.StoredReminders",
@@ -59,7 +62,7 @@ class ArchitectureTest {
             .importPackages("dev.casty");
 
     @Test
-    void theApiKnowsNoInternalsButOneDoor() {
+    void onlyActorSystemDependsOnInternals() {
         noClasses()
                 .that()
                 .resideInAnyPackage("dev.casty", "dev.casty.spi", "dev.casty.annotation")
@@ -72,7 +75,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void theDoorLeadsToTheSystemAlone() {
+    void actorSystemDependsOnlyOnTheSystemPackageAndItsConfiguration() {
         noClasses()
                 .that(belongToAnyOf(ActorSystem.class))
                 .should()
@@ -111,7 +114,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void whatCellsAreMadeOfKnowsNoCells() {
+    void theComponentsOfACellDoNotDependOnCells() {
         noClasses()
                 .that()
                 .resideInAnyPackage(
@@ -119,8 +122,7 @@ class ArchitectureTest {
                         "dev.casty.runtime.time",
                         "dev.casty.runtime.dispatch",
                         "dev.casty.runtime.event",
-                        "dev.casty.runtime.ask",
-                        "dev.casty.runtime.supervision")
+                        "dev.casty.runtime.ask", "dev.casty.runtime.behavior", "dev.casty.runtime.send", "dev.casty.runtime.spawn", "dev.casty.runtime.timer", "dev.casty.runtime.supervision")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("dev.casty.runtime.cell", "dev.casty.runtime.system")
@@ -128,7 +130,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void cellsKnowNoSystem() {
+    void cellsDoNotDependOnTheSystem() {
         noClasses()
                 .that()
                 .resideInAPackage("dev.casty.runtime.cell")
@@ -153,21 +155,21 @@ class ArchitectureTest {
     }
 
     @Test
-    void noPackagesGoInCircles() {
-        slices().matching("dev.casty.runtime.(*)..")
+    void packagesHaveNoCycles() {
+        slices().matching("dev.casty.runtime.(**)")
                 .should()
                 .beFreeOfCycles()
-                // An interface that says how to get one, as List.of() does.
+                // A static factory method of the interface, like List.of().
                 .ignoreDependency(HostedSystem.class, HostedLocalSystem.class)
                 .check(CLASSES);
     }
 
     @Test
-    void nothingReflectsAndNothingSerializes() {
+    void reflectionAndJavaSerializationAreNotUsed() {
         noClasses()
                 .should()
                 .dependOnClassesThat(resideInAPackage("java.lang.reflect..")
-                        // How containers call types with arguments: a description, which generated code writes.
+                        // Generated code describes generic types for dependency injection containers.
                         .and(describe(
                                 "are no types",
                                 type -> !type.getBaseComponentType().isAssignableTo(Type.class)))
@@ -185,10 +187,10 @@ class ArchitectureTest {
     }
 
     @Test
-    void nothingTakesChanceOrTimeButFromTheSeams() {
+    void timeAndRandomnessComeOnlyFromThePlatform() {
         noClasses()
                 .that()
-                .resideInAnyPackage("dev.casty.runtime.ask", "dev.casty.runtime.cell", "dev.casty.runtime.event")
+                .resideInAnyPackage("dev.casty.runtime.ask", "dev.casty.runtime.behavior", "dev.casty.runtime.cell", "dev.casty.runtime.event", "dev.casty.runtime.send", "dev.casty.runtime.spawn", "dev.casty.runtime.timer")
                 .should()
                 .callMethod(System.class, "nanoTime")
                 .orShould()
@@ -202,13 +204,13 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyWhatOtherPackagesUseIsPublic() {
+    void aClassIsPublicOnlyIfAnotherPackageUsesIt() {
         var usedElsewhere = CLASSES.stream()
                 .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
                 .filter(use -> !use.getTargetClass()
                         .getPackageName()
                         .equals(use.getOriginClass().getPackageName()))
-                .map(use -> use.getTargetClass().getName())
+                .map(use -> use.getTargetClass().getName().replaceFirst("\\$.*", ""))
                 .collect(Collectors.toSet());
         classes()
                 .that()

@@ -27,70 +27,49 @@ class ArchitectureTest {
     /** The public API. */
     private static final String API = "api";
 
-    /** Whom of the others each package may see. */
-    private static final Map<String, Set<String>> ARROWS = Map.ofEntries(
-            // What stands alone, or nearly.
+    /** The packages that each package depends on. */
+    private static final Map<String, Set<String>> DEPENDENCIES = Map.ofEntries(
+            // Independent packages.
             entry("placement", Set.of()),
             entry("session", Set.of()),
             entry("authority", Set.of()),
             entry("certificates", Set.of()),
             entry(API, Set.of("authority", "placement")),
-            // Who is a member, and how bytes get from node to node.
+            // Membership and networking.
             entry("membership", Set.of(API, "placement")),
             entry("wire", Set.of(API, "membership")),
             entry("failure", Set.of(API, "wire")),
             entry("transport", Set.of(API, "membership")),
+            entry("transport.handshake", Set.of(API, "membership", "transport")),
+            entry("transport.tls", Set.of("transport")),
+            entry("transport.netty", Set.of(API, "membership", "transport", "transport.handshake", "transport.tls")),
             entry("view", Set.of(API, "membership", "transport", "wire")),
-            // Copies of states, and who owns them.
-            entry("versions", Set.of("wire")),
-            entry("replication", Set.of(API, "placement", "transport", "wire")),
-            entry("authority.register", Set.of(API, "authority", "transport", "wire")),
-            entry("ownership", Set.of(API, "authority", "replication", "transport", "wire")),
-            entry("admission", Set.of(API, "authority", "membership", "ownership", "transport", "wire")),
-            // From actor to actor.
             entry("link", Set.of(API, "membership", "session", "transport", "view", "wire")),
-            entry(
-                    "messaging",
-                    Set.of(API, "failure", "link", "membership", "placement", "replication", "transport", "wire")),
-            entry(
-                    "routing",
-                    Set.of(API, "link", "membership", "messaging", "placement", "replication", "transport", "wire")),
-            entry(
-                    "directory",
-                    Set.of(
-                            API,
-                            "link",
-                            "membership",
-                            "messaging",
-                            "placement",
-                            "routing",
-                            "transport",
-                            "view",
-                            "wire")),
-            entry(
-                    "replicas",
-                    Set.of(
-                            API,
-                            "admission",
-                            "authority",
-                            "authority.register",
-                            "directory",
-                            "link",
-                            "membership",
-                            "messaging",
-                            "ownership",
-                            "replication",
-                            "routing",
-                            "transport",
-                            "versions",
-                            "view",
-                            "wire")));
+            // Replication and shard ownership.
+            entry("versions", Set.of("wire")),
+            entry("quorum", Set.of(API, "placement", "transport", "wire")),
+            entry("authority.paxos", Set.of(API, "authority", "transport", "wire")),
+            entry("lease", Set.of("authority", "transport", "wire")),
+            entry("ownership", Set.of(API, "authority", "lease", "quorum", "transport", "wire")),
+            entry("admission", Set.of(API, "authority", "lease", "membership", "ownership", "transport", "wire")),
+            entry("storage", Set.of(API, "authority", "authority.paxos", "lease", "membership", "transport", "view", "wire")),
+            entry("coordination", Set.of(API, "authority", "authority.paxos", "membership", "ownership", "storage", "transport", "wire")),
+            // Messaging between actors.
+            entry("messaging", Set.of(API, "failure", "link", "membership", "placement", "quorum", "transport", "wire")),
+            entry("routing", Set.of(API, "link", "membership", "messaging", "placement", "quorum", "transport", "wire")),
+            entry("directory", Set.of(API, "link", "membership", "messaging", "placement", "routing", "transport", "view", "wire")),
+            // Replicated actors.
+            entry("hosting", Set.of(API, "link", "membership", "messaging", "ownership", "quorum", "routing", "storage", "transport", "versions", "wire")),
+            entry("eventual", Set.of(API, "hosting", "link", "membership", "messaging", "quorum", "routing", "storage", "transport", "versions", "view", "wire")),
+            entry("sharedjournal", Set.of("hosting", "quorum", "routing")),
+            entry("wakeup", Set.of("hosting", "ownership", "quorum", "transport")),
+            entry("offline", Set.of("admission", "authority", "authority.paxos", "directory", "eventual", "hosting", "ownership", "quorum", "routing", "storage", "versions", "wire")));
 
     /** The only package that may depend on all others. */
     private static final String WIRING = "node";
 
     /** The entry points for starting nodes, which are the only classes that may depend on the wiring. */
-    private static final DescribedPredicate<JavaClass> DOORS =
+    private static final DescribedPredicate<JavaClass> ENTRY_POINTS =
             belongToAnyOf(ClusterSystem.class, DevelopmentCluster.class);
 
     private static final JavaClasses CLASSES = new ClassFileImporter()
@@ -109,7 +88,7 @@ class ArchitectureTest {
     void eachPackageHasExactlyItsDeclaredDependencies() {
         var seen = new TreeMap<String, Set<String>>();
         for (var type : CLASSES) {
-            if (!DOORS.test(type) && !packageOf(type).equals(WIRING)) {
+            if (!ENTRY_POINTS.test(type) && !packageOf(type).equals(WIRING)) {
                 var others = seen.computeIfAbsent(packageOf(type), any -> new TreeSet<>());
                 type.getDirectDependenciesFromSelf().stream()
                         .map(each -> each.getTargetClass().getBaseComponentType())
@@ -119,7 +98,7 @@ class ArchitectureTest {
                         .forEach(others::add);
             }
         }
-        assertThat(seen).containsExactlyInAnyOrderEntriesOf(ARROWS);
+        assertThat(seen).containsExactlyInAnyOrderEntriesOf(DEPENDENCIES);
     }
 
     @Test
@@ -137,7 +116,7 @@ class ArchitectureTest {
                 })
                 .should()
                 .beFreeOfCycles()
-                .ignoreDependency(DOORS, alwaysTrue())
+                .ignoreDependency(ENTRY_POINTS, alwaysTrue())
                 .check(CLASSES);
     }
 

@@ -41,7 +41,7 @@ class ClusterConfigTest {
     void theErrorNamesOnlyTheInvalidAddress() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> ClusterConfig.lan().seeds("node-1:7100,node-2"))
-                .withMessageStartingWith("'node-2' is no address of a node");
+                .withMessageStartingWith("'node-2' is not a node address");
     }
 
     @Test

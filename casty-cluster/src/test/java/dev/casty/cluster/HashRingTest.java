@@ -154,10 +154,10 @@ class HashRingTest {
 
     @Test
     void invalidArgumentsAreNamed() {
-        assertThatIllegalArgumentException().isThrownBy(() -> new HashRing(0)).withMessageContaining("not 0");
+        assertThatIllegalArgumentException().isThrownBy(() -> new HashRing(0)).withMessageContaining("but was 0");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new HashRing(100_001))
-                .withMessageContaining("100000 places");
+                .withMessageContaining("between 1 and 100000");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> ring(1).preferenceList("key", -1))
                 .withMessageContaining("-1");

@@ -57,7 +57,7 @@ class NodeAddressTest {
             assertThatIllegalArgumentException()
                     .as(text)
                     .isThrownBy(() -> NodeAddress.parse(text))
-                    .withMessage("'" + text + "' is no address of a node: write host:port, such as node-1.example:7100"
+                    .withMessage("'" + text + "' is not a node address; use host:port, such as node-1.example:7100"
                             + " or [::1]:7100");
         }
     }
@@ -66,10 +66,10 @@ class NodeAddressTest {
     void thePortMustBeInRange() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> NodeAddress.parse("host:65536"))
-                .withMessage("a port is between 0 and 65535, not 65536");
+                .withMessage("port must be between 0 and 65535, but was 65536");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new NodeAddress("host", -1))
-                .withMessage("a port is between 0 and 65535, not -1");
+                .withMessage("port must be between 0 and 65535, but was -1");
     }
 
     @Test
@@ -78,7 +78,7 @@ class NodeAddressTest {
             assertThatIllegalArgumentException()
                     .as(host)
                     .isThrownBy(() -> new NodeAddress(host, 7100))
-                    .withMessage("an address needs a host, such as 10.0.0.5 or node-1.example");
+                    .withMessage("host must not be blank; use an address such as 10.0.0.5 or node-1.example");
         }
         assertThatNullPointerException()
                 .isThrownBy(() -> new NodeAddress(null, 7100))

@@ -49,7 +49,7 @@ public final class MemoryJournal implements Journal {
     public synchronized OpenJournal open() {
         if (open) {
             throw new JournalException(
-                    "this MemoryJournal is already open; only one system can use a journal at a time");
+                    "this MemoryJournal is open already; only one system can use a journal at a time");
         }
         open = true;
         return new Opened();

@@ -350,14 +350,14 @@ class CodecsTest {
             }
         };
 
-        assertRefused(Codecs.list(Codecs.STRING), changing, "changed");
+        assertRefused(Codecs.list(Codecs.STRING), changing, "modified");
     }
 
     @Test
     void oversizedNumbersAreNotWritten() {
         assertRefused(Codecs.BIG_INTEGER, BigInteger.TWO.pow(8 * BigNumbers.MAX_BYTES - 1), "65536 bits", "8192 bytes");
-        assertRefused(Codecs.BIG_DECIMAL, new BigDecimal("1e20001"), "scale -20001", "20000");
-        assertRefused(Codecs.BIG_DECIMAL, new BigDecimal("1e-20001"), "scale 20001", "20000");
+        assertRefused(Codecs.BIG_DECIMAL, new BigDecimal("1e20001"), "but was -20001", "20000");
+        assertRefused(Codecs.BIG_DECIMAL, new BigDecimal("1e-20001"), "but was 20001", "20000");
     }
 
     private static <T> void assertUnreadable(Codec<T> codec, String hex, String... parts) {
@@ -397,11 +397,11 @@ class CodecsTest {
 
     @Test
     void duplicateElementsAndKeysAreRejected() {
-        assertUnreadable(Codecs.set(Codecs.INTEGER), "92 01 01", "twice", "offset 3");
-        assertUnreadable(Codecs.treeSet(Codecs.INTEGER), "92 01 01", "twice");
-        assertUnreadable(Codecs.map(Codecs.INTEGER, Codecs.INTEGER), "82 01 02 01 03", "twice", "offset 5");
-        assertUnreadable(Codecs.map(Codecs.INTEGER, Codecs.INTEGER), "82 c0 02 c0 03", "twice");
-        assertUnreadable(Codecs.enumSet(DayOfWeek.class, DAY), "92 a6 4d 4f 4e 44 41 59 a6 4d 4f 4e 44 41 59", "twice");
+        assertUnreadable(Codecs.set(Codecs.INTEGER), "92 01 01", "duplicate", "offset 3");
+        assertUnreadable(Codecs.treeSet(Codecs.INTEGER), "92 01 01", "duplicate");
+        assertUnreadable(Codecs.map(Codecs.INTEGER, Codecs.INTEGER), "82 01 02 01 03", "duplicate", "offset 5");
+        assertUnreadable(Codecs.map(Codecs.INTEGER, Codecs.INTEGER), "82 c0 02 c0 03", "duplicate");
+        assertUnreadable(Codecs.enumSet(DayOfWeek.class, DAY), "92 a6 4d 4f 4e 44 41 59 a6 4d 4f 4e 44 41 59", "duplicate");
     }
 
     @Test
@@ -480,7 +480,7 @@ class CodecsTest {
         var codec = new TreeCodec();
         assertThat(readBack(codec, Tree.deep(32))).isEqualTo(Tree.deep(32));
 
-        assertRefused(codec, Tree.deep(33), "deeper than 32");
+        assertRefused(codec, Tree.deep(33), "nesting depth of 32");
     }
 
     @Test
@@ -493,7 +493,7 @@ class CodecsTest {
                 .isEqualTo(Tree.deep(100));
         assertThatThrownBy(() -> new Unpacker(Unpooled.wrappedBuffer(bytes), 99).unpack(new TreeCodec()))
                 .isInstanceOf(CodecException.class)
-                .hasMessageContaining("at most 99 arrays and maps");
+                .hasMessageContaining("at most 99 nested arrays and maps");
     }
 
     @Test

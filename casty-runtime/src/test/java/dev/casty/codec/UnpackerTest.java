@@ -319,7 +319,7 @@ class UnpackerTest {
 
         assertThatThrownBy(() -> Bytes.reader("91" + deepest).skip())
                 .isInstanceOf(CodecException.class)
-                .hasMessage("expected at most 32 arrays and maps inside each other, found more, at offset 33");
+                .hasMessage("expected at most 32 nested arrays and maps, found more, at offset 33");
         assertThatThrownBy(() -> Bytes.reader("81c0".repeat(1_000_000)).skip()).isInstanceOf(CodecException.class);
     }
 }

@@ -101,7 +101,7 @@ class FileJournalTest {
         for (int bytes : new int[] {4095, (16 << 20) + 1}) {
             assertThatThrownBy(() -> FileJournal.at(directory).segmentBytes(bytes))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessage("a segment has 4096 to 16777216 bytes, not " + bytes);
+                    .hasMessage("segmentBytes must be between 4096 and 16777216, but was " + bytes);
         }
     }
 

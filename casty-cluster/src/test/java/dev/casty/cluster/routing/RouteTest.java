@@ -39,7 +39,7 @@ class RouteTest {
         return (HostedActor) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {HostedActor.class}, (proxy, method, arguments) -> {
                     switch (method.getName()) {
-                        case "endsSoon" -> {
+                        case "isTerminating" -> {
                             return handled.size() >= last;
                         }
                         case "deliverOrWait" -> {
@@ -50,7 +50,7 @@ class RouteTest {
                             }
                             return true;
                         }
-                        case "deliverBehind" -> {
+                        case "enqueueBarrier" -> {
                             ((Barrier) arguments[0]).reach();
                             return null;
                         }
@@ -68,8 +68,8 @@ class RouteTest {
                 getClass().getClassLoader(),
                 new Class<?>[] {HostedActor.class},
                 (proxy, method, arguments) -> switch (method.getName()) {
-                    case "endsSoon" -> false;
-                    case "deliverBehind" -> null;
+                    case "isTerminating" -> false;
+                    case "enqueueBarrier" -> null;
                     case "equals" -> proxy == arguments[0];
                     default -> throw new UnsupportedOperationException(method.getName());
                 });

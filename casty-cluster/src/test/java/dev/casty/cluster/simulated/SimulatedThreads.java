@@ -15,7 +15,7 @@ public final class SimulatedThreads {
                 (proxy, method, arguments) -> {
                     switch (method.getName()) {
                         case "park" -> action.run();
-                        case "deliverTogether" -> ((Runnable) arguments[0]).run();
+                        case "deliverBatch" -> ((Runnable) arguments[0]).run();
                         case "unpark" -> {}
                         default -> throw new UnsupportedOperationException(method.getName());
                     }
