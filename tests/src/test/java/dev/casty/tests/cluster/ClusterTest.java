@@ -144,7 +144,7 @@ class ClusterTest {
             assertThatThrownBy(() -> one.ask(new Ledger.AskRound(two, one, 2), Duration.ofSeconds(20)))
                     .isInstanceOf(ActorFailedException.class)
                     .hasMessageContaining("AskCycleException")
-                    .hasMessageContaining("actors wait for each other")
+                    .hasMessageContaining("actors that wait for each other")
                     .hasMessageContaining(one.path() + " asks " + two.path());
         });
     }

@@ -122,7 +122,7 @@ class GeneratedCodecsTest {
                 .isTrue();
         assertThatThrownBy(() -> write(codecs.message(number), new Courier.Print(OutputStream.nullOutputStream())))
                 .isInstanceOf(CodecException.class)
-                .hasMessage("Courier.Print can be neither written nor read: OutputStream has no encoding (Courier.Print"
+                .hasMessage("Courier.Print is not serializable: OutputStream has no encoding (Courier.Print"
                         + " -> Print.to -> OutputStream)");
     }
 

@@ -58,7 +58,7 @@ class FieldEvolutionTest extends Evolution {
                 CONSTANTS.formatted("\"a\""),
                 CONSTANTS.formatted("\"b\""),
                 "the field roles of shop.Cart can't be read back",
-                "if it is a constant, mark it transient");
+                "If it is a constant, mark the field transient");
     }
 
     @Test

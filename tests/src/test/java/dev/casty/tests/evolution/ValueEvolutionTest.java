@@ -92,7 +92,7 @@ class ValueEvolutionTest extends Evolution {
                 .asString()
                 .contains(
                         "the field names of shop.Cart can't be read back",
-                        "it is no Map, List, Set or Deque now. Let it be one again",
+                        "no longer a Map, List, Set or Deque. Restore its type",
                         "Has its type changed?");
     }
 
@@ -296,7 +296,7 @@ class ValueEvolutionTest extends Evolution {
             Set<String> names = new HashSet<>();
             void act(String what) { }
             String show() { return "" + names; }
-            """, "the field names of shop.Cart can't be read back", "found one twice");
+            """, "the field names of shop.Cart can't be read back", "found a duplicate");
     }
 
     private static final String FLAGGED = """
@@ -318,7 +318,7 @@ class ValueEvolutionTest extends Evolution {
                     .as(writes)
                     .extracting(Evolution::messages)
                     .asString()
-                    .contains("the field line of shop.Cart can't be written", "Flags has to write exactly one value");
+                    .contains("the field line of shop.Cart can't be written", "Flags must write exactly one value");
         }
     }
 
@@ -328,6 +328,6 @@ class ValueEvolutionTest extends Evolution {
                 FLAGGED.formatted("out.packInt(1);", "in.unpackInt(); return new BitSet();"),
                 FLAGGED.formatted("out.packInt(1);", "return new BitSet();"),
                 "the field line of shop.Cart can't be read back",
-                "Flags has to read all of its value");
+                "Flags must read exactly its own value");
     }
 }

@@ -202,7 +202,7 @@ class FoundersTest {
     void aFounderRequiresAJournal() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> ClusterConfig.lan().founders("127.0.0.1:7100").build())
-                .withMessageContaining("must outlive its process")
+                .withMessageContaining("must persist its votes")
                 .withMessageContaining("journal(FileJournal.at(path))");
     }
 
@@ -210,11 +210,11 @@ class FoundersTest {
     void foundersMustBeOneToFiveDistinctNodes() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> ClusterConfig.lan().founders("a:1", "a:1").build())
-                .withMessageContaining("one to 5 different nodes");
+                .withMessageContaining("at most 5 distinct addresses");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> ClusterConfig.lan()
                         .founders("a:1", "b:1", "c:1", "d:1", "e:1", "f:1")
                         .build())
-                .withMessageContaining("one to 5 different nodes");
+                .withMessageContaining("at most 5 distinct addresses");
     }
 }
